@@ -62,7 +62,9 @@ def bundle_of(capture, dest, cluster, nodes, day):
 def captures():
     """Return the lab's captures of all eras; of Heartbeat's none, as it has other ways to tell times."""
     found = [*(LAB / "captures").iterdir(), *(LAB / "captures-eras").glob("[123].[0-9].*/*")]
-    return sorted(one for one in found if (one / "node01").is_dir() and "heartbeat" not in one.parent.name)
+    return sorted(
+        capture for capture in found if (capture / "node01").is_dir() and "heartbeat" not in capture.parent.name
+    )
 
 
 def make(number, folder, seed=9):
@@ -70,11 +72,11 @@ def make(number, folder, seed=9):
     rng = random.Random(seed)  # noqa: S311 - the same bundles each time
     known = captures()
     made = []
-    for one in range(number):
-        cluster = f"{KINDS[one % len(KINDS)]}{one % 100:02}"
+    for copy in range(number):
+        cluster = f"{KINDS[copy % len(KINDS)]}{copy % 100:02}"
         nodes = {f"node0{digit}": f"{cluster}{letter}" for digit, letter in zip("123", "abc", strict=True)}
         day = LAST_DAY - timedelta(days=rng.randrange(320))
-        dest = folder / cluster / f"{day}-{one:04}"
+        dest = folder / cluster / f"{day}-{copy:04}"
         bundle_of(rng.choice(known), dest, cluster, nodes, day)
         made.append(dest)
     return made
@@ -100,8 +102,8 @@ def loop_on_all_cores(bundles):
         subprocess.Popen([sys.executable, "-c", script, __file__, *map(str, bundles[core::CORES])])
         for core in range(CORES)
     ]
-    for one in running:
-        one.wait()
+    for process in running:
+        process.wait()
     return time.perf_counter() - began, processor_s() - busy
 
 
@@ -120,11 +122,11 @@ def index(folder, into, *options):
     command = [sys.executable, "-m", "ha_report", "fleet", "index", str(folder), "--into", str(into), *options]
     began, busy = time.perf_counter(), processor_s()
     running = subprocess.Popen(command, stderr=subprocess.PIPE, text=True, cwd=ROOT)
-    told = ["0 of 0"]
-    threading.Thread(target=lambda: told.extend(running.stderr), daemon=True).start()
+    progress = ["0 of 0"]
+    threading.Thread(target=lambda: progress.extend(running.stderr), daemon=True).start()
     peaks = {}
     while running.poll() is None:
-        done = int(told[-1].partition(" of ")[0].replace(",", "") or 0)
+        done = int(progress[-1].partition(" of ")[0].replace(",", "") or 0)
         for role, megabytes in memory(running.pid).items():
             peaks.setdefault(role, {}).setdefault(done, 0)
             peaks[role][done] = max(peaks[role][done], megabytes)
@@ -163,9 +165,9 @@ def read(path):
 @contextlib.contextmanager
 def dask(scratch, workers):
     """Give the address of a Dask scheduler with workers, and their processes; each is a process of its own."""
-    told = scratch / "scheduler.json"
+    address_file = scratch / "scheduler.json"
     command = [sys.executable, "-m", "distributed.cli.dask_scheduler", "--host", "127.0.0.1", "--port", "0",
-               "--no-dashboard", "--scheduler-file", str(told)]  # fmt: skip
+               "--no-dashboard", "--scheduler-file", str(address_file)]  # fmt: skip
     quiet = {
         "stdout": subprocess.DEVNULL,
         "stderr": subprocess.DEVNULL,
@@ -174,17 +176,17 @@ def dask(scratch, workers):
     }
     processes = [subprocess.Popen(command, **quiet)]
     try:
-        while not told.exists():
+        while not address_file.exists():
             time.sleep(0.1)
-        address = re.search(r"tcp://[\d.:]+", told.read_text())[0]
+        address = re.search(r"tcp://[\d.:]+", address_file.read_text())[0]
         own = [sys.executable, "-m", "distributed.cli.dask_worker", address, "--nthreads", "1", "--no-nanny",
                "--no-dashboard", "--local-directory", str(scratch)]  # fmt: skip
         processes += [subprocess.Popen(own, **quiet) for _ in range(workers)]
         yield address, processes[1:]
     finally:
-        for one in reversed(processes):
-            one.kill()
-            one.wait()
+        for process in reversed(processes):
+            process.kill()
+            process.wait()
 
 
 def index_and_kill(folder, into, address, victim):
@@ -248,8 +250,8 @@ def measure(number, scratch, by_dask):
     loops = [plain_loop(sample)]
     seconds, busy, peaks = index(scratch / "bundles", scratch / "index", "--processes", str(CORES))
     loops.append(plain_loop(sample))
-    both, both_busy = (one / len(sample) for one in loop_on_all_cores(sample))
-    wall, processor = (sum(one) / len(loops) / len(sample) for one in zip(*loops, strict=True))
+    both, both_busy = (seconds / len(sample) for seconds in loop_on_all_cores(sample))
+    wall, processor = (sum(column) / len(loops) / len(sample) for column in zip(*loops, strict=True))
     size = sum(path.stat().st_size for path in (scratch / "index").rglob("*.parquet"))
     print(
         f"plain loop: {wall:.3f} s a bundle, of the processor {processor:.3f} s; on {CORES} cores at once"
@@ -266,11 +268,11 @@ def measure(number, scratch, by_dask):
         1.3,
         "times",
     )
-    for role, told in peaks.items():
-        early = max((peak for done, peak in told.items() if done <= number // 5), default=0)
+    for role, measured in peaks.items():
+        early = max((peak for done, peak in measured.items() if done <= number // 5), default=0)
         verdict(
-            f"memory of {role}: {early} MB in the first fifth, {max(told.values())} MB in all",
-            max(told.values()) / max(early, 1),
+            f"memory of {role}: {early} MB in the first fifth, {max(measured.values())} MB in all",
+            max(measured.values()) / max(early, 1),
             1.15,
             "times",
         )

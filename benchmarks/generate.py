@@ -73,8 +73,8 @@ postgres|[{}-1] LOG:  background worker "logical replication launcher" (PID {}) 
 DECOY_SHARE = 0.003
 
 
-class Told(NamedTuple):
-    """What a daemon said in a capture."""
+class LogMessage(NamedTuple):
+    """What a daemon logged in a capture."""
 
     host: bytes
     program: bytes
@@ -115,61 +115,61 @@ class Piece:
         return int(self.second[-1]) + 1
 
 
-def told_in(path):
-    """Return what the daemons said in a capture's detail log."""
+def messages_in(path):
+    """Return what the daemons logged in a capture's detail log."""
     found = (DETAIL.match(line) for line in path.read_bytes().splitlines())
-    return [Told(*match.groups()) for match in found if match]
+    return [LogMessage(*match.groups()) for match in found if match]
 
 
 def incidents():
-    """Return what was said in each incident of the rules' cases: nearly all are events."""
-    told = [told_in(path) for path in sorted((ROOT / "tests/data/rules").rglob("pacemaker.log"))]
-    return [incident for incident in told if incident]
+    """Return what was logged in each incident of the rules' cases: nearly all are events."""
+    of_cases = [messages_in(path) for path in sorted((ROOT / "tests/data/rules").rglob("pacemaker.log"))]
+    return [incident for incident in of_cases if incident]
 
 
 def routine():
-    """Return what was said when nothing happened: the lines of the demo's logs that no row of the program knows."""
-    told = []
+    """Return what was logged when nothing happened: the lines of the demo's logs that no row of the program knows."""
+    messages = []
     for path in sorted((ROOT / "ha_report/demo").rglob("pacemaker.log")):
         reading = ParsedLog(InputFile(path.name))
         read_log(path, reading)
         lines = path.read_bytes().splitlines()
         quiet = [line for number, line in enumerate(lines, 1) if number not in set(reading.lines)]
-        told += [Told(*match.groups()) for match in map(DETAIL.match, quiet) if match]
-    return told
+        messages += [LogMessage(*match.groups()) for match in map(DETAIL.match, quiet) if match]
+    return messages
 
 
 def noise_line(form, rng):
     """Return the program, the pid and the message of a line that is none of the cluster's."""
     program, _, message = form.partition("|")
-    said = re.sub(r"\{\}", lambda _: str(rng.randrange(1, 90_000)), message)
-    return program.encode(), b"%d" % rng.randrange(300, 99_999), b" " + said.encode()
+    text = re.sub(r"\{\}", lambda _: str(rng.randrange(1, 90_000)), message)
+    return program.encode(), b"%d" % rng.randrange(300, 99_999), b" " + text.encode()
 
 
-def line_of(layout, told, place):
+def line_of(layout, logged, place):
     """Return a cluster's line in two parts: room for the time, and the rest with the numbers that move made long."""
     stamp, form = FORMATS[layout]
-    message = COUNTED.sub(lambda match: b"%d" % (FIRST + int(match[0]) % 1_000), told.message)
+    message = COUNTED.sub(lambda match: b"%d" % (FIRST + int(match[0]) % 1_000), logged.message)
     if layout == "detail":
         rest = form % (
             place * 1_000 // LINES_A_SECOND,
-            told.host,
-            told.program,
-            told.pid,
-            told.function,
-            told.level,
+            logged.host,
+            logged.program,
+            logged.pid,
+            logged.function,
+            logged.level,
             message,
         )
     else:
         # As Pacemaker writes to syslog: without what follows the "|".
-        said = b"  %s: %s" % (told.level, message.partition(b" | ")[0])
-        rest = syslog_rest(layout, told.host, told.program, told.pid, said, place)
+        text = b"  %s: %s" % (logged.level, message.partition(b" | ")[0])
+        rest = syslog_rest(layout, logged.host, logged.program, logged.pid, text, place)
     return b" " * len(BEGIN.strftime(STAMPS[stamp])), rest
 
 
-def syslog_rest(layout, host, program, pid, said, place):
+def syslog_rest(layout, host, program, pid, text, place):
     """Return a line of syslog, less its second."""
-    parts = (host, program, pid, said)
+    parts = (host, program, pid, text)
     return FORMATS[layout][1] % ((place * 1_000_000 // LINES_A_SECOND, *parts) if layout == "syslog-iso" else parts)
 
 
@@ -178,10 +178,10 @@ def detail_piece(size, rng, share, a_second):
     known, quiet = incidents(), routine()
     lines, written = [], 0
     while written < size:
-        for told in rng.choice(known):
+        for next_known in rng.choice(known):
             between = rng.choices(quiet, k=int(rng.expovariate(share / (1 - share)) + 0.5))
-            for one in (*between, told):
-                line = line_of("detail", one, len(lines) % LINES_A_SECOND)
+            for message in (*between, next_known):
+                line = line_of("detail", message, len(lines) % LINES_A_SECOND)
                 lines.append(line)
                 written += sum(map(len, line))
     return Piece(lines, STAMPS["detail"], a_second)
@@ -196,7 +196,10 @@ def syslog_piece(layout, size, rng, wanted, a_second):
         forms = decoys if number % 1_000 < DECOY_SHARE * 1_000 else noise
         pool.append((stamp.encode(), b"node01", *noise_line(rng.choice(forms), rng)))
     cluster = [
-        one for incident in rng.sample(incidents(), len(incidents())) for one in incident if one.level != b"info"
+        message
+        for incident in rng.sample(incidents(), len(incidents()))
+        for message in incident
+        if message.level != b"info"
     ]
     lines, written, used = [], 0, 0
     while written < size:

@@ -67,10 +67,10 @@ return performance.now() - begin;
 
 def varied(number: int) -> Incident:
     """Return an incident of `number` events, nearly no two of which read the same."""
-    return incident([told(count) for count in range(number)], failed_operations=crowded(2).failed_operations)
+    return incident([event_number(count) for count in range(number)], failed_operations=crowded(2).failed_operations)
 
 
-def told(count: int) -> Event:
+def event_number(count: int) -> Event:
     """Return one event of many."""
     node, resource = f"node{count % 16:02}", f"p_fs_{count % 200:02}"
     if count % 97 == 0:

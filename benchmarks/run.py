@@ -71,7 +71,7 @@ class Took(NamedTuple):
 
 def medians_of(times):
     """Return the medians of the clock's and the processors' times."""
-    return Took(median(one.wall for one in times), median(one.processor for one in times))
+    return Took(median(took.wall for took in times), median(took.processor for took in times))
 
 
 class Bench:
@@ -122,7 +122,7 @@ class Bench:
         """Measure commands, and note how the first of them does against the second."""
         medians = self.medians(commands)
         own, other, *_ = medians.values()
-        self.row(name, bar, own.wall / other.wall, told(medians))
+        self.row(name, bar, own.wall / other.wall, as_text(medians))
 
     def row(self, name, bar, value, details):
         """Note one result."""
@@ -130,7 +130,7 @@ class Bench:
         print(f"{name}: {value:.3g} (bar {bar}) | {details}", flush=True)
 
 
-def told(medians):
+def as_text(medians):
     """Return seconds as they are printed."""
     return ", ".join(f"{label} {took}" for label, took in medians.items())
 
@@ -194,12 +194,15 @@ def searchers(bench):
         "grep": ["grep", "--count", "--fixed-strings", "--file", str(bench.anchors), str(path)],
         "lnav": ["lnav", "-n", "-c", ":filter-in pacemaker|corosync", str(path)],
     }
-    commands = {"analyze": bench.ours(path)} | {name: one for name, one in others.items() if shutil.which(name)}
+    commands = {"analyze": bench.ours(path)} | {name: command for name, command in others.items() if shutil.which(name)}
     took = bench.medians(commands)
     peaks = ", ".join(f"{name} {peak_mib(command):.0f} MiB" for name, command in commands.items())
     for name in list(took)[1:]:
         bench.row(
-            f"{path.name}, analyze / {name}", "<= 1.0", took["analyze"].wall / took[name].wall, f"{told(took)}; {peaks}"
+            f"{path.name}, analyze / {name}",
+            "<= 1.0",
+            took["analyze"].wall / took[name].wall,
+            f"{as_text(took)}; {peaks}",
         )
 
 
@@ -214,7 +217,7 @@ def naive(bench):
         commands = {"naive": [*NAIVE, str(part)], "read": reads, "analyze": bench.ours(path)}
         took = bench.medians(commands, {"naive": path.stat().st_size / part.stat().st_size})
         bench.row(
-            f"{layout} {size}, naive / read into a table", bar, took["naive"].wall / took["read"].wall, told(took)
+            f"{layout} {size}, naive / read into a table", bar, took["naive"].wall / took["read"].wall, as_text(took)
         )
         bench.row(
             f"{layout} {size}, naive / analyze",
@@ -269,10 +272,10 @@ def memory(bench):
     for name, lines in (("-1000", 1000), ("-10000", 10000), ("", None)):
         sizes = (bench.sizes[0], bench.sizes[-1])
         peaks = [peak_mib(bench.ours(bench.log("syslog", size, name, cluster_lines=lines))) for size in sizes]
-        told = f"{lines:,} cluster lines" if lines else "10,000 cluster lines a gigabyte"
+        density = f"{lines:,} cluster lines" if lines else "10,000 cluster lines a gigabyte"
         details = ", ".join(f"{size} {peak:.0f} MiB" for size, peak in zip(sizes, peaks, strict=True))
-        bench.row(f"peak memory in MiB, {told}", "< 300", max(peaks), f"{details}; the largest process")
-        bench.row(f"peak memory, largest / smallest log, {told}", "<= 1.2", peaks[1] / peaks[0], details)
+        bench.row(f"peak memory in MiB, {density}", "< 300", max(peaks), f"{details}; the largest process")
+        bench.row(f"peak memory, largest / smallest log, {density}", "<= 1.2", peaks[1] / peaks[0], details)
 
 
 def growth(bench):
@@ -280,10 +283,10 @@ def growth(bench):
     sizes = bench.medians({size: bench.ours(bench.log("syslog", size)) for size in bench.sizes})
     first, last = bench.sizes[0], bench.sizes[-1]
     grown = generate.size_of(last) / generate.size_of(first)
-    bench.row(f"time of {last} / {first}", f"<= {grown:.0f}", sizes[last].wall / sizes[first].wall, told(sizes))
+    bench.row(f"time of {last} / {first}", f"<= {grown:.0f}", sizes[last].wall / sizes[first].wall, as_text(sizes))
     files = bench.medians({f"{count} of {FILE_BYTES >> 20} MB": bench.ours(folder_of(bench, count)) for count in FILES})
-    one, *_, most = files.values()
-    bench.row(f"time of {FILES[-1]} files / 1", f"<= {FILES[-1]}", most.wall / one.wall, told(files))
+    fewest, *_, most = files.values()
+    bench.row(f"time of {FILES[-1]} files / 1", f"<= {FILES[-1]}", most.wall / fewest.wall, as_text(files))
 
 
 def folder_of(bench, count):

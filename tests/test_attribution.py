@@ -25,8 +25,8 @@ def run(line, operation, **more):
 def of_agent(*changes):
     """Return resource, operation and call of the agent's line among the events."""
     events = attributed([Event(**BASE | change) for change in changes], AGENTS)
-    [one] = [event for event in events if event.kind == "agent-error"]
-    return one.resource, one.operation, one.call
+    [error] = [event for event in events if event.kind == "agent-error"]
+    return error.resource, error.operation, error.call
 
 
 def test_the_pid_tells_the_operation():

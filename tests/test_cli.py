@@ -60,10 +60,15 @@ def bundle(folder):
 def test_a_bundle_gives_one_failed_operation_with_all_its_sources(here):
     done = run("analyze", bundle(here / "bundle"), "-o", "out")
     assert done.exit_code == 0, done.output
-    [one] = report(here / "out")["failed_operations"]
-    assert (one["resource"], one["node"], one["rc"], one["exit_reason"]) == ("r_ip", "node02", 1, "[findif] failed")
-    assert one["agent"] == "ocf:heartbeat:IPaddr2"
-    assert {source["file"] for source in one["sources"]} == {"node02/pacemaker.log", "crm_mon.txt"}
+    [failure] = report(here / "out")["failed_operations"]
+    assert (failure["resource"], failure["node"], failure["rc"], failure["exit_reason"]) == (
+        "r_ip",
+        "node02",
+        1,
+        "[findif] failed",
+    )
+    assert failure["agent"] == "ocf:heartbeat:IPaddr2"
+    assert {source["file"] for source in failure["sources"]} == {"node02/pacemaker.log", "crm_mon.txt"}
 
 
 def test_the_report_is_named_after_its_source_and_lands_in_the_current_folder(here):
@@ -109,8 +114,8 @@ def test_show_tells_it_in_80_columns_without_colour(here):
 def test_the_zone_of_the_user_counts_where_files_tell_none(here):
     (here / "pacemaker.log").write_text(FAILED_START)
     assert run("analyze", "pacemaker.log", "-o", "out", "--timezone", "Asia/Tokyo").exit_code == 0
-    [one] = report(here / "out")["failed_operations"]
-    assert one["time"].endswith("-22T17:01:35.575000+00:00")
+    [failure] = report(here / "out")["failed_operations"]
+    assert failure["time"].endswith("-22T17:01:35.575000+00:00")
 
 
 # Bad input: one clear line, the right exit status, no traceback.
@@ -216,7 +221,7 @@ def test_a_window_leaves_out_what_was_before_and_after(here):
     (here / "pacemaker.log").write_text("".join(lines))
     year = report_of(here, "pacemaker.log")[0]["time"][:4]
     window = ["-f", f"{year}-11-23 03:00", "-t", f"{year}-11-23T05:00:00Z", "--timezone", "UTC"]
-    assert [one["call"] for one in report_of(here, "pacemaker.log", *window)] == [7]
+    assert [failure["call"] for failure in report_of(here, "pacemaker.log", *window)] == [7]
 
 
 def report_of(here, *args):

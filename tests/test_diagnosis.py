@@ -25,10 +25,12 @@ def failed():
         yield incident, Evidence(source.file, source.line, incident.quotes.evidence(source).text)
 
 
-def told(monkeypatch, incident, *findings):
+def diagnosed_with(monkeypatch, incident, *findings):
     """Return what the engine makes of `findings`, as if rules had made them."""
     rows = {rule.id: rule for rule in rules()}
-    made = [replace(rows[one.rule], find=lambda _incident, one=one: iter([one])) for one in findings]
+    made = [
+        replace(rows[finding.rule], find=lambda _incident, finding=finding: iter([finding])) for finding in findings
+    ]
     monkeypatch.setattr(engine, "rules", lambda: tuple(made))
     return findings_of(incident)
 
@@ -37,54 +39,54 @@ def test_of_two_causes_of_one_failure_the_surer_stays(monkeypatch, failed):
     incident, line = failed
     likely = PLAIN._replace(evidence=(line,))
     certain = likely._replace(rule="promote-failed", confidence="certain")
-    assert told(monkeypatch, incident, likely, certain) == [certain]
+    assert diagnosed_with(monkeypatch, incident, likely, certain) == [certain]
 
 
 def test_a_proved_failure_with_an_open_cause_stays_before_a_likely_one_and_is_shown_as_likely(monkeypatch, failed):
     incident, line = failed
     likely = PLAIN._replace(evidence=(line,))
     proved = likely._replace(rule="promote-failed", confidence=OPEN_CAUSE)
-    assert told(monkeypatch, incident, likely, proved) == [proved._replace(confidence="likely")]
+    assert diagnosed_with(monkeypatch, incident, likely, proved) == [proved._replace(confidence="likely")]
 
 
 def test_an_open_cause_does_not_move_a_finding_down(monkeypatch, failed):
     incident, _ = failed
     first = PLAIN._replace(rule="node-lost", confidence=OPEN_CAUSE)
     later = PLAIN._replace(confidence="certain", time=NOON + timedelta(minutes=5))
-    assert told(monkeypatch, incident, later, first) == [first._replace(confidence="likely"), later]
+    assert diagnosed_with(monkeypatch, incident, later, first) == [first._replace(confidence="likely"), later]
 
 
 def test_unexplained_gives_way_even_to_what_is_only_possible(monkeypatch, failed):
     incident, line = failed
     unexplained = PLAIN._replace(rule="unexplained", confidence="certain", evidence=(line,))
     possible = PLAIN._replace(confidence="possible", evidence=(line,))
-    assert told(monkeypatch, incident, unexplained, possible) == [possible]
+    assert diagnosed_with(monkeypatch, incident, unexplained, possible) == [possible]
 
 
 def test_a_warning_explains_no_failure(monkeypatch, failed):
     incident, line = failed
     warning = PLAIN._replace(severity="warning", confidence="certain", evidence=(line,))
     error = PLAIN._replace(evidence=(line,))
-    assert told(monkeypatch, incident, warning, error) == [error, warning]
+    assert diagnosed_with(monkeypatch, incident, warning, error) == [error, warning]
 
 
 def test_causes_of_different_things_stay_two_stories_the_earlier_first(monkeypatch, failed):
     incident, _ = failed
     later = PLAIN._replace(rule="node-lost", time=NOON + timedelta(minutes=5))
-    assert told(monkeypatch, incident, later, PLAIN) == [PLAIN, later]
+    assert diagnosed_with(monkeypatch, incident, later, PLAIN) == [PLAIN, later]
 
 
 def test_what_happened_stands_before_what_may_happen(monkeypatch, failed):
     incident, _ = failed
     risk = PLAIN._replace(rule="risky-configuration", severity="warning", confidence="certain")
     shutdown = PLAIN._replace(rule="node-shutdown", severity="notice")
-    assert told(monkeypatch, incident, risk, shutdown) == [shutdown, risk]
+    assert diagnosed_with(monkeypatch, incident, risk, shutdown) == [shutdown, risk]
 
 
 def test_a_node_that_is_lost_again_and_again_is_one_finding_with_its_count(monkeypatch, failed):
     incident, _ = failed
     losses = [PLAIN._replace(rule="node-lost", time=NOON + timedelta(minutes=number)) for number in range(7)]
-    [finding] = told(monkeypatch, incident, *losses)
+    [finding] = diagnosed_with(monkeypatch, incident, *losses)
     assert finding.cause == "a cause It happened 7 times, the last time at 12:06:00."
 
 
@@ -92,7 +94,11 @@ def test_a_failure_that_repeats_is_one_finding_with_its_count():
     with copied(DATA / "promote-failed" / "positive") as folder, incident_of(folder) as incident:
         [once] = incident.failed_operations
         again = [once._replace(time=once.time + timedelta(seconds=number)) for number in range(334)]
-        [finding] = [one for one in findings_of(replace(incident, failed_operations=again)) if one.severity == "error"]
+        [finding] = [
+            finding
+            for finding in findings_of(replace(incident, failed_operations=again))
+            if finding.severity == "error"
+        ]
     assert "It failed 334 times on node01" in finding.cause
 
 
@@ -126,9 +132,9 @@ def repeated(incident, times):
         key=lambda event: (event.time_us, event.file, event.line),
     )
     operations = [
-        one._replace(time=one.time + timedelta(hours=number))
+        failure._replace(time=failure.time + timedelta(hours=number))
         for number in range(times)
-        for one in incident.failed_operations
+        for failure in incident.failed_operations
     ]
     return replace(incident, event_rows=events, failed_operations=operations)
 

@@ -23,8 +23,8 @@ def changes(*arguments):
     """Return the changes by part, each as (kind, subject, name, before, after)."""
     done = diff(*arguments, "--format", "json")
     assert done.exit_code == 0, done.output
-    told = json.loads(done.stdout)
-    return {part["title"]: [tuple(one.values())[:5] for one in part["changes"]] for part in told["parts"]}
+    document = json.loads(done.stdout)
+    return {part["title"]: [tuple(change.values())[:5] for change in part["changes"]] for part in document["parts"]}
 
 
 def edited(bundle, name, old, new):
@@ -51,17 +51,17 @@ def test_a_bundle_and_itself_do_not_differ():
 
 
 def test_what_failed_since_is_new(before):
-    told = changes(before, DEMO)
-    [(kind, severity, rule, old, new), *_] = told["Findings"]
+    changed = changes(before, DEMO)
+    [(kind, severity, rule, old, new), *_] = changed["Findings"]
     assert (kind, severity, rule, old) == ("new", "error", "ipaddr2-no-route", None)
     assert new.startswith("r_ip could not start on node02")
 
 
 def test_what_was_mended_is_gone(before):
     findings = changes(DEMO, before)["Findings"]
-    assert ("gone", "error", "ipaddr2-no-route") in {one[:3] for one in findings}
-    told = diff(DEMO, before).stdout
-    assert " - error ipaddr2-no-route: r_ip could not start on node02" in " ".join(told.split())
+    assert ("gone", "error", "ipaddr2-no-route") in {change[:3] for change in findings}
+    shown = diff(DEMO, before).stdout
+    assert " - error ipaddr2-no-route: r_ip could not start on node02" in " ".join(shown.split())
 
 
 def test_an_update_is_a_changed_version(before):
@@ -82,8 +82,8 @@ def test_a_setting_that_changed_is_told_with_both_values(tmp_path):
     shutil.copytree(DEMO, tmp_path / "after")
     edited(tmp_path / "after", "cib.xml", 'name="stonith-enabled" value="false"', 'name="stonith-enabled" value="true"')
     edited(tmp_path / "after", "crm_configure.txt", "stonith-enabled=false", "stonith-enabled=true")
-    told = changes(DEMO, tmp_path / "after")
-    assert ("changed", "cluster", "property stonith-enabled", "false", "true") in told["Configuration"]
+    changed = changes(DEMO, tmp_path / "after")
+    assert ("changed", "cluster", "property stonith-enabled", "false", "true") in changed["Configuration"]
 
 
 def test_where_a_resource_runs_is_compared(tmp_path):
@@ -101,9 +101,9 @@ def test_passwords_of_a_configuration_are_masked(tmp_path):
             text = file.read_text()
             place = text.index("<nvpair", text.index("<instance_attributes"))
             file.write_text(f'{text[:place]}<nvpair id="p" name="passwd" value="{secret}"/>{text[place:]}')
-    told = diff(tmp_path / "before", tmp_path / "after", "--format", "json").stdout
-    assert "hunter2" not in told
-    assert "swordfish" not in told
+    shown = diff(tmp_path / "before", tmp_path / "after", "--format", "json").stdout
+    assert "hunter2" not in shown
+    assert "swordfish" not in shown
 
 
 def test_two_clusters_are_no_before_and_after(tmp_path):
@@ -122,9 +122,9 @@ def test_in_a_terminal_no_line_is_wider_than_80(before):
 
 
 def test_markdown_has_a_table_for_each_part(before):
-    told = diff(before, DEMO, "--format", "markdown").stdout
-    assert "### Findings" in told
-    assert "| ~ | `pacemaker` | version | `2.1.4-1+deb12u1` | `2.1.5-1+deb12u1` |" in told
+    shown = diff(before, DEMO, "--format", "markdown").stdout
+    assert "### Findings" in shown
+    assert "| ~ | `pacemaker` | version | `2.1.4-1+deb12u1` | `2.1.5-1+deb12u1` |" in shown
 
 
 def test_the_page_is_one_file_that_runs_nothing(before, tmp_path):
@@ -180,17 +180,17 @@ def test_what_cannot_be_read_is_said(tmp_path):
 
 
 def test_captures_of_two_eras_differ_in_every_part(lab_captures, lab_eras):
-    told = changes(lab_eras / "2.0.5/monitor-ip", lab_captures / "nic-missing")
-    assert set(told) >= set(PARTS) - {"Cluster and nodes"}
+    changed = changes(lab_eras / "2.0.5/monitor-ip", lab_captures / "nic-missing")
+    assert set(changed) >= set(PARTS) - {"Cluster and nodes"}
 
 
 def test_the_worst_change_is_the_headline_and_in_the_other_direction_the_best(before):
     worse, better = diff(before, DEMO).stdout, diff(DEMO, before).stdout
     assert worse.startswith("New: r_ip could not start on node02")
     assert better.startswith("No longer found: r_ip could not start on node02")
-    told = json.loads(diff(before, DEMO, "--format", "json").stdout)
-    assert told["headline"].startswith("New: r_ip")
-    directions = {part["title"]: [one["direction"] for one in part["changes"]] for part in told["parts"]}
+    document = json.loads(diff(before, DEMO, "--format", "json").stdout)
+    assert document["headline"].startswith("New: r_ip")
+    directions = {part["title"]: [change["direction"] for change in part["changes"]] for part in document["parts"]}
     assert directions["Findings"][0] == "worse"
     assert directions["Versions"] == [None]
 

@@ -22,23 +22,23 @@ def operations(*changes):
 
 
 def test_a_failure_told_in_two_logs_a_snapshot_and_by_the_scheduler_is_one():
-    [one] = operations(
+    [failure] = operations(
         {},
         SYSLOG | {"time_us": 1001 * SECOND},
         LATER | {"time_us": 1090 * SECOND},
         SNAPSHOT | {"time_us": 999 * SECOND},
     )
-    assert len(one.sources) == 4
-    assert (one.call, one.agent) == (6, "ocf:heartbeat:IPaddr2")
+    assert len(failure.sources) == 4
+    assert (failure.call, failure.agent) == (6, "ocf:heartbeat:IPaddr2")
 
 
 def test_the_result_line_is_the_first_proof():
-    [one] = operations(LATER | {"time_us": 1000 * SECOND}, {})
-    assert one.sources[0] == Source("node02/pacemaker.log", 7)
+    [failure] = operations(LATER | {"time_us": 1000 * SECOND}, {})
+    assert failure.sources[0] == Source("node02/pacemaker.log", 7)
 
 
 def test_other_calls_are_other_failures():
-    assert [one.call for one in operations({}, {"call": 9, "time_us": 1010 * SECOND})] == [6, 9]
+    assert [failure.call for failure in operations({}, {"call": 9, "time_us": 1010 * SECOND})] == [6, 9]
 
 
 def test_equal_calls_far_apart_in_time_are_two_failures():
@@ -52,8 +52,8 @@ def test_what_the_scheduler_repeats_at_each_transition_is_no_new_failure():
 
 
 def test_the_schedulers_word_alone_is_enough():
-    [one] = operations(LATER, LATER | {"time_us": 2000 * SECOND})
-    assert one.time.timestamp() == 1000
+    [failure] = operations(LATER, LATER | {"time_us": 2000 * SECOND})
+    assert failure.time.timestamp() == 1000
 
 
 def test_two_results_in_one_syslog_are_two_failures():
@@ -62,14 +62,14 @@ def test_two_results_in_one_syslog_are_two_failures():
 
 def test_a_timeout_is_told_at_its_end_and_kept_by_its_start():
     timeout = {"status": TIMED_OUT, "rc": None, "exec_ms": 60_000}
-    [one] = operations(timeout, SNAPSHOT | {"status": TIMED_OUT, "time_us": 940 * SECOND})
-    assert (one.status, one.rc) == (TIMED_OUT, 1)
+    [failure] = operations(timeout, SNAPSHOT | {"status": TIMED_OUT, "time_us": 940 * SECOND})
+    assert (failure.status, failure.rc) == (TIMED_OUT, 1)
 
 
 def test_a_snapshot_that_calls_a_timeout_complete_is_overruled():
     """crm_mon --as-xml of 1.1.12 does."""
-    [one] = operations({"status": TIMED_OUT, "rc": None}, SNAPSHOT)
-    assert one.status == TIMED_OUT
+    [failure] = operations({"status": TIMED_OUT, "rc": None}, SNAPSHOT)
+    assert failure.status == TIMED_OUT
 
 
 def test_a_log_in_a_zone_that_is_not_known_is_still_the_same_failure():
@@ -83,14 +83,16 @@ def test_clone_instances_stay_apart_and_a_name_without_number_fits_any():
 
 
 def test_a_teller_that_names_no_node_speaks_of_the_node_that_others_name():
-    [one] = operations({"node": None, "reported_by": "executor"}, {})
-    assert one.node == "node02"
+    [failure] = operations({"node": None, "reported_by": "executor"}, {})
+    assert failure.node == "node02"
 
 
 def test_what_an_agent_prints_is_the_exit_reason_and_its_last_word_counts():
     said = {"reported_by": "agent", "rc": None, "status": None}
-    [one] = operations({}, said | {"exit_reason": "first"}, said | {"exit_reason": "last", "time_us": 1001 * SECOND})
-    assert one.exit_reason == "last"
+    [failure] = operations(
+        {}, said | {"exit_reason": "first"}, said | {"exit_reason": "last", "time_us": 1001 * SECOND}
+    )
+    assert failure.exit_reason == "last"
 
 
 def test_what_an_agent_prints_is_no_failure():
@@ -98,7 +100,7 @@ def test_what_an_agent_prints_is_no_failure():
 
 
 def test_those_without_a_time_come_last():
-    assert [one.call for one in operations({"time_us": None, "call": 1}, {"call": 2})] == [2, 1]
+    assert [failure.call for failure in operations({"time_us": None, "call": 1}, {"call": 2})] == [2, 1]
 
 
 RECOVERED = LATER | {"operation": "monitor", "interval_ms": None, "rc": 7, "rc_text": "not running"}

@@ -23,7 +23,7 @@ def test_the_page_of_messages_is_current():
 
 def test_every_row_is_on_the_page_with_its_example():
     page = DOCS["page"]()
-    assert [one.example for one in PATTERNS if DOCS["_code"](one.example) not in page] == []
+    assert [pattern.example for pattern in PATTERNS if DOCS["_code"](pattern.example) not in page] == []
 
 
 @pytest.mark.parametrize(
@@ -58,5 +58,5 @@ def test_a_program_is_named_by_the_era(era, program):
 def test_every_row_of_pacemaker_is_for_a_version():
     """An era that cannot be read would leave its row out of the table."""
     versions = [*DOCS["VERSIONS"], "1.0.1", "1.1.3", "1.1.9", "2.0.2", "2.1.0", "2.1.9", "3.0.0"]
-    ours = [one for one in PATTERNS if DOCS["program_of"](one) == "Pacemaker"]
-    assert [one.era for one in ours if not any(DOCS["covers"](one, version) for version in versions)] == []
+    ours = [pattern for pattern in PATTERNS if DOCS["program_of"](pattern) == "Pacemaker"]
+    assert [pattern.era for pattern in ours if not any(DOCS["covers"](pattern, version) for version in versions)] == []

@@ -33,12 +33,12 @@ def test_an_archive_may_come_through_a_pipe(tmp_path, name):
 
 
 def test_what_a_shell_puts_in_the_place_of_a_command_is_a_source():
-    told, tell = os.pipe()
+    hear, tell = os.pipe()
     os.write(tell, RESULT.encode())
     os.close(tell)
-    done = shown(f"/dev/fd/{told}", pass_fds=[told])
-    os.close(told)
-    assert f"/dev/fd/{told}:1\n" in done.stdout
+    done = shown(f"/dev/fd/{hear}", pass_fds=[hear])
+    os.close(hear)
+    assert f"/dev/fd/{hear}:1\n" in done.stdout
 
 
 def test_standard_input_that_is_closed_is_told_so():

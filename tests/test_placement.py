@@ -12,7 +12,7 @@ SECOND = 1_000_000
 HOUR = 3600 * SECOND
 
 
-def told(case, question):
+def answer_of(case, question):
     with copied(DATA / case) as folder, incident_of(folder) as incident:
         return question(incident)
 
@@ -22,22 +22,22 @@ def places(stays):
 
 
 def test_a_resource_that_moved_was_on_one_node_and_then_on_the_other():
-    stays = [stay for stay in told("address-removed-outside/positive", placement) if stay.resource == "r_ip"]
+    stays = [stay for stay in answer_of("address-removed-outside/positive", placement) if stay.resource == "r_ip"]
     assert places(stays) == [("r_ip", "node01", "Started", False), ("r_ip", "node02", "Started", True)]
 
 
 def test_it_was_down_from_the_failed_monitor_to_the_start_elsewhere():
-    gaps = {gap.resource: gap for gap in told("address-removed-outside/positive", downtime)}
+    gaps = {gap.resource: gap for gap in answer_of("address-removed-outside/positive", downtime)}
     assert (gaps["r_ip"].end_us - gaps["r_ip"].begin_us) / SECOND == pytest.approx(0.22, abs=0.01)
 
 
 def test_what_ran_on_a_node_that_is_lost_and_not_fenced_runs_nowhere():
-    gaps = told("fencing-failed/positive", downtime)
+    gaps = answer_of("fencing-failed/positive", downtime)
     assert {(gap.resource, gap.end_us) for gap in gaps} == {("r_ip", None), ("r_app", None)}
 
 
 def test_what_both_parts_of_a_cluster_ran_is_told_with_its_time():
-    pairs = told("split-brain/positive", doubles)
+    pairs = answer_of("split-brain/positive", doubles)
     assert {first.resource for first, _ in pairs} == {"r_ip", "r_app"}
     for first, second in pairs:
         both = (min(first.end_us, second.end_us) - max(first.begin_us, second.begin_us)) / SECOND
@@ -45,11 +45,11 @@ def test_what_both_parts_of_a_cluster_ran_is_told_with_its_time():
 
 
 def test_a_fence_device_is_missed_by_nobody():
-    assert "st_node01" not in {gap.resource for gap in told("fencing-failed/positive-heartbeat", downtime)}
+    assert "st_node01" not in {gap.resource for gap in answer_of("fencing-failed/positive-heartbeat", downtime)}
 
 
 def test_a_promotion_is_a_stay_in_another_role():
-    roles = [stay.role for stay in told("demote-failed/positive", placement) if stay.node == "node01"]
+    roles = [stay.role for stay in answer_of("demote-failed/positive", placement) if stay.node == "node01"]
     assert roles[:2] == ["Started", "Promoted"]
 
 
@@ -82,7 +82,7 @@ def test_what_one_snapshot_shows_on_two_nodes_did_not_move():
 
 def test_a_clone_that_a_snapshot_names_runs_where_logs_have_its_members():
     """Pacemaker 1.0 shows the clone alone."""
-    names = {stay.resource for stay in told("network-link-lost/positive-ping", placement)}
+    names = {stay.resource for stay in answer_of("network-link-lost/positive-ping", placement)}
     assert {"r_ping1", "r_ping2"} <= names
     assert not names & {"cl_r_ping1", "cl_r_ping2"}
 
@@ -108,15 +108,15 @@ KINDS = {
 
 @pytest.mark.parametrize(("case", "kind"), KINDS.items())
 def test_how_a_node_went_is_told_apart(case, kind):
-    assert {gone.kind for gone in told(case, departures)} == {kind}
+    assert {gone.kind for gone in answer_of(case, departures)} == {kind}
 
 
 def test_the_smaller_part_without_quorum_is_the_one_that_was_cut_off():
-    [one] = told("network-link-lost/positive", partitions)
-    assert one.sides == (("node01", "node02"), ("node03",))
-    assert one.cut_off == ("node03",)
+    [partition] = answer_of("network-link-lost/positive", partitions)
+    assert partition.sides == (("node01", "node02"), ("node03",))
+    assert partition.cut_off == ("node03",)
 
 
 def test_of_two_equal_parts_none_was_cut_off_from_the_other():
-    [one] = told("split-brain/positive", partitions)
-    assert one.cut_off == ()
+    [partition] = answer_of("split-brain/positive", partitions)
+    assert partition.cut_off == ()

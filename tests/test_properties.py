@@ -31,7 +31,7 @@ def read(*sources):
 
 def failures(incident):
     """Return the failed operations less their sources, whose lines move when files do."""
-    return [one._replace(sources=()) for one in incident.failed_operations]
+    return [failure._replace(sources=()) for failure in incident.failed_operations]
 
 
 @SLOW
@@ -87,13 +87,13 @@ def test_a_line_put_in_changes_no_failure(log, whole, data):
 def test_a_line_damaged_or_lost_touches_only_what_it_tells_of(log, whole, data):
     place = data.draw(st.integers(0, len(log) - 1))
     instead = data.draw(st.sampled_from([[], [log[place][: len(log[place]) // 2] + b"\n"], [b"#" + log[place]]]))
-    told = {(source.file, source.line) for one in whole.failed_operations for source in one.sources}
+    quoted = {(source.file, source.line) for failure in whole.failed_operations for source in failure.sources}
     left = failures(found([*log[:place], *instead, *log[place + 1 :]]))
-    if ("log-0", place + 1) in told:
+    if ("log-0", place + 1) in quoted:
         assert abs(len(left) - len(failures(whole))) <= 1
     else:
-        assert [(one.resource, one.operation, one.call, one.rc) for one in left] == [
-            (one.resource, one.operation, one.call, one.rc) for one in failures(whole)
+        assert [(failure.resource, failure.operation, failure.call, failure.rc) for failure in left] == [
+            (failure.resource, failure.operation, failure.call, failure.rc) for failure in failures(whole)
         ]
 
 
@@ -105,7 +105,7 @@ def test_a_log_split_anywhere_gives_the_same_failures(log, whole, data):
     assert failures(found(log[:place], log[place:])) == failures(whole)
 
 
-def told(incident):
+def summary(incident):
     """Return all that a report shows of an incident, but for the order of its inputs."""
     state = (incident.cluster, incident.nodes, incident.resources, incident.fail_counts, incident.attributes)
     events = [event._replace(text="") for event in incident.event_rows]
@@ -116,7 +116,7 @@ def told(incident):
 def in_order():
     """Return the files of a sample, and all that a report shows of them."""
     files = sorted(path for path in demo.path("nic").rglob("*") if path.is_file() and path.name != "README.md")
-    return files, told(read(*files))
+    return files, summary(read(*files))
 
 
 @settings(SLOW, max_examples=10)
@@ -124,7 +124,7 @@ def in_order():
 def test_files_in_any_order_give_the_same_report(in_order, random):
     files, first = in_order
     shuffled = random.sample(files, len(files))
-    assert told(read(*shuffled)) == first
+    assert summary(read(*shuffled)) == first
 
 
 def test_two_logs_in_one_file_give_what_they_give_apart():

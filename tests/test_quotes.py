@@ -50,7 +50,7 @@ def test_a_stretch_is_told_alike_from_whatever_place_is_known(tmp_path, monkeypa
 def test_of_the_lines_around_those_that_match_are_told(quoting):
     found = quoting.matching(Source("node01/log", 500), 30, re.compile("[05]0$"))
     assert found == [Evidence("node01/log", 500, "line 500")]
-    assert [one.line for one in quoting.matching(Source("node01/log", 3), 9, re.compile("1"))] == [1, 10, 11, 12]
+    assert [quoted.line for quoted in quoting.matching(Source("node01/log", 3), 9, re.compile("1"))] == [1, 10, 11, 12]
     assert quoting.evidence(Source("node01/log", 11)).text == "line 11"
 
 
@@ -71,11 +71,13 @@ def test_stretches_that_overlap_are_read_in_one_pass_in_any_order(quoting, monke
     monkeypatch.setattr(quotes, "_BLOCK", block)
     wanted = [(990, 1003), (5, 9), (7, 8), (5, 5), (1, 2), (2000, 2001)]
     found = ahead_of(quoting, wanted)
-    assert {stretch: [one.line for one in lines] for stretch, lines in found.items()} == {
+    assert {stretch: [quoted.line for quoted in lines] for stretch, lines in found.items()} == {
         (1, 2): [1, 2], (5, 5): [5], (5, 9): [5, 6, 7, 8, 9], (7, 8): [7, 8], (990, 1003): list(range(990, 1002)), (2000, 2001): [],
     }  # fmt: skip
     assert all(
-        one.text == (f"line {one.line}" if one.line <= 1000 else "") for lines in found.values() for one in lines
+        quoted.text == (f"line {quoted.line}" if quoted.line <= 1000 else "")
+        for lines in found.values()
+        for quoted in lines
     )
 
 

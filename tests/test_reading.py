@@ -24,7 +24,7 @@ def read(*sources):
 
 
 def inputs(incident):
-    return {one.path: one for one in incident.inputs}
+    return {entry.path: entry for entry in incident.inputs}
 
 
 def pack(folder, archive):
@@ -50,7 +50,7 @@ def test_an_archive_inside_an_archive_is_read(tmp_path, crm_report):
     pack(crm_report, sos / "sos_commands" / "pacemaker" / "crm_report.tar.bz2")
     incident, problems = read(pack(sos, tmp_path / "sos.tar.bz2"))
     assert problems == []
-    assert [one.resource for one in incident.failed_operations] == ["r_ip"]
+    assert [failure.resource for failure in incident.failed_operations] == ["r_ip"]
     inner = "sos_commands/pacemaker/crm_report.tar.bz2"
     assert inputs(incident)[inner].skipped == f"an archive: its files follow as {inner}/"
     assert f"{inner}/node02/pacemaker.log.extract.txt" in inputs(incident)
@@ -160,9 +160,9 @@ def test_the_sections_of_a_supportconfig_file_are_read_one_by_one(tmp_path):
     (tmp_path / "ha.txt").write_text(SUPPORTCONFIG)
     incident, problems = read(tmp_path)
     assert problems == []
-    [one] = incident.failed_operations
-    assert (one.agent, one.sources[0].file) == ("ocf:heartbeat:IPaddr2", "ha.txt")
-    assert SUPPORTCONFIG.split("\n")[one.sources[0].line - 1].startswith("  * r_ip_start_0")
+    [failure] = incident.failed_operations
+    assert (failure.agent, failure.sources[0].file) == ("ocf:heartbeat:IPaddr2", "ha.txt")
+    assert SUPPORTCONFIG.split("\n")[failure.sources[0].line - 1].startswith("  * r_ip_start_0")
     assert "gathered by supportconfig on node01" in incident.notes[0]
 
 
@@ -175,7 +175,7 @@ def test_an_earlier_report_in_a_bundle_is_passed_over(tmp_path):
     (tmp_path / "report.md").write_text("    r_ip_start_0 (node=n2, call=7, rc=1, status=complete): unknown error\n")
     incident, _ = read(tmp_path)
     assert len(incident.failed_operations) == 1
-    assert {one.skipped for one in incident.inputs} == {None, "written by ha-report"}
+    assert {entry.skipped for entry in incident.inputs} == {None, "written by ha-report"}
 
 
 def test_json_is_no_log(tmp_path):
@@ -190,14 +190,14 @@ def test_json_is_no_log(tmp_path):
     ("host", "name"), [("node02", "node02.example.com"), ("node02.example.com", "node02"), ("NODE02", "node02")]
 )
 def test_a_host_that_syslog_spells_in_another_way_is_the_node_that_the_cluster_names(tmp_path, host, name):
-    told = (
+    text = (
         f"Nov 23 02:01:35 {host} crmd[96]:   notice: Result of start operation for r_ip on {name}: 1 (unknown error) \n"
     )
     agent = f"Nov 23 02:01:35 {host} IPaddr2(r_ip)[158]: ERROR: [findif] failed\n"
-    (tmp_path / "messages").write_text(agent + told)
+    (tmp_path / "messages").write_text(agent + text)
     incident, _ = read(tmp_path)
     assert {event.node for event in incident.event_rows} == {name}
-    assert [one.name for one in incident.nodes] == [name]
+    assert [node.name for node in incident.nodes] == [name]
 
 
 def test_hosts_that_share_a_first_label_stay_apart(tmp_path):
@@ -219,7 +219,7 @@ def test_logs_alone_tell_where_resources_run(tmp_path):
             )
         )
     )  # fmt: skip
-    found = {(one.id, one.role, one.node) for one in read(tmp_path)[0].resources}
+    found = {(resource.id, resource.role, resource.node) for resource in read(tmp_path)[0].resources}
     assert found == {("r_ip", "Started", "n2"), ("r_fs", "Stopped", None)}
 
 
@@ -229,7 +229,7 @@ def test_a_small_log_that_is_cut_off_is_read_as_far_as_it_goes(tmp_path, pack_lo
     packed = pack_log((RESULT + noise).encode())
     (tmp_path / "ha-log.packed").write_bytes(packed[: len(packed) * 9 // 10])
     incident, problems = read(tmp_path / "ha-log.packed")
-    assert [one.resource for one in incident.failed_operations] == ["r_ip"]
+    assert [failure.resource for failure in incident.failed_operations] == ["r_ip"]
     assert "not read to its end" in problems[0]
 
 
@@ -264,7 +264,7 @@ def test_one_result_tells_of_a_role_or_does_not(tmp_path, said, role):
     line = f"Nov 23 02:01:35.575 node02 pacemaker-controld  [96] (log_executor_event) \tnotice: Result of {said}\n"
     (tmp_path / "pacemaker.log").write_text(line)
     incident, _ = read(tmp_path)
-    assert [one.role for one in incident.resources] == ([role] if role else [])
+    assert [resource.role for resource in incident.resources] == ([role] if role else [])
 
 
 def test_a_file_that_ends_before_it_begins_covers_the_time_between(tmp_path):

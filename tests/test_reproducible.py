@@ -67,6 +67,11 @@ def test_every_locked_package_has_its_version_and_hashes():
 
 def test_everything_that_is_needed_is_locked():
     project = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
-    needed = [*project["dependencies"], *(one for extra in project["optional-dependencies"].values() for one in extra)]
-    names = {re.split(r"[<>=\[ ;]", one)[0].lower().replace("_", "-").replace(".", "-") for one in needed}
+    needed = [
+        *project["dependencies"],
+        *(requirement for extra in project["optional-dependencies"].values() for requirement in extra),
+    ]
+    names = {
+        re.split(r"[<>=\[ ;]", requirement)[0].lower().replace("_", "-").replace(".", "-") for requirement in needed
+    }
     assert names - {"ha-report"} <= locked().keys(), "write it anew: make lock"

@@ -20,8 +20,8 @@ JAPANESE = {
 }
 
 
-def translate(one, _many, _number):
-    return JAPANESE.get(one)
+def translate(singular, _many, _number):
+    return JAPANESE.get(singular)
 
 
 def said(text):
@@ -87,8 +87,8 @@ def test_words_for_want_of_one_may_hold_names():
 
 
 @given(st.text(), st.text())
-def test_what_stands_in_a_word_is_never_taken_for_a_name(one, other):
-    assert filled("a{one}b{other}c", {"one": one, "other": other}) == f"a{one}b{other}c"
+def test_what_stands_in_a_word_is_never_taken_for_a_name(first, other):
+    assert filled("a{one}b{other}c", {"one": first, "other": other}) == f"a{first}b{other}c"
 
 
 def test_a_word_with_braces_is_left_as_it_is():

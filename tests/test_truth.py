@@ -30,7 +30,7 @@ def score():
 
 def found_in(folder):
     with read_incident([str(folder)], None, print) as (incident, _):
-        return [one._asdict() for one in incident.failed_operations]
+        return [failure._asdict() for failure in incident.failed_operations]
 
 
 def compared(score, case, scratch, only):
@@ -41,14 +41,14 @@ def compared(score, case, scratch, only):
         return None
     found, missing, unlike = found_in(folder), [], []
     for true in json.loads((case / "truth.json").read_text())["failed_operations"]:
-        candidates = [one for one in found if score.matches(true, one)]
+        candidates = [failure for failure in found if score.matches(true, failure)]
         if candidates:
-            best = min(candidates, key=lambda one: len(list(score.differences(true, one))))
+            best = min(candidates, key=lambda failure: len(list(score.differences(true, failure))))
             found.remove(best)
             unlike += score.differences(true, best)
         else:
             missing.append(score.name(true))
-    return missing, [score.name(one) for one in found], unlike
+    return missing, [score.name(failure) for failure in found], unlike
 
 
 def cases(folder):

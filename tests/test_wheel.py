@@ -70,8 +70,8 @@ def test_the_installed_program_reports_on_its_sample(installed, tmp_path):
     done = subprocess.run(command, cwd=tmp_path, env=environment, check=False, capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
     where = "import ha_report, parsers; print(ha_report.__file__, parsers.__file__)"
-    told = subprocess.run(
+    imported = subprocess.run(
         [sys.executable, "-c", where], cwd=tmp_path, env=environment, check=True, capture_output=True, text=True
     )
-    assert all(path.startswith(str(installed)) for path in told.stdout.split())
+    assert all(path.startswith(str(installed)) for path in imported.stdout.split())
     assert (tmp_path / "ha-report-demo/index.html").stat().st_size > 10_000

@@ -88,7 +88,7 @@ def test_two_fingers_zoom(browser, timelines):
 def test_a_selected_time_is_told_to_the_tables_and_taken_back(browser, timelines, way):
     opened(browser, timelines["one failed start"])
     browser.execute_script(
-        "window.spans = []; document.addEventListener('ha-report:span', (told) => spans.push(told.detail))"
+        "window.spans = []; document.addEventListener('ha-report:span', (event) => spans.push(event.detail))"
     )
     if way == "button":
         found(browser, "[data-do=select]").click()

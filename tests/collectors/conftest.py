@@ -157,9 +157,9 @@ def take(shell, text, env, times):
         wire = stream.Wire(process.stdout.fileno())
         greeting, begun = stream.greeting(wire, 120)
         came = {}
-        for one in stream.arrivals(stream.Frames(wire, greeting.compressor, begun, 120)):
-            came[one.kind, one.name] = one.read(1 << 30) if one.kind == "out" else one.text()
-            times[one.name] = one.mtime
+        for arrival in stream.arrivals(stream.Frames(wire, greeting.compressor, begun, 120)):
+            came[arrival.kind, arrival.name] = arrival.read(1 << 30) if arrival.kind == "out" else arrival.text()
+            times[arrival.name] = arrival.mtime
         assert process.wait(120) == 0
         assert process.stderr.read() == b""
     assert nothing_is_left(env)

@@ -19,7 +19,7 @@ def test_bundle_report_and_archive_come_from_all_nodes(collect, log):
     }
     assert [node["state"] for node in manifest_of(dest)["nodes"]] == ["complete"] * 3
     failed = json.loads((dest / "report.json").read_text())["failed_operations"]
-    assert {(one["resource"], one["exit_reason"]) for one in failed} == {("r_ip", "No nic found")}
+    assert {(failure["resource"], failure["exit_reason"]) for failure in failed} == {("r_ip", "No nic found")}
     with tarfile.open(collect.here / "incident.tar.xz") as tar:
         assert "incident/node02/hosts" in tar.getnames()
     assert sorted(path.name for path in collect.here.iterdir()) == ["incident", "incident.tar.xz"]

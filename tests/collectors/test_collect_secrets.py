@@ -138,9 +138,9 @@ def test_not_to_mask_is_warned_of(collect, secretive):
 
 def test_pseudonyms_are_told_in_a_file_beside_the_bundle_only(collect, secretive):
     assert collect(*secretive, "--anonymize", "x").returncode == 0
-    told = json.loads((collect.here / "x.map.json").read_text())
+    mapping = json.loads((collect.here / "x.map.json").read_text())
     assert stat.S_IMODE((collect.here / "x.map.json").stat().st_mode) == 0o600
-    assert told["hosts"]["node01"] == "host1"
+    assert mapping["hosts"]["node01"] == "host1"
     assert [node["name"] for node in manifest_of(collect.here / "x")["nodes"]] == ["host1"]
     assert (
         (collect.here / "x/host1/fence.log").read_text().endswith("host1 fence_ipmilan[9]: tried ****** and ******\n")

@@ -122,10 +122,10 @@ def test_of_a_folder_come_the_files_of_the_window_newest_first(shell, tmp_path, 
 def test_all_items_run_on_a_machine_that_is_no_node(shell, run):
     """This one: whatever is not there is told as missing, and nothing breaks."""
     came, _ = run(shell, program(window_of(NOW - 600, NOW, quick=True)))
-    told = statuses(came)
+    by_item = statuses(came)
     expected = {item.file for rows in collected_items.PHASES.values() for item in rows if not item.slow}
-    assert expected <= told.keys()
-    assert told["hosts"] == "0"
+    assert expected <= by_item.keys()
+    assert by_item["hosts"] == "0"
 
 
 @pytest.mark.shellcheck
@@ -262,7 +262,7 @@ kill_family $top
 @pytest.mark.parametrize("shell", ALL_SHELLS)
 def test_a_kernel_that_names_children_tells_the_same_family_as_all_parents_do(shell):
     functions = Path(collected_items.__file__).with_name("processes.sh").read_text()
-    told = subprocess.run([*shell, "-c", functions + FAMILY], capture_output=True, text=True, check=False)
-    by_parents, by_children = (line.split() for line in told.stdout.splitlines())
+    done = subprocess.run([*shell, "-c", functions + FAMILY], capture_output=True, text=True, check=False)
+    by_parents, by_children = (line.split() for line in done.stdout.splitlines())
     assert len(by_parents) == 5
     assert sorted(by_children) == sorted(by_parents)

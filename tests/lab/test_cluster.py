@@ -87,7 +87,9 @@ def test_the_evidence_is_the_line_that_the_cluster_wrote(report, capture):
 
 
 def test_the_report_tells_where_the_resource_runs_now(report):
-    assert [(one["id"], one["role"], one["node"]) for one in report["resources"]] == [("r_ip", "Started", "node01")]
+    assert [(resource["id"], resource["role"], resource["node"]) for resource in report["resources"]] == [
+        ("r_ip", "Started", "node01")
+    ]
     assert {node["name"]: node["state"] for node in report["nodes"]} == {"node01": "online", "node02": "online"}
 
 

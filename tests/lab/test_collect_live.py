@@ -84,18 +84,20 @@ def test_all_that_crm_report_gathers_is_in_the_bundle(pair, tmp_path):
     done = pair.collect("--from-node", "node01", "-f", "1H", "-d", tmp_path / "got")
     assert done.returncode == 0, done.stderr
     ours = {path.relative_to(tmp_path / "got") for path in (tmp_path / "got").rglob("*") if path.is_file()}
-    told_elsewhere = {
+    other_names = {
         "analysis.txt": "index.html", "events.txt": "events.csv", "ocfs2.txt": "disks.txt", "profiles.yml": "crm.conf",
     }  # fmt: skip
     for path in theirs:
-        name = told_elsewhere.get(path.name, path.name)
+        name = other_names.get(path.name, path.name)
         if (
             path.suffix in (".info", ".dot") or path.name == "journal.log"
         ):  # the lab has no journal; theirs is a message
             continue
-        assert [one for one in ours if one.name == name and (len(path.parts) < 3 or one.parts[:2] == path.parts[:2])], (
-            path
-        )
+        assert [
+            ours_path
+            for ours_path in ours
+            if ours_path.name == name and (len(path.parts) < 3 or ours_path.parts[:2] == path.parts[:2])
+        ], path
 
 
 def test_a_huge_log_is_cut_by_seeking(pair, tmp_path):
@@ -151,8 +153,8 @@ def test_a_password_goes_to_ssh_by_its_own_askpass(pair, tmp_path):
     assert wrong.returncode == 1
     assert "the password was refused" in wrong.stderr
     assert "--ask-password" not in wrong.stderr
-    told = done.stderr + "".join(path.read_text(errors="replace") for path in tmp_path.rglob("*") if path.is_file())
-    assert "a-long-w0rd" not in told
+    written = done.stderr + "".join(path.read_text(errors="replace") for path in tmp_path.rglob("*") if path.is_file())
+    assert "a-long-w0rd" not in written
 
 
 def test_a_user_who_is_not_root_gathers_by_sudo(pair, tmp_path):
@@ -193,6 +195,8 @@ def test_a_transition_may_end_before_the_snapshot(pair, tmp_path):
         [waited] = [item for item in nodes_of(tmp_path / "got")["node01"]["items"] if item["name"] == "wait.txt"]
         assert waited["exit_status"] == 0  # it ended with the transition, not with its limit
         resources = json.loads((tmp_path / "got/report.json").read_text())["resources"]
-        assert [(one["id"], one["role"]) for one in resources if one["id"] == "slow"] == [("slow", "Stopped")]
+        assert [(resource["id"], resource["role"]) for resource in resources if resource["id"] == "slow"] == [
+            ("slow", "Stopped")
+        ]
     finally:
         pair("reset")

@@ -66,7 +66,7 @@ def test_a_node_that_does_not_concern_a_resource_has_an_empty_cell():
 
 @pytest.mark.parametrize(("number", "is_folded"), [(FEW_RESOURCES - 1, False), (FEW_RESOURCES, True)])
 def test_many_resources_that_simply_run_are_folded(number, is_folded):
-    text = section(render(report(BANNED, *(RUNS._replace(resource=f"app{one}") for one in range(number)))))
+    text = section(render(report(BANNED, *(RUNS._replace(resource=f"app{index}") for index in range(number)))))
     shown, fold, folded = text.partition('<details class="fold">')
     assert bool(fold) == is_folded
     assert "r_ip" in shown
@@ -84,7 +84,7 @@ def test_without_a_state_there_is_no_such_section():
 def test_json_has_an_entry_for_each_resource_and_node():
     document = json.loads(json_report.render(report(BANNED, RUNS)))
     jsonschema.Draft202012Validator(SCHEMA).validate(document)
-    assert [(one["resource"], one["node"], one["verdict"]) for one in document["why"]] == [
+    assert [(answer["resource"], answer["node"], answer["verdict"]) for answer in document["why"]] == [
         ("r_ip", "node01", "may not run"),
         ("r_ip", "node02", "may not run"),
         ("app", "node01", "runs"),

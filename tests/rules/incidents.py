@@ -77,4 +77,4 @@ def without_one_line(case, whole):
             assert line.text.encode()[:60] in lines[line.line - 1]
             del lines[line.line - 1]
             path.write_bytes(b"\n".join(lines))
-            yield line, [one for one in errors(diagnosed(folder)) if one.confidence == "certain"]
+            yield line, [finding for finding in errors(diagnosed(folder)) if finding.confidence == "certain"]

@@ -88,8 +88,8 @@ def test_a_cluster_without_fence_device_gets_one_before_fencing_is_turned_on():
 def test_failures_expire_after_the_longest_operation():
     slow = replace(RESOURCES[0], operations=(replace(OPERATIONS[1], timeout_ms=4 * 3_600_000),))
     hours = [
-        int(re.search(r"(\d+)h$", advice.forget_failures(incident_with("2.1.5", "crmsh", (one,)), "r_app")[0])[1])
-        for one in (RESOURCES[0], slow)
+        int(re.search(r"(\d+)h$", advice.forget_failures(incident_with("2.1.5", "crmsh", (resource,)), "r_app")[0])[1])
+        for resource in (RESOURCES[0], slow)
     ]
     assert hours[0] >= 1
     assert hours[1] > 4
@@ -107,7 +107,7 @@ def test_a_timeout_is_never_advised_below_what_the_operation_had():
     with copied(DATA / "operation-timeout" / "positive") as folder:
         for path in (path for path in folder.rglob("*") if path.is_file()):
             path.write_bytes(re.sub(rb"\b(Timed Out after |timeout=|within )5s", rb"\g<1>200s", path.read_bytes()))
-        [finding] = [one for one in diagnosed(folder) if one.rule == "operation-timeout"]
+        [finding] = [finding for finding in diagnosed(folder) if finding.rule == "operation-timeout"]
     [advised] = [int(found[1]) for line in finding.remedy if (found := re.search(r"at least (\d+) s", line))]
     assert "200 s" in finding.title
     assert advised > 200
@@ -115,7 +115,7 @@ def test_a_timeout_is_never_advised_below_what_the_operation_had():
 
 def test_a_resource_that_may_still_run_is_never_to_be_started_by_hand():
     with copied(DATA / "stop-failed" / "positive") as folder:
-        [finding] = [one for one in diagnosed(folder) if one.rule == "stop-failed"]
+        [finding] = [finding for finding in diagnosed(folder) if finding.rule == "stop-failed"]
     assert "Do not start it anywhere by hand" in finding.remedy[0]
 
 

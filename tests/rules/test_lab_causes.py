@@ -86,10 +86,13 @@ def diagnosis(request):
     with copied(request.param) as folder:
         findings = diagnosed(folder)
         lines = {
-            (one.file, one.line): (folder / one.file).read_bytes().split(b"\n")[one.line - 1].decode("utf-8", "replace")
+            (quoted.file, quoted.line): (folder / quoted.file)
+            .read_bytes()
+            .split(b"\n")[quoted.line - 1]
+            .decode("utf-8", "replace")
             for finding in findings
-            for one in finding.evidence
-            if not one.file.endswith(".bz2")
+            for quoted in finding.evidence
+            if not quoted.file.endswith(".bz2")
         }
     return request.param, findings, lines
 
@@ -111,10 +114,10 @@ def test_every_proof_stands_where_it_is_said_to(diagnosis):
     _, findings, lines = diagnosis
     assert errors(findings) == [] or findings[0].evidence
     for finding in findings:
-        for one in finding.evidence:
-            if (one.file, one.line) in lines:
-                assert one.text == COLOUR.sub("", lines[one.file, one.line]).rstrip("\r")[:2000]
-                assert one.text.strip()
+        for quoted in finding.evidence:
+            if (quoted.file, quoted.line) in lines:
+                assert quoted.text == COLOUR.sub("", lines[quoted.file, quoted.line]).rstrip("\r")[:2000]
+                assert quoted.text.strip()
 
 
 def test_what_is_to_be_done_names_real_things(diagnosis):

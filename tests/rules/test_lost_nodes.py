@@ -53,7 +53,7 @@ def test_pacemaker_tells_the_name_of_the_id_that_corosync_lost(tmp_path):
     (tmp_path / "pacemaker.log").write_text(
         "May  4 10:00:41 red pacemaker-controld[9]:  notice: Node blue state is now lost\n"
     )
-    lost = [one.title for one in findings(tmp_path, UNCLEAN, LEFT) if one.rule == "node-lost"]
+    lost = [finding.title for finding in findings(tmp_path, UNCLEAN, LEFT) if finding.rule == "node-lost"]
     assert lost == ["blue was lost at 10:00:41 without a shutdown: it crashed, froze, or lost power or its network"]
 
 
@@ -69,7 +69,7 @@ def test_a_node_that_is_merely_shown_offline_is_not_said_to_be_shut_down(tmp_pat
         "Stack: corosync\nCurrent DC: red (version 2.1.5) - partition with quorum\n"
         "Last updated: Mon May  4 10:00:00 2026\n2 nodes configured\n\nOnline: [ red ]\nOFFLINE: [ blue ]\n"
     )
-    [first, *_] = [one for one in diagnosed(tmp_path) if one.node == "blue"]
+    [first, *_] = [finding for finding in diagnosed(tmp_path) if finding.node == "blue"]
     assert first.title == "blue is offline"
     assert "shut down" not in first.cause
 

@@ -38,7 +38,7 @@ CIB = (
 def cib_of(failures):
     """Return a CIB in which each of as many resources failed to start on node02, every other one an address."""
     numbers = [(number, "IPaddr2" if number % 2 else "Dummy") for number in range(1, failures + 1)]
-    return CIB.format(*("\n".join(form.format(*one) for one in numbers) for form in (PRIMITIVE, COUNT, FAILED)))
+    return CIB.format(*("\n".join(form.format(*values) for values in numbers) for form in (PRIMITIVE, COUNT, FAILED)))
 
 
 def walked(kind, name, items, walks):
@@ -62,8 +62,8 @@ def walks_of_a_report(folder, failures):
             setattr(incident, name, walked(list, name, getattr(incident, name), walks))
             assert len(getattr(incident, name)) == failures
         incident.facts = [
-            one._replace(facts=replace(one.facts, resources=walked(tuple, "configured", one.facts.resources, walks)))
-            for one in incident.facts if isinstance(one.facts, Configuration)
+            entry._replace(facts=replace(entry.facts, resources=walked(tuple, "configured", entry.facts.resources, walks)))
+            for entry in incident.facts if isinstance(entry.facts, Configuration)
         ]  # fmt: skip
         findings = findings_of(incident)
         assert len({finding.resource for finding in findings} - {None}) == failures
@@ -83,8 +83,8 @@ def test_the_lists_of_resources_and_failures_are_walked_as_often_for_twenty_fail
 def test_a_resource_that_holds_itself_in_a_crafted_configuration_has_an_end(tmp_path, kind):
     (tmp_path / "cib.xml").write_text(cib_of(1))
     with incident_of(tmp_path) as incident:
-        [told] = [one.facts for one in incident.facts if isinstance(one.facts, Configuration)]
-        own = replace(told.resources[0], id="r_a", kind=kind, children=("r_a", "r_a"))
+        [configuration] = [entry.facts for entry in incident.facts if isinstance(entry.facts, Configuration)]
+        own = replace(configuration.resources[0], id="r_a", kind=kind, children=("r_a", "r_a"))
         incident.facts = [FileFacts("cib.xml", None, None, Configuration("cib", resources=(own,)))]
         assert parents_of(incident, "r_a") == (own,)
         assert multi_node_resources(incident) == ({"r_a"} if kind == "clone" else set())

@@ -172,7 +172,7 @@ def test_a_service_leads_before_fence_devices_that_are_known_only_by_their_names
         "Nov 23 02:01:35 red pengine[12480]:  warning: Processing failed op monitor for {} on blue: unknown error (1)"
     )
     found = findings(tmp_path, line.format("fencing-red"), line.format("db:1"))
-    assert [one.resource for one in found] == ["db:1", "fencing-red"]
+    assert [finding.resource for finding in found] == ["db:1", "fencing-red"]
 
 
 def test_the_log_of_a_database_alone_is_enough(tmp_path):

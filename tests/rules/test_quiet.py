@@ -19,8 +19,8 @@ INCIDENTS = {"syslog-heartbeat-2001", "syslog-2.0-wrapped-at-column-155", "halog
 
 def quiet_cases():
     for truth in sorted(CORPUS.rglob("truth.json")):
-        told = json.loads(truth.read_text())
-        if not told["failed_operations"] and truth.parent.name not in INCIDENTS:
+        labels = json.loads(truth.read_text())
+        if not labels["failed_operations"] and truth.parent.name not in INCIDENTS:
             yield truth.parent
 
 
@@ -86,7 +86,9 @@ def test_an_outage_that_a_ping_saw_is_told_with_what_was_lost_and_what_was_late(
 def test_what_could_not_be_stopped_is_not_said_to_run_nowhere():
     """One instance of the clone is failed on its node, the others are stopped."""
     [finding] = [
-        one for one in errors(diagnosed_copy(CORPUS / "cib-stop-failure-with-fencing")) if one.resource == "clvm"
+        finding
+        for finding in errors(diagnosed_copy(CORPUS / "cib-stop-failure-with-fencing"))
+        if finding.resource == "clvm"
     ]
     assert finding.title.startswith("clvm could not stop on pcmk-2")
     assert "runs nowhere" not in finding.cause
@@ -106,8 +108,8 @@ def test_fencing_that_failed_before_the_node_came_back_is_no_error(tmp_path):
     (tmp_path / "crm_mon.txt").write_text(shown)
     findings = diagnosed_copy(tmp_path)
     assert errors(findings) == []
-    [told] = [finding for finding in findings if finding.rule == "fencing-failed"]
-    assert "node02 is a member of the cluster." in told.cause
+    [failed] = [finding for finding in findings if finding.rule == "fencing-failed"]
+    assert "node02 is a member of the cluster." in failed.cause
 
 
 @pytest.mark.parametrize("time", ["2024/09/07_15:44:19", "Sep 07 15:44:19"])
@@ -120,8 +122,8 @@ def test_agents_that_name_themselves_before_the_time_are_heard(tmp_path, time):
     result = (
         "process_lrm_event:\tOperation VIP_start_0: unknown error (node=a, call=6, rc=1, cib-update=14, confirmed=true)"
     )
-    told = [*said, f"Sep 07 15:44:19 [2135] a       crmd:   notice: {result}"]
-    (tmp_path / "pacemaker.log").write_text("\n".join(told) + "\n")
+    with_result = [*said, f"Sep 07 15:44:19 [2135] a       crmd:   notice: {result}"]
+    (tmp_path / "pacemaker.log").write_text("\n".join(with_result) + "\n")
     [first] = errors(diagnosed_copy(tmp_path))
     assert (first.rule, first.confidence) == ("ipaddr2-no-route", "likely")
     assert first.evidence[0].text.endswith("ERROR: Unable to find nic or netmask.")

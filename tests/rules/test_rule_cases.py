@@ -44,7 +44,7 @@ def test_no_single_line_that_is_lost_makes_a_wrong_cause(case):
     whole = diagnosed_copy(case)
     known = {finding.rule for finding in whole}
     for line, sure in without_one_line(case, whole):
-        wrong = {one.rule for one in sure} - known - WEAKER
+        wrong = {finding.rule for finding in sure} - known - WEAKER
         assert wrong == set(), f"without {line.file}:{line.line}: {line.text}"
 
 
@@ -52,21 +52,21 @@ def test_an_address_that_is_not_written_as_the_kernel_does_may_still_be_there():
     """resource-agents before 4.4.0 (issue 1357) do not find it again, so nobody need have removed it."""
     case = DATA / "address-removed-outside" / "positive"
     with copied(case) as folder:
-        [before] = [one for one in diagnosed(folder) if one.rule == case.parent.name]
+        [before] = [finding for finding in diagnosed(folder) if finding.rule == case.parent.name]
         address = re.search(r"192\.168\.\d+\.\d+", before.title)[0]
         for path in (path for path in folder.rglob("*") if path.is_file()):
             path.write_bytes(path.read_bytes().replace(address.encode(), b"2001:DB8::0050"))
-        [after] = [one for one in diagnosed(folder) if one.rule == case.parent.name]
+        [after] = [finding for finding in diagnosed(folder) if finding.rule == case.parent.name]
     assert (before.confidence, after.confidence) == ("certain", "likely")
     assert "2001:db8::50" in after.cause
 
 
 def test_an_interface_that_is_set_down_is_not_said_to_be_missing_and_one_that_is_up_again_not_down():
     with copied(DATA / "ipaddr2-no-route" / "positive-down") as folder:
-        [down] = [one for one in diagnosed(folder) if one.rule == "ipaddr2-no-route"]
+        [down] = [finding for finding in diagnosed(folder) if finding.rule == "ipaddr2-no-route"]
         shown = folder / "node02" / "ip_addr.txt"
         shown.write_text(shown.read_text().replace("<BROADCAST,MULTICAST>", "<BROADCAST,MULTICAST,UP,LOWER_UP>"))
-        [again] = [one for one in diagnosed(folder) if one.rule == "ipaddr2-no-route"]
+        [again] = [finding for finding in diagnosed(folder) if finding.rule == "ipaddr2-no-route"]
     assert down.title.endswith("eth1 of node02 in 192.168.200.0/24 is down")
     assert "$ ip link set eth1 up" in down.remedy
     assert "is down" not in again.title
@@ -75,15 +75,15 @@ def test_an_interface_that_is_set_down_is_not_said_to_be_missing_and_one_that_is
 
 def test_resources_that_share_an_address_are_both_named_whichever_failed_and_before_any_has():
     shared = DATA / "ipaddr2-duplicate-address"
-    [failed] = [one for one in diagnosed_copy(shared / "positive-shared") if one.rule == shared.name]
-    [waiting] = [one for one in diagnosed_copy(shared / "positive-configured") if one.rule == shared.name]
+    [failed] = [finding for finding in diagnosed_copy(shared / "positive-shared") if finding.rule == shared.name]
+    [waiting] = [finding for finding in diagnosed_copy(shared / "positive-configured") if finding.rule == shared.name]
     assert (failed.severity, failed.confidence, waiting.severity) == ("error", "certain", "warning")
-    assert all("r_ip1" in one.title and "r_ip2" in one.title for one in (failed, waiting))
+    assert all("r_ip1" in finding.title and "r_ip2" in finding.title for finding in (failed, waiting))
 
 
 def test_an_address_that_went_when_the_cluster_stopped_another_one_need_not_have_been_removed_by_anybody():
     findings = diagnosed_copy(DATA / "ipaddr2-duplicate-address" / "near-miss-other-address")
-    [removed] = [one for one in findings if one.rule == "address-removed-outside"]
+    [removed] = [finding for finding in findings if finding.rule == "address-removed-outside"]
     assert removed.confidence == "likely"
     assert "r_ip2" in removed.cause
 
@@ -104,7 +104,7 @@ def test_what_does_not_run_though_nothing_failed_is_the_verdict(case, said):
 
 def test_an_address_that_went_with_its_interface_is_one_story():
     findings = diagnosed_copy(DATA / "ipaddr2-nic-missing" / "positive-went")
-    assert [one.rule for one in findings if one.severity == "error"] == ["ipaddr2-nic-missing"]
+    assert [finding.rule for finding in findings if finding.severity == "error"] == ["ipaddr2-nic-missing"]
     assert "_monitor_" in "".join(line.text for line in findings[0].evidence)
 
 
@@ -113,7 +113,7 @@ def test_an_interface_that_is_down_is_told_before_an_address_without_nic_has_to_
     with copied(DATA / "ipaddr2-no-route" / "positive-down") as folder:
         for log in folder.rglob("pacemaker.log"):
             log.unlink()
-        [warned] = [one for one in diagnosed(folder) if one.rule == "ipaddr2-no-route"]
+        [warned] = [finding for finding in diagnosed(folder) if finding.rule == "ipaddr2-no-route"]
     assert (warned.severity, warned.node) == ("warning", "node02")
     assert "eth1 in 192.168.200.0/24 is down there, and nic is not set" in warned.title
     assert "$ ip link set eth1 up" in warned.remedy
@@ -122,11 +122,11 @@ def test_an_interface_that_is_down_is_told_before_an_address_without_nic_has_to_
 @pytest.mark.parametrize("case", ["positive-both", "positive-two-causes", "positive-expired"])
 def test_a_service_that_died_has_its_failure_cleared_on_each_node_that_it_died_on(case):
     findings = errors(diagnosed_copy(DATA / "service-died" / case))
-    died = next(one for one in findings if one.rule == "service-died")
+    died = next(finding for finding in findings if finding.rule == "service-died")
     nodes = {"positive-both": ["node01", "node02"], "positive-two-causes": ["node02"]}.get(case, ["node01"])
     cleared = [line for line in died.remedy if "--cleanup" in line]
     assert cleared == [f"$ crm_resource --cleanup --resource r_app --node {node}" for node in nodes]
-    assert [one.rule for one in findings] == (
+    assert [finding.rule for finding in findings] == (
         ["address-removed-outside", "service-died"] if case == "positive-two-causes" else ["service-died"]
     )
 
@@ -151,9 +151,13 @@ def test_a_failure_that_only_the_status_tells_of_and_that_is_over_is_no_riddle()
         shown.write_text(text.replace("last updated 2026-11-23 14:20", "last updated 2026-11-23 14:11").replace(
             "Last updated: Mon Nov 23 14:20", "Last updated: Mon Nov 23 14:11"))  # fmt: skip
         fresh = diagnosed(folder)
-    assert [one.rule for one in over if one.rule in ("unexplained", "failure-still-listed")] == ["failure-still-listed"]
+    assert [finding.rule for finding in over if finding.rule in ("unexplained", "failure-still-listed")] == [
+        "failure-still-listed"
+    ]
     for findings in (failed, fresh):
-        assert [one.rule for one in findings if one.rule in ("unexplained", "failure-still-listed")] == ["unexplained"]
+        assert [finding.rule for finding in findings if finding.rule in ("unexplained", "failure-still-listed")] == [
+            "unexplained"
+        ]
 
 
 @pytest.mark.parametrize(
@@ -189,7 +193,9 @@ def test_one_cause_is_one_error_and_says_what_it_is(case, rule, said):
 def test_what_a_resource_that_nothing_failed_of_waits_for_is_told_once(case, severity, title):
     """A site that stands by has no ticket, and that is no error."""
     findings = diagnosed_copy(DATA / "start-refused" / case)
-    assert [(one.severity, one.title) for one in findings if one.rule == "start-refused"] == [(severity, title)]
+    assert [(finding.severity, finding.title) for finding in findings if finding.rule == "start-refused"] == [
+        (severity, title)
+    ]
 
 
 def test_a_signal_that_cluster_glue_does_not_name_is_known_by_the_answer_that_never_came():
@@ -203,17 +209,23 @@ def test_a_signal_that_cluster_glue_does_not_name_is_known_by_the_answer_that_ne
 
 
 def test_bugs_that_leave_no_trace_are_one_notice_a_package_and_no_more():
-    findings = [one for one in diagnosed_copy(DATA / "known-issue" / "positive") if one.rule == "known-issue"]
-    shown, listed = ([one for one in findings if one.severity == severity] for severity in ("warning", "notice"))
+    findings = [
+        finding for finding in diagnosed_copy(DATA / "known-issue" / "positive") if finding.rule == "known-issue"
+    ]
+    shown, listed = (
+        [finding for finding in findings if finding.severity == severity] for severity in ("warning", "notice")
+    )
     assert shown
-    assert len({one.title.split()[0] for one in listed}) == len(listed) > 0
-    assert all(one.remedy[0].startswith("Update ") and one.confidence == "possible" for one in listed)
+    assert len({finding.title.split()[0] for finding in listed}) == len(listed) > 0
+    assert all(finding.remedy[0].startswith("Update ") and finding.confidence == "possible" for finding in listed)
     assert findings.index(shown[0]) < findings.index(listed[0])
 
 
 def test_of_two_nodes_that_were_lost_one_after_the_other_each_has_its_own_proof():
     """corosync names them by their ids."""
-    first, second = (one for one in diagnosed_copy(DATA / "node-lost" / "positive-two") if one.rule == "node-lost")
+    first, second = (
+        finding for finding in diagnosed_copy(DATA / "node-lost" / "positive-two") if finding.rule == "node-lost"
+    )
     assert (first.node, second.node) == ("node02", "node03")
     for finding, own, other in ((first, "failed: 2", "failed: 3"), (second, "failed: 3", "failed: 2")):
         assert any(line.text.endswith(own) for line in finding.evidence)
@@ -223,15 +235,15 @@ def test_of_two_nodes_that_were_lost_one_after_the_other_each_has_its_own_proof(
 def test_two_monitors_of_one_interval_are_one_to_the_cluster():
     case = DATA / "risky-configuration" / "positive-intervals"
     with copied(case) as folder:
-        before = [one.title for one in diagnosed(folder)]
+        before = [finding.title for finding in diagnosed(folder)]
         shown = folder / "node01" / "crm_configure.txt"
         text = shown.read_text()
         assert text.count("interval=10s") > 1
         shown.write_text(text.replace("interval=10s", "interval=11s", 1))
-        after = [one.title for one in diagnosed(folder)]
-    [told] = [title for title in before if "two monitors" in title]
-    assert told == "p_st has two monitors with the interval 10 s, and only one of them runs"
-    assert told not in after
+        after = [finding.title for finding in diagnosed(folder)]
+    [twice] = [title for title in before if "two monitors" in title]
+    assert twice == "p_st has two monitors with the interval 10 s, and only one of them runs"
+    assert twice not in after
 
 
 def test_a_program_that_only_a_probe_missed_is_said_to_matter_only_where_the_resource_may_run():

@@ -46,7 +46,7 @@ def test_a_rule_is_explained_with_what_it_looks_at_and_an_example(rule):
     output = ran(rule.id).output
     assert output.startswith(f"{rule.id}\n")
     assert rule.example.expandtabs(1).strip() in output
-    assert all(" ".join(one.split()[:3]) in output for one in rule.looks_at)
+    assert all(" ".join(source.split()[:3]) in output for source in rule.looks_at)
 
 
 def test_a_rule_that_is_none_is_refused_and_the_others_are_named():

@@ -43,8 +43,8 @@ def test_what_waits_for_a_resource_that_was_stopped_by_hand_is_down_for_it(tmp_p
 def test_a_resource_that_was_stopped_by_hand_and_that_nothing_waits_for_is_no_error(tmp_path):
     configuration = PRIMITIVES.format(db=" meta target-role=Stopped")
     shown = status(resources=WEB.format("Started red") + DB.format("Stopped"))
-    found = [one for one in findings(tmp_path, crm=configuration, status=shown) if one.resource == "db"]
-    assert [(one.severity, one.title) for one in found] == [
+    found = [finding for finding in findings(tmp_path, crm=configuration, status=shown) if finding.resource == "db"]
+    assert [(finding.severity, finding.title) for finding in found] == [
         ("notice", "db is stopped, because target-role of db is Stopped")
     ]
 
@@ -61,7 +61,7 @@ def test_a_ban_that_a_move_left_behind_is_an_error_while_it_keeps_the_resource_d
 ):
     ban = "Location Constraints:\n  Started resource 'web' avoids node 'red' with score INFINITY (id: cli-ban-web-on-red)\n"
     found = findings(tmp_path, constraints=ban, status=status(nodes, WEB.format(web)))
-    [ban] = [one for one in found if one.rule == "start-refused"]
+    [ban] = [finding for finding in found if finding.rule == "start-refused"]
     assert ban.severity == severity
     assert ban.title.startswith(words)
     assert any("--clear" in line for line in ban.remedy)
@@ -78,14 +78,16 @@ def test_a_rule_on_a_ping_attribute_keeps_a_resource_down_when_no_node_reaches_t
     first = findings(tmp_path, crm=configuration, status=shown + attributes.format(0))[0]
     assert first.title == "web is not started: no node reaches the ping target 192.0.2.1"
     other = findings(tmp_path, status=shown + attributes.format(100))
-    assert not any("no node reaches" in one.title for one in other)
+    assert not any("no node reaches" in finding.title for finding in other)
 
 
 def test_standby_is_an_error_once_no_other_node_is_left(tmp_path):
     shown = status("Node red: standby\nOFFLINE: [ blue ]", WEB.format("Stopped"))
     assert findings(tmp_path, status=shown)[0].title == "web is not started: red is in standby and blue is offline"
     shown = status("Node red: standby\nOnline: [ blue ]", WEB.format("Started blue"))
-    assert {one.severity for one in findings(tmp_path, status=shown) if one.rule == "start-refused"} == {"notice"}
+    assert {finding.severity for finding in findings(tmp_path, status=shown) if finding.rule == "start-refused"} == {
+        "notice"
+    }
 
 
 def test_a_cluster_that_was_stopped_on_every_node_runs_nothing(tmp_path):
@@ -127,7 +129,7 @@ def test_a_service_that_died_in_maintenance_is_dead_whatever_the_status_shows(tm
     (node / "crm_mon.txt").write_text(status(resources=WEB.format("Started red (unmanaged)")))
     (node / "crm_configure.txt").write_text(PRIMITIVES.format(db="") + "property maintenance-mode=true\n")
     (node / "sysstats.txt").write_text(f"$ ps axww\n    PID USER     COMMAND\n    812 root     {process}\n")
-    [maintenance] = [one for one in diagnosed(tmp_path) if "maintenance" in one.title]
+    [maintenance] = [finding for finding in diagnosed(tmp_path) if "maintenance" in finding.title]
     assert maintenance.severity == severity
     assert ("web on red is not running" in maintenance.title) == (severity == "error")
 
@@ -172,7 +174,7 @@ NOT_RUNNING = {
 @pytest.mark.parametrize("answer", NOT_RUNNING.values(), ids=NOT_RUNNING)
 def test_a_status_command_without_an_answer_shows_that_the_cluster_does_not_run_there(tmp_path, answer):
     found = findings(tmp_path, status=answer)
-    assert [(one.severity, one.title) for one in found] == [
+    assert [(finding.severity, finding.title) for finding in found] == [
         ("error", "The cluster does not run on the node that was asked")
     ]
     assert found[0].evidence[0].text == answer.partition("\n")[0]
@@ -180,7 +182,7 @@ def test_a_status_command_without_an_answer_shows_that_the_cluster_does_not_run_
 
 def test_one_node_without_a_cluster_is_no_outage_where_another_shows_its_state(tmp_path):
     found = findings(tmp_path, one=NOT_RUNNING["pcs"], other=status(resources=WEB.format("Started red")))
-    assert [one.title for one in found if one.severity == "error"] == []
+    assert [finding.title for finding in found if finding.severity == "error"] == []
 
 
 def test_votes_that_are_missing_are_counted(tmp_path):

@@ -73,7 +73,7 @@ def test_a_title_holds_for_all_nodes_and_every_name_in_a_sentence_reads(row):
 
 
 def sentences(row):
-    return [one for one in (*row.remedy, *row.verify) if isinstance(one, str) and not one.startswith("$ ")]
+    return [step for step in (*row.remedy, *row.verify) if isinstance(step, str) and not step.startswith("$ ")]
 
 
 def test_the_words_of_an_agent_that_nothing_names_prove_nothing():
@@ -240,7 +240,7 @@ def test_no_single_line_that_is_lost_makes_a_wrong_cause(case):
     whole = diagnosed_copy(case)
     known = symptoms_of(whole) | {None} | (SBD if case.parent.name.startswith("sbd-") else set())
     for line, sure in without_one_line(case, whole):
-        wrong = {one.symptom for one in sure} - known
+        wrong = {finding.symptom for finding in sure} - known
         assert wrong == set(), f"without {line.file}:{line.line}: {line.text}"
 
 

@@ -46,7 +46,7 @@ def steps_of(finding):
 
 def test_the_process_that_has_the_port_is_named_as_the_one_to_stop():
     with copied(HELD) as folder:
-        [finding] = [one for one in diagnosed(folder) if one.symptom == "httpd-port-taken"]
+        [finding] = [finding for finding in diagnosed(folder) if finding.symptom == "httpd-port-taken"]
     assert finding.cause.startswith("python3 (pid 582) still used the port")
     assert "Another process" not in finding.cause
     assert steps_of(finding)[0].startswith("Stop python3 (pid 582) on node02")
@@ -56,7 +56,7 @@ def test_a_process_that_is_most_likely_the_service_itself_is_not_to_be_stopped()
     """The service was started again after its failure, so what listens now is the service."""
     with copied(HELD) as folder:
         status(folder, ONLINE, "Started node02")
-        [finding] = [one for one in diagnosed(folder) if one.symptom == "httpd-port-taken"]
+        [finding] = [finding for finding in diagnosed(folder) if finding.symptom == "httpd-port-taken"]
     assert "582" not in "".join([finding.title, finding.cause, *finding.remedy])
 
 
@@ -75,7 +75,11 @@ def test_a_failure_beside_a_running_service_says_where_it_runs_and_that_no_other
 
 def test_a_third_node_can_take_over(tmp_path):
     nodes = "Online: [ node01 node02 node03 ]"
-    [finding] = [one for one in diagnosed(status(tmp_path / "in", nodes, "Started node01")) if one.severity == "error"]
+    [finding] = [
+        finding
+        for finding in diagnosed(status(tmp_path / "in", nodes, "Started node01"))
+        if finding.severity == "error"
+    ]
     assert "no other node" not in finding.cause
 
 

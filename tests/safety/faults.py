@@ -367,8 +367,8 @@ def main():
         finds = runs = 0
         for trial in trials(here, options.commands, options.each, options.only):
             runs, finds = runs + sum(trial.runs.values()), finds + len(trial.finds)
-            told = ", ".join(f"{call} {count}" for call, count in trial.runs.most_common())
-            print(f"{trial.name}: {sum(trial.runs.values())} runs, {len(trial.finds)} finds: {told}", flush=True)  # noqa: T201 - a program
+            counts = ", ".join(f"{call} {count}" for call, count in trial.runs.most_common())
+            print(f"{trial.name}: {sum(trial.runs.values())} runs, {len(trial.finds)} finds: {counts}", flush=True)  # noqa: T201 - a program
             print(*trial.finds[:20], sep="\n", flush=True)  # noqa: T201
         print(f"{runs} runs, {finds} finds")  # noqa: T201
         sys.exit(bool(finds))

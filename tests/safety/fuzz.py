@@ -55,8 +55,8 @@ class State:
     def of(cls, path, seed):
         if path is None or not path.exists():
             return cls(seed)
-        told = json.loads(path.read_text())
-        return cls(**told | {"by_kind": Counter(told["by_kind"])})
+        saved = json.loads(path.read_text())
+        return cls(**saved | {"by_kind": Counter(saved["by_kind"])})
 
     def save(self, path):
         self.peak_mb = max(self.peak_mb, resource.getrusage(resource.RUSAGE_SELF).ru_maxrss >> 10)
@@ -98,9 +98,9 @@ def run_one(state):
     try:
         took = once(target, data)
     except (Exception, Hang):  # noqa: BLE001 - whatever it is, it is a find
-        told = traceback.format_exc()[-1500:]
-        state.finds.append({"kind": kind, "input": state.inputs, "told": told})
-        print(f"{kind}, input {state.inputs}:\n{told}", flush=True)  # noqa: T201 - a program
+        trace = traceback.format_exc()[-1500:]
+        state.finds.append({"kind": kind, "input": state.inputs, "told": trace})
+        print(f"{kind}, input {state.inputs}:\n{trace}", flush=True)  # noqa: T201 - a program
     else:
         if took > state.slowest.get(kind, (0, 0))[0]:
             state.slowest[kind] = (round(took, 4), state.inputs)
@@ -123,8 +123,8 @@ def run(state, inputs, path, seconds):
 
 def main():
     faulthandler.enable()
-    for one in (signal.SIGPROF, signal.SIGALRM):
-        signal.signal(one, hang)
+    for number in (signal.SIGPROF, signal.SIGALRM):
+        signal.signal(number, hang)
     asked = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     asked.add_argument("inputs", type=int, nargs="?", default=0)
     asked.add_argument("--seed", type=int, default=0)

@@ -178,14 +178,14 @@ def report(data, folder):
     try:
         with read_incident([str(folder / "ha-log")], UTC, lambda _: None) as (incident, _):
             built = build_report(incident, findings_of(incident), version="0")
-            told = (page.render(built), json_report.render(built), markdown.render(built), csv_report.render(incident.event_rows),
+            outputs = (page.render(built), json_report.render(built), markdown.render(built), csv_report.render(incident.event_rows),
                     "\n".join(terminal.lines(built, colour=False, encoding="utf-8")))  # fmt: skip
     except UserError:
         return
-    for one in told:
-        assert "\x1b" not in one
-        one.encode()
-    json.loads(told[1])
+    for output in outputs:
+        assert "\x1b" not in output
+        output.encode()
+    json.loads(outputs[1])
 
 
 @in_folder
@@ -219,8 +219,8 @@ def answer(data):
         os.close(writing)
         wire = stream.Wire(reading)
         greeting, begun = stream.greeting(wire, 1)
-        for one in stream.arrivals(stream.Frames(wire, greeting.compressor, begun, 1)):
-            one.read(1 << 16)
+        for arrival in stream.arrivals(stream.Frames(wire, greeting.compressor, begun, 1)):
+            arrival.read(1 << 16)
     except (stream.Garbled, stream.Stalled, stream.TooMuch):
         pass
     finally:
@@ -237,9 +237,9 @@ def manifest(data, folder):
 def _manifest():
     item = {"name": "x", "status": "ok", "bytes": 1, "redacted": {"passwd": 1}}
     node = {"name": "node01", "state": "complete", "items": [item]}
-    told = {"schema": bundle.SCHEMA, "generator": {"version": "1"}, "created": "2026-11-23T00:00:00+00:00", "cluster": None,
+    manifest = {"schema": bundle.SCHEMA, "generator": {"version": "1"}, "created": "2026-11-23T00:00:00+00:00", "cluster": None,
             "window": {"from": "2026-11-23T00:00:00+00:00", "to": "2026-11-23T01:00:00+00:00"}, "asked": {}, "nodes": [node]}  # fmt: skip
-    return json.dumps(told).encode()
+    return json.dumps(manifest).encode()
 
 
 def mask(data):

@@ -30,14 +30,14 @@ def seeds():
         for path in sorted(files)
         if path.is_file() and path.suffix not in (".py", ".pyc", ".bz2")
     }
-    return tuple(sorted(one for one in texts if one)) + tuple(_logs())
+    return tuple(sorted(text for text in texts if text)) + tuple(_logs())
 
 
 def _logs():
     examples = [row.example.encode() for row in rows_of(parsers.messages, "PATTERNS")]
     for header in HEADERS:
         for begin in range(0, len(examples), LINES_AT_ONCE):
-            yield b"".join(header + one + b"\n" for one in examples[begin : begin + LINES_AT_ONCE])
+            yield b"".join(header + example + b"\n" for example in examples[begin : begin + LINES_AT_ONCE])
 
 
 def mangled(chance, data, others):

@@ -14,7 +14,7 @@ def check(folder):
         path = folder / name
         if ".tar." in name:
             with tarfile.open(path) as tar:
-                assert len([tar.extractfile(one).read() for one in tar if one.isfile()]) > 1
+                assert len([tar.extractfile(member).read() for member in tar if member.isfile()]) > 1
         elif name.endswith(".html"):
             assert path.read_text().rstrip().endswith("</html>")
         elif (path / "fleet.json").exists():

@@ -121,7 +121,7 @@ def of_look(seeded, kind, look):
         return seeded.new(kind, HEX, 32)
     if not look:
         return seeded.new(kind)
-    plain = re.sub(r"[#?]", lambda one: seeded.chance.choice(WORD if one[0] == "#" else HEX), look)
+    plain = re.sub(r"[#?]", lambda mark: seeded.chance.choice(WORD if mark[0] == "#" else HEX), look)
     return seeded.new(kind, plain=plain)
 
 
@@ -169,12 +169,15 @@ def make(folder):
     seeded.secrets += [("authkey", base64.b64encode(key).decode()), ("keytab", keytab.hex())]
     seeded.write(
         f"{SUPPORT}/messages.txt",
-        key_in_log(seeded) + seeded.logged(*(one for kind, one in seeded.secrets if kind in ("authkey", "keytab"))),
+        key_in_log(seeded)
+        + seeded.logged(*(secret for kind, secret in seeded.secrets if kind in ("authkey", "keytab"))),
     )
     seeded.write(f"{SUPPORT}/journal.zst.txt", every_copy(seeded))
     seeded.write(f"{SOS}/var/log/messages-20261122.gz", every_copy(seeded), gzip.compress)
-    seeded.write(f"{SUPPORT}/wide.txt", "".join(f"{one}\r\n" for _, one in seeded.secrets[:20]).encode("utf-16-le"))
-    seeded.write(f"{SUPPORT}/inner.tbz", packed(f"{one}\n" for _, one in seeded.secrets if len(one) < 200))
+    seeded.write(
+        f"{SUPPORT}/wide.txt", "".join(f"{secret}\r\n" for _, secret in seeded.secrets[:20]).encode("utf-16-le")
+    )
+    seeded.write(f"{SUPPORT}/inner.tbz", packed(f"{secret}\n" for _, secret in seeded.secrets if len(secret) < 200))
     return seeded
 
 

@@ -40,7 +40,7 @@ def test_a_bundle_with_such_a_snapshot_has_its_report(bundle, tmp_path):
 
 def test_very_many_names_are_listed_in_part():
     """Each text holds those before it: all of 60,000 took 23 GB."""
-    told = listed(f"node{number:05}" for number in range(60_000))
-    assert told.startswith("node00000, node00001, ")
-    assert told.endswith(f" and {60_000 - MOST_LISTED:,} more")
+    status = listed(f"node{number:05}" for number in range(60_000))
+    assert status.startswith("node00000, node00001, ")
+    assert status.endswith(f" and {60_000 - MOST_LISTED:,} more")
     assert listed(map(str, range(MOST_LISTED))).endswith("98 and 99")

@@ -200,7 +200,7 @@ def test_a_log_that_shrinks_while_it_is_read_is_no_error(here):
 @pytest.mark.parametrize("name", ["redact", "collect"])
 def test_a_closed_standard_output_does_no_harm_to_what_is_written(here, name):
     environment = os.environ | {"PYTHONPATH": str(ROOT), "PATH": f"{here / 'bin'}:{os.environ['PATH']}"}
-    words = [str(one) for one in command_of(name, here) if one != "-q"]
+    words = [str(word) for word in command_of(name, here) if word != "-q"]
     subprocess.run(
         ["sh", "-c", 'exec "$@" >&-', "sh", sys.executable, "-c", RUN, *words],
         check=False, cwd=here / "disk", env=environment, stderr=subprocess.PIPE, timeout=600,

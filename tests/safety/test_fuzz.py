@@ -35,6 +35,6 @@ def test_a_run_goes_on_where_it_ended(tmp_path):
     fuzz.run(whole, 60, None, float("inf"))
     fuzz.run(fuzz.State(seed=5), 25, path, float("inf"))
     fuzz.run(fuzz.State.of(path, 5), 60, path, float("inf"))
-    told = fuzz.State.of(path, 5)
-    assert (told.inputs, told.by_kind) == (60, whole.by_kind)
-    assert told.finds == []
+    state = fuzz.State.of(path, 5)
+    assert (state.inputs, state.by_kind) == (60, whole.by_kind)
+    assert state.finds == []

@@ -28,7 +28,7 @@ def tar_of(*members):
 def by_hand(name=b"x", size=b"00000000000", kind=b"0", data=b""):
     """Return a member with a header that no library would write."""
     header = bytearray(512)
-    for place, told in (
+    for place, field in (
         (0, name),
         (100, b"0000644\0"),
         (124, size),
@@ -36,13 +36,13 @@ def by_hand(name=b"x", size=b"00000000000", kind=b"0", data=b""):
         (156, kind),
         (257, b"ustar\x0000"),
     ):
-        header[place : place + len(told)] = told
+        header[place : place + len(field)] = field
     header[148:156] = b"%06o\0 " % sum(header)
     return bytes(header) + data + bytes(-len(data) % 512)
 
 
-def sparse(**told):
-    return member("GNUSparseFile.0/x", b"1\n0\n10\n".ljust(512, b"\0"), pax_headers={f"GNU.sparse.{key}": one for key, one in told.items()})  # fmt: skip
+def sparse(**headers):
+    return member("GNUSparseFile.0/x", b"1\n0\n10\n".ljust(512, b"\0"), pax_headers={f"GNU.sparse.{key}": value for key, value in headers.items()})  # fmt: skip
 
 
 def swapped():
@@ -129,11 +129,11 @@ def test_an_archive_that_cannot_be_read_on_is_never_taken_for_whole(opened, data
 def test_what_is_outside_is_not_even_looked_at(tmp_path):
     """A link to where an automounter or a dead NFS server is would hold up whoever looks."""
     os.mkfifo(tmp_path / "outside")
-    told = tmp_path / "outside"
-    before = told.stat().st_atime_ns
+    outside = tmp_path / "outside"
+    before = outside.stat().st_atime_ns
     (tmp_path / "archive").write_bytes(tar_of(link("a", "../outside/x/y")))
     done = unpack(tmp_path / "archive", tmp_path / "into", Limits())
     assert [refusal.why for refusal in done.refused] == [
         "it is a link to ../outside/x/y, which leads out of the archive"
     ]
-    assert told.stat().st_atime_ns == before
+    assert outside.stat().st_atime_ns == before

@@ -134,10 +134,10 @@ def test_there_are_forty_of_them():
 @pytest.mark.parametrize(("members", "said"), HOSTILE.values(), ids=HOSTILE)
 def test_a_hostile_bundle_is_contained_and_named(analyzed, tmp_path, members, said):
     report, output = analyzed(tar_of(*members, member("node02/pacemaker.log", LOG)))
-    assert "r_ip" in {one["resource"] for one in report["failed_operations"]}
-    assert not any(os.path.lexists(one) for one in EVIL)
-    told = json.dumps(report["inputs"]) + output
-    assert said is None or said in told
+    assert "r_ip" in {failure["resource"] for failure in report["failed_operations"]}
+    assert not any(os.path.lexists(place) for place in EVIL)
+    shown = json.dumps(report["inputs"]) + output
+    assert said is None or said in shown
     assert "\x1b" not in output
     for path in (tmp_path / "out").iterdir():
         assert b"\x1b" not in path.read_bytes()

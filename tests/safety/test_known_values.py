@@ -154,7 +154,7 @@ def test_a_binary_file_keeps_its_length():
     st.text(st.characters(exclude_categories=["Cs", "Cc", "Z"]), min_size=8, max_size=40), st.binary(max_size=9)
 )
 def test_any_value_of_a_cib_is_masked_wherever_it_stands(secret, before):
-    hypothesis.assume(len(set(secret)) > 3 and any(one.isalnum() for one in secret) and "*" not in secret)
+    hypothesis.assume(len(set(secret)) > 3 and any(character.isalnum() for character in secret) and "*" not in secret)
     hypothesis.assume(
         not secret.isdigit() and not SYSTEM_PATH.fullmatch(secret.encode())
     )  # the path of a secret is none

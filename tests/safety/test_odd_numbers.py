@@ -53,7 +53,7 @@ def test_a_number_of_many_digits_ends_no_reading(tmp_path, digits):
 def failures(folder, lines):
     (folder / "ha-log").write_text("\n".join(lines) + "\n")
     with read_incident([str(folder / "ha-log")], timezone.utc, lambda _: None) as (incident, _):
-        return [(one.resource, one.operation) for one in incident.failed_operations]
+        return [(failure.resource, failure.operation) for failure in incident.failed_operations]
 
 
 @pytest.mark.parametrize(
@@ -81,5 +81,5 @@ def test_a_report_is_made_of_odd_numbers(tmp_path, line, odd):
     text = "\n".join([RESULT.format(call=12, rc=1), line.format(odd=odd)])
     (tmp_path / "ha-log").write_text(f"{text}\n")
     with read_incident([str(tmp_path / "ha-log")], timezone.utc, lambda _: None) as (incident, _):
-        told = html.render(build_report(incident, findings_of(incident), version="0"))
-    assert "r_ip" in told
+        rendered = html.render(build_report(incident, findings_of(incident), version="0"))
+    assert "r_ip" in rendered

@@ -53,7 +53,7 @@ def test_only_the_user_may_read_what_is_written(here, command, umask):
     assert done.returncode == 0, done.stderr
     made = set(here.iterdir()) - before
     assert made
-    for path in [*made, *(one for root in made for one in root.rglob("*"))]:
+    for path in [*made, *(below for root in made for below in root.rglob("*"))]:
         mode = stat.S_IMODE(path.stat().st_mode)
         assert mode & 0o077 == 0, path
         if umask != 0o777:
@@ -122,7 +122,7 @@ def test_an_archive_does_not_tell_who_made_it(here):
 
     assert CliRunner().invoke(main, ["redact", "bundle", "out.tar.gz"]).exit_code == 0
     with tarfile.open(here / "out.tar.gz") as tar:
-        assert {(one.uid, one.gid, one.uname, one.gname) for one in tar} == {(0, 0, "", "")}
+        assert {(member.uid, member.gid, member.uname, member.gname) for member in tar} == {(0, 0, "", "")}
 
 
 @pytest.mark.parametrize("target", ["nowhere", "file"])

@@ -14,7 +14,7 @@ from collectors.redaction.pseudonymous_addresses import Addresses
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.commands.main import main
 
-PRIVATE = [ipaddress.ip_network(one) for one in ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16")]
+PRIVATE = [ipaddress.ip_network(network) for network in ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16")]
 
 
 def addresses(*boundaries):
@@ -36,7 +36,7 @@ def test_addresses_of_one_network_stay_so(address, other, length):
     assert mapped(found, second) in theirs
     assert mapped(found, network.network_address) == theirs.network_address
     assert mapped(found, network.broadcast_address) == theirs.broadcast_address
-    assert [address in one for one in PRIVATE] == [mapped(found, address) in one for one in PRIVATE]
+    assert [address in network for network in PRIVATE] == [mapped(found, address) in network for network in PRIVATE]
 
 
 @hypothesis.given(st.lists(st.ip_addresses(), unique=True, max_size=8))
@@ -57,10 +57,10 @@ def test_hosts_and_users_are_the_same_everywhere():
     found.learn_users(
         b"sshd[1]: Accepted publickey for tanaka from 10.1.2.9 port 22 ssh2\nsession opened for user root\n"
     )
-    told = found.replaced(
+    replaced = found.replaced(
         b"Nov 23 kyoto-db01 sshd: tanaka on osaka.corp.example.org, fence-kyoto-db01, root, kyoto-db012\n"
     )
-    assert told == b"Nov 23 host1 sshd: user1 on host2.domain1.example, fence-host1, root, kyoto-db012\n"
+    assert replaced == b"Nov 23 host1 sshd: user1 on host2.domain1.example, fence-host1, root, kyoto-db012\n"
 
 
 CAPTURES = ["nic-missing", "split-brain", "stop-block", "fence-fail", "quorum-loss", "nic-none-one", "start-timeout"]
@@ -88,12 +88,12 @@ def test_the_diagnosis_of_a_bundle_with_pseudonyms_is_the_same(lab_captures, tmp
         ("resources", "id"),
         ("timeline", "kind"),
     ):
-        assert [one[key] for one in before[what]] == [one[key] for one in after[what]], what
+        assert [row[key] for row in before[what]] == [row[key] for row in after[what]], what
     pseudonyms = json.loads((tmp_path / "clean.map.json").read_text())
     assert stat.S_IMODE((tmp_path / "clean.map.json").stat().st_mode) == 0o600
     hosts = {pseudonyms["hosts"].get(node["name"], node["name"]) for node in before["nodes"]}
     assert hosts == {node["name"] for node in after["nodes"]}
-    real = re.compile("|".join(rf"(?<![A-Za-z0-9]){re.escape(one)}(?![A-Za-z0-9])" for one in pseudonyms["hosts"]))
+    real = re.compile("|".join(rf"(?<![A-Za-z0-9]){re.escape(host)}(?![A-Za-z0-9])" for host in pseudonyms["hosts"]))
     for path in (tmp_path / "clean").rglob("*"):
         assert not real.search(path.name)
         if path.is_file() and path.suffix != ".bz2":

@@ -32,7 +32,7 @@ def each(request, tmp_path_factory):
 
 
 def run(*arguments, status=(0,)):
-    done = CliRunner().invoke(main, [str(one) for one in arguments])
+    done = CliRunner().invoke(main, [str(argument) for argument in arguments])
     assert done.exit_code in status, done.output + done.stderr
     return done
 
@@ -66,7 +66,7 @@ def test_the_bundle_is_what_it_should_be(each):
     assert len(each.secrets) >= 60
     assert len({kind for kind, _ in each.secrets}) >= 20
     assert len(files) >= 30
-    assert {secret for _, secret in each.secrets} <= {one[1] for one in leaks(each.folder, each.secrets)} | {
+    assert {secret for _, secret in each.secrets} <= {leak[1] for leak in leaks(each.folder, each.secrets)} | {
         secret for kind, secret in each.secrets if kind in ("authkey", "keytab")
     }
 
@@ -82,10 +82,10 @@ def test_redact_leaves_not_one_secret_in_a_folder_or_an_archive_or_a_page(each, 
 
 def test_what_was_masked_is_told_and_never_the_value(bundle, tmp_path):
     run("redact", bundle.folder, tmp_path / "clean")
-    told = json.loads((tmp_path / "clean/redaction.json").read_text())
-    assert {"file": "node01/drbd.conf", "name": "shared-secret", "count": 2} in told["redacted"]
+    manifest = json.loads((tmp_path / "clean/redaction.json").read_text())
+    assert {"file": "node01/drbd.conf", "name": "shared-secret", "count": 2} in manifest["redacted"]
     files = {str(path.relative_to(bundle.folder)) for path in bundle.folder.rglob("*") if path.is_file()}
-    silent = files - {row["file"] for row in told["redacted"]} - {"node01/ha.cf", "node02/crm_report.tar.bz2"}
+    silent = files - {row["file"] for row in manifest["redacted"]} - {"node01/ha.cf", "node02/crm_report.tar.bz2"}
     assert silent == set()
 
 
@@ -98,11 +98,11 @@ def test_what_is_no_secret_stays(bundle, tmp_path):
     assert all(re.match(r"Nov 23 02:01:\d\d node01 app\[\d+\]: ", line) for line in lines)
 
 
-def everything_told(source, out):
+def whole_report(source, out):
     run("analyze", source, "-o", out, "-q", status=(0, 3))
-    told = json.loads((out / "report.json").read_text())
+    report = json.loads((out / "report.json").read_text())
     return {
-        key: told[key]
+        key: report[key]
         for key in (
             "cluster",
             "nodes",
@@ -124,13 +124,13 @@ CAPTURES = ["nic-missing", "fence-fail", "quorum-loss", "stop-block", "split-bra
 @pytest.mark.long
 def test_of_a_clean_bundle_nothing_is_masked_that_the_diagnosis_needs(lab_captures, tmp_path, name):
     run("redact", lab_captures / name, tmp_path / "clean")
-    assert everything_told(lab_captures / name, tmp_path / "a") == everything_told(tmp_path / "clean", tmp_path / "b")
+    assert whole_report(lab_captures / name, tmp_path / "a") == whole_report(tmp_path / "clean", tmp_path / "b")
 
 
 def without_places(rows):
     """Of an archive in a bundle the files may come in another order, and a line then be quoted from another of them."""
     return sorted(
-        json.dumps({key: one[key] for key in one.keys() - {"sources", "evidence"}}, sort_keys=True) for one in rows
+        json.dumps({key: row[key] for key in row.keys() - {"sources", "evidence"}}, sort_keys=True) for row in rows
     )
 
 
@@ -138,13 +138,13 @@ def without_places(rows):
 @pytest.mark.long
 def test_of_strangers_bundles_nothing_is_masked_that_the_diagnosis_needs(corpus, tmp_path):
     """All cases at once: of each folder what it tells, before and after."""
-    for case in sorted(one for one in corpus.iterdir() if one.is_dir()):
+    for case in sorted(path for path in corpus.iterdir() if path.is_dir()):
         done = CliRunner().invoke(main, ["analyze", str(case), "-o", str(tmp_path / "a" / case.name), "-q"])
         if done.exit_code not in (0, 3):
             continue
         run("redact", case, tmp_path / "clean" / case.name, "-q", status=(0, 3))
         before = json.loads((tmp_path / "a" / case.name / "report.json").read_text())
-        after = everything_told(tmp_path / "clean" / case.name, tmp_path / "b" / case.name)
+        after = whole_report(tmp_path / "clean" / case.name, tmp_path / "b" / case.name)
         assert without_places(before["failed_operations"]) == without_places(after["failed_operations"]), case.name
         assert without_places(before["findings"]) == without_places(after["findings"]), case.name
 

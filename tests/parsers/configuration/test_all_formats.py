@@ -283,5 +283,5 @@ def element(parts):
 
 
 @given(ELEMENTS)
-def test_any_cib_can_be_read(told):
-    cib_configuration.read(element(told), "file")
+def test_any_cib_can_be_read(cib_text):
+    cib_configuration.read(element(cib_text), "file")

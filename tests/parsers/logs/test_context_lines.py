@@ -105,10 +105,12 @@ def test_all_around_an_event_of_a_compressed_log_is_there_without_reading_it_aga
     assert len(events) > 100
     for line in events[:: len(events) // 60]:
         expected = [
-            one.text for one in plain.quotes.around(Source("log", line), CONTEXT_LINES, CONTEXT_LINES) if one.text
+            quoted.text
+            for quoted in plain.quotes.around(Source("log", line), CONTEXT_LINES, CONTEXT_LINES)
+            if quoted.text
         ]
         assert [
-            one.text for one in packed.quotes.around(Source("log.gz", line), CONTEXT_LINES, CONTEXT_LINES)
+            quoted.text for quoted in packed.quotes.around(Source("log.gz", line), CONTEXT_LINES, CONTEXT_LINES)
         ] == expected
 
 

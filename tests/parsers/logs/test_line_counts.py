@@ -71,9 +71,9 @@ def test_of_a_big_log_the_count_of_any_time_is_nearly_right(tmp_path):
     truth = truly_before(path, borders)
     counted = counter(borders)
     assert counted == sorted(counted)
-    assert max(abs(one - other) for one, other in zip(counted, truth, strict=True)) < entry.lines / 100
+    assert max(abs(estimate - other) for estimate, other in zip(counted, truth, strict=True)) < entry.lines / 100
     coarse = [[after - before for before, after in pairwise(found[::36])] for found in (counted, truth)]
-    assert sum(abs(one - other) for one, other in zip(*coarse, strict=True)) < entry.lines / 50
+    assert sum(abs(estimate - other) for estimate, other in zip(*coarse, strict=True)) < entry.lines / 50
 
 
 def test_the_lines_of_a_part_that_was_read_alone_are_those_of_the_whole(tmp_path, monkeypatch):
@@ -87,7 +87,9 @@ def test_the_lines_of_a_part_that_was_read_alone_are_those_of_the_whole(tmp_path
     counter, _ = counter_of(path, Window(begin, end))
     borders = [begin, (begin + end) // 2, end]
     truth = truly_before(path, borders)
-    assert max(abs(one - other) for one, other in zip(counter(borders), truth, strict=True)) < entry.lines / 100
+    assert (
+        max(abs(estimate - other) for estimate, other in zip(counter(borders), truth, strict=True)) < entry.lines / 100
+    )
 
 
 def test_a_log_that_is_gone_counts_nothing(tmp_path):

@@ -29,7 +29,7 @@ def found(request):
 
     def candidates(data, anchors=ANCHORS):
         scanner = Scanner(anchors, request.param(anchors))
-        return [one for found in scanner.candidates(blocks_of(io.BytesIO(data).readinto)) for one in found]
+        return [hit for found in scanner.candidates(blocks_of(io.BytesIO(data).readinto)) for hit in found]
 
     return candidates
 
@@ -48,8 +48,8 @@ def test_candidates_have_their_line_numbers(found):
 
 
 def test_an_anchor_hidden_by_one_that_overlaps_it_is_named_too(found):
-    [one] = found(b"Result of start")
-    assert {0, 1} <= set(one.anchors)
+    [hit] = found(b"Result of start")
+    assert {0, 1} <= set(hit.anchors)
 
 
 @FINDERS
@@ -64,7 +64,7 @@ def test_every_line_with_an_anchor_is_found_whatever_the_size_of_the_blocks(find
     file = io.BytesIO(data)
     scanner = Scanner(ANCHORS, find(ANCHORS))
     found = scanner.candidates(blocks_of(lambda view: file.readinto(view[:size])))
-    assert [(one.number, one.text) for of_block in found for one in of_block] == naive(data)
+    assert [(hit.number, hit.text) for of_block in found for hit in of_block] == naive(data)
     assert scanner.lines == data.count(b"\n") + (data[-1:] not in (b"", b"\n"))
 
 
@@ -100,14 +100,14 @@ def test_a_scan_agrees_with_regular_expressions_on_a_long_text(found):
 def test_anchors_that_may_hide_one_another_are_known(words):
     anchors = [word.encode() for word in words]
 
-    def meet(one, other):
-        inside = one in other or other in one
+    def meet(first, other):
+        inside = first in other or other in first
         return inside or any(
-            one[-n:] == other[:n] or other[-n:] == one[:n] for n in range(1, min(len(one), len(other)))
+            first[-n:] == other[:n] or other[-n:] == first[:n] for n in range(1, min(len(first), len(other)))
         )
 
     assert anchor_search.overlaps(anchors) == [
-        frozenset(number for number, other in enumerate(anchors) if meet(one, other)) for one in anchors
+        frozenset(number for number, other in enumerate(anchors) if meet(anchor, other)) for anchor in anchors
     ]
 
 

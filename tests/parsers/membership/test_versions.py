@@ -69,7 +69,7 @@ def test_hb_reports_sysinfo_is_read():
         "heartbeat 3.0.5-1.1.el5 - CentOS x86_64\n\n#####System info:\nPlatform: Linux\nKernel release: 2.6.18-274.el5\n"
         "Architecture: x86_64\nDistribution: CentOS release 5.7 (Final)\n"
     )
-    assert {name: one.version for name, one in facts.packages.items()} == {
+    assert {name: version.version for name, version in facts.packages.items()} == {
         "pacemaker": "1.0.12",
         "cluster-glue": "1.0.9",
         "heartbeat": "3.0.5-1.1.el5",
@@ -130,5 +130,5 @@ ANY_LINE = st.one_of(
 @given(st.lists(ANY_LINE, max_size=20))
 def test_any_text_can_be_read(lines):
     facts = versions.read(lines, "file")
-    found = [*facts.packages.values(), *(one for one in (facts.distribution, facts.kernel) if one)]
-    assert all(one.version and 0 < one.source.line <= len(lines) for one in found)
+    found = [*facts.packages.values(), *(version for version in (facts.distribution, facts.kernel) if version)]
+    assert all(version.version and 0 < version.source.line <= len(lines) for version in found)

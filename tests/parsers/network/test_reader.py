@@ -179,10 +179,10 @@ eth0: flags=4163<UP,BROADCAST,RUNNING,MULTICAST>  mtu 1500
 @pytest.mark.parametrize("text", TRANSLATED.values(), ids=TRANSLATED)
 def test_ifconfig_tells_the_same_in_other_languages(text):
     facts = read(text)
-    assert [(one.name, one.up, one.mac, one.mtu) for one in facts.interfaces] == [
+    assert [(card.name, card.up, card.mac, card.mtu) for card in facts.interfaces] == [
         ("eth0", True, "00:16:3e:39:91:00", 1500)
     ]
-    assert [(one.address, one.prefix, one.scope) for one in facts.addresses] == [
+    assert [(address.address, address.prefix, address.scope) for address in facts.addresses] == [
         ("192.168.28.121", 24, None),
         ("fe80::216:3eff:fe39:9100", 64, "link"),
     ]

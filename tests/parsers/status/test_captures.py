@@ -202,8 +202,8 @@ def test_text_xml_and_cib_of_one_moment_tell_the_same(case):
         agents = {name: {configured.agents[name]} for name in configured.agents}
         for found in snapshots_below(path.parent, "crm_mon*").values():
             executions, expected = (
-                {tuple(getattr(each, name) for name in EXECUTION[:-1]) for each in one.operations}
-                for one in (found, configured)
+                {tuple(getattr(each, name) for name in EXECUTION[:-1]) for each in snapshot.operations}
+                for snapshot in (found, configured)
             )
             assert executions == expected
             assert found.cluster.dc == configured.cluster.dc
