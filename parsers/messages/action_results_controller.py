@@ -156,7 +156,8 @@ PATTERNS = (
         kind="operation-result",
         era="run by hand, 2.1 - 3.0",
         anchor="Operation ",
-        regex=rf"{_BY_HAND} returned {_FAILURE}(?P<rc>\d+) \((?P<rc_text>[^:()]+(?: \(failed\))?)(?:: (?P<reason>.*))?\)\s*$",
+        regex=rf"{_BY_HAND} returned {_FAILURE}(?P<rc>\d+) \((?P<rc_text>[^:()]+(?: \(failed\))?)"
+        r"(?:: (?P<reason>.{0,1000}))?\)\s*$",
         example="Operation start for r_ip (ocf:heartbeat:IPaddr2) returned 1 (error: [findif] failed)",
         expect={"operation": "start", "resource": "r_ip", "rc": "1", "rc_text": "error", "reason": "[findif] failed"},
     ),

@@ -30,7 +30,7 @@ PATTERNS = (
         kind="process-signalled",
         era="resource-agents 4.11 and later, many processes",
         anchor="sent signal ",
-        regex=r"^\s*sent signal (?P<reason>[A-Z0-9]+) to \d+ processes \[\s*(?P<value>[^\]]*\d)\s*\]",
+        regex=r"^\s*sent signal (?P<reason>[A-Z0-9]+) to \d+ processes \[\s*(?!\s)(?P<value>[^\]]*\d)\s*\]",
         example="sent signal TERM to 3 processes [2107 3036 4100 ]",
         expect={"reason": "TERM", "value": "2107 3036 4100"},
     ),

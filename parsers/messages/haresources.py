@@ -35,7 +35,7 @@ PATTERNS = (
         kind="resource-script",
         era="Heartbeat 1 - 3, haresources",
         anchor="/resource.d",
-        regex=r"Running \S*resource\.d/(?P<value>\S.*?)\s+(?P<operation>start|stop|status)\s*$",
+        regex=r"Running \S*resource\.d/(?P<value>\S.{0,1000}?)(?<!\s)\s+(?P<operation>start|stop|status)\s*$",
         example="Running /etc/ha.d/resource.d/IPaddr2 10.100.10.80/24/eth0 start",
         expect={"value": "IPaddr2 10.100.10.80/24/eth0", "operation": "start"},
     ),

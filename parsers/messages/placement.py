@@ -68,7 +68,7 @@ PATTERNS = (
         kind="active-twice",
         era="1.0 - 2.0",
         anchor="active on ",
-        regex=r"Resource (?P<resource>\S+) (?:\(?[^)]*\)? ?)?(?:appears to be|is|might be) active on (?P<value>\d+) nodes",
+        regex=r"Resource (?P<resource>\S+) (?:\(?[^)]{0,300}\)? ?)?(?:appears to be|is|might be) active on (?P<value>\d+) nodes",
         example="native_add_running: Resource ocf::IPaddr2:r_ip appears to be active on 2 nodes.",
         expect={"resource": "ocf::IPaddr2:r_ip", "value": "2"},
     ),

@@ -47,7 +47,7 @@ def test_no_row_takes_long_for_a_crafted_line(filler):
         (row.kind, row.regex): text_of(60)
         for row in PATTERNS
         for text_of in crafted(row, filler)
-        if holds_up(row.match, text_of, SIZE, above=0.25)
+        if holds_up(row.match, text_of, SIZE, above=0.04)
     }
     assert slow == {}
 

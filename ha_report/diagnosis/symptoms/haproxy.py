@@ -33,7 +33,7 @@ SYMPTOMS = (
     Symptom(
         id="haproxy-config-error",
         agents=HAPROXY,
-        says=r"parsing \[(?P<config>[^:\]]+):(?P<line>\d+)\] ?: ?(?P<problem>.{0,200})|Fatal errors found in configuration"
+        says=r"parsing \[(?P<config>[^:\]]{1,300}):(?P<line>\d+)\] ?: ?(?P<problem>.{0,200})|Fatal errors found in configuration"
         r"|Error\(s\) found in configuration file ?: ?(?P<config_2>\S+)",
         title="HAProxy does not accept its configuration {config|}: {problem|see its log}",
         cause="HAProxy reads its whole configuration before it starts. It refuses unknown settings, missing"
