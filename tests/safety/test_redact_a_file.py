@@ -26,13 +26,14 @@ def redact(*words):
 
 @pytest.mark.parametrize("packed", [bytes, gzip.compress, lzma.compress], ids=["plain", "gzip", "xz"])
 def test_a_file_is_cleaned_and_packed_as_it_was(here, packed):
-    (here / "ha-log").write_bytes(packed(LOG))
+    original = packed(LOG)  # once: gzip writes the time into it
+    (here / "ha-log").write_bytes(original)
     done = redact("ha-log", "clean")
     assert (done.exit_code, done.output) == (0, "Wrote clean: 2 secrets masked in 1 files.\n")
     unpacked = {bytes: bytes, gzip.compress: gzip.decompress, lzma.compress: lzma.decompress}[packed]
     assert unpacked((here / "clean").read_bytes()) == CLEAN
     assert (here / "clean").stat().st_mode & 0o777 == 0o600
-    assert (here / "ha-log").read_bytes() == packed(LOG)
+    assert (here / "ha-log").read_bytes() == original
 
 
 def test_it_goes_into_an_archive_where_that_is_asked_for(here):
