@@ -6,8 +6,12 @@ BIN := $(VENV)/bin
 PIP := $(BIN)/python -m pip install --quiet --disable-pip-version-check
 VERSION := $(shell $(PYTHON) -c 'import sys; print("%d.%d" % sys.version_info[:2])')
 # One stamp a Python version: another PYTHON makes the environment anew, a changed pyproject.toml updates it.
+EMPTY := $(VENV)/.python-$(VERSION)
 PROGRAM := $(VENV)/.program-$(VERSION)
 TOOLS := $(VENV)/.tools-$(VERSION)
+
+# Python would compile every module anew each time that a test starts the program.
+unexport PYTHONDONTWRITEBYTECODE
 
 QUICK := not long and not cluster and not browser
 # The tests of a cluster mostly wait, so all of them together have a process more than there are cores.
@@ -42,17 +46,22 @@ help:
 
 venv: $(TOOLS)
 
-$(PROGRAM): pyproject.toml
+$(EMPTY):
 	@echo 'Setting up $(VENV) with Python $(VERSION) ...'
-	@test -e $@ || $(PYTHON) -m venv --clear $(VENV)
+	@$(PYTHON) -m venv --clear $(VENV)
+	@touch $@
+
+$(PROGRAM): pyproject.toml $(EMPTY)
 	@$(PIP) --editable '.[fast]'
 	@touch $@
 
-# Little of Dask and pyarrow is ever imported, and compiling all of them takes longer than installing them.
-$(TOOLS): $(PROGRAM)
+# uv takes a sixth of pip's time for these, but reads none of pip's settings: where they name a registry, or uv fails, pip does it.
+$(TOOLS): pyproject.toml $(EMPTY)
 	@echo 'Adding the tools of development ...'
-	@$(PIP) --no-compile --editable '.[dev]'
-	@touch $@
+	@{ ! $(BIN)/python -m pip config list | grep -qE '\.(index-url|no-index)=' && $(PIP) uv \
+	    && $(BIN)/uv pip install --quiet --python $(BIN)/python --editable '.[dev]'; } \
+	    || $(PIP) --no-compile --editable '.[dev]'
+	@touch $(PROGRAM) $@
 
 demo: $(PROGRAM)
 	@$(BIN)/ha-report demo --force ha-report-demo
@@ -105,7 +114,7 @@ locked:
 	@$(PYTHON) -m venv --clear $(VENV)
 	@$(PIP) --require-hashes --requirement requirements-dev.txt
 	@$(PIP) --no-deps --no-build-isolation --editable .
-	@touch $(PROGRAM) $(TOOLS)
+	@touch $(EMPTY) $(PROGRAM) $(TOOLS)
 
 lock: $(TOOLS)
 	@echo '# All that development and CI use, with hashes, for Python 3.10 to 3.14.  Made anew by `make lock`.' >requirements-dev.txt
