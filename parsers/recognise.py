@@ -17,10 +17,9 @@ from parsers.network.ifconfig import OLD_HEADS
 MANIFEST = "manifest"  # of ha-report's own bundles
 HEAD = 1 << 16  # bytes at the beginning of a file that are searched
 
-_HOLE = re.compile(
-    rb"(?<=\n)\0{64,}"
-)  # a crash, or a log that was cut while a program wrote it, leaves one between lines
-_BINARY = re.compile(rb"[\x00-\x07\x0e-\x1a\x1c-\x1f]")
+# A crash, or a log that was cut while a program wrote it, leaves NULs between lines.
+_HOLE = re.compile(rb"\n\0{64,}")
+_CONTROL_BYTES = bytes([*range(0x01, 0x08), *range(0x0E, 0x1B), *range(0x1C, 0x20)])
 _MOSTLY_TEXT = 0.02  # share of control characters up to which a file is text: a crash may leave NULs in a log
 
 
@@ -165,10 +164,9 @@ def is_own_page(head: bytes) -> bool:
 
 def is_binary(head: bytes) -> bool:
     """Return whether `head` is not text."""
-    text = _HOLE.sub(b"", head)
-    return (
-        len(_BINARY.findall(text.replace(b"\0", b""))) > len(text) * _MOSTLY_TEXT or text.count(b"\0") > len(text) // 2
-    )
+    text = _HOLE.sub(b"\n", head)
+    controls = len(text) - len(text.translate(None, _CONTROL_BYTES))
+    return controls > len(text) * _MOSTLY_TEXT or text.count(b"\0") > len(text) // 2
 
 
 def xml_format(head: str) -> str | None:

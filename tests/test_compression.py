@@ -18,7 +18,7 @@ from parsers.text.file_head import read_beginning
 PACK = {
     "gzip": gzip.compress,
     "bzip2": partial(bz2.compress, compresslevel=1),
-    "xz": lzma.compress,
+    "xz": partial(lzma.compress, preset=0),
     "zstd": zstd.compress,
 }
 FAST = {"gzip": "isal", "bzip2": "indexed_bzip2", "xz": "lzma_mt"}  # which module reads them fast

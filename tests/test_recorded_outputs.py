@@ -46,7 +46,7 @@ diff lost quiet
 diff nic nic
 rules disk-full
 rules drbd-split-brain
-fleet index nic heartbeat fenced lost --into index -q
+fleet index nic heartbeat fenced lost --into index --processes 1 -q
 fleet query index by-cluster
 fleet query index by-agent
 fleet query index by-version --format csv

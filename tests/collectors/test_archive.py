@@ -27,7 +27,7 @@ COMPRESSIONS = {
     "none": lambda data: data,
     "gzip": gzip.compress,
     "bzip2": bz2.compress,
-    "xz": lzma.compress,
+    "xz": lambda data: lzma.compress(data, preset=0),
     "zstd": zstd.compress,
     "two-gzip-parts": lambda data: gzip.compress(data[:700]) + gzip.compress(data[700:]),
     "two-zstd-frames": lambda data: zstd.compress(data[:700]) + zstd.compress(data[700:]),

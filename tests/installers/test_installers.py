@@ -14,6 +14,7 @@ ROOT = Path(__file__).resolve().parents[2]
 PYTHON = Path(sys.base_exec_prefix, "bin")  # without the packages of this environment
 # Registries and certificates that the user has set count in a clean environment, too.
 FOR_PIP = {name: value for name, value in os.environ.items() if name.startswith("PIP_") or name.endswith("_CERT_FILE")}
+NOT_COMPILED = {"PIP_COMPILE": "no"}  # pandas, which no report needs, would take half a minute
 
 
 def run(*command, cwd=None, environment=None):
@@ -86,7 +87,7 @@ def test_pipx_installs_from_the_address_of_a_repository(repository, clean, tmp_p
     places = {"PIPX_HOME": str(tmp_path / "pipx"), "PIPX_BIN_DIR": str(tmp_path / "bin")}
     address = f"git+{repository.as_uri()}"
     run(sys.executable, "-m", "pipx", "install", "--python", PYTHON / "python3", address,
-        environment=clean | FOR_PIP | places)  # fmt: skip
+        environment=clean | FOR_PIP | places | NOT_COMPILED)  # fmt: skip
     check_program([tmp_path / "bin/ha-report"], tmp_path, clean)
     fleet = [tmp_path / "bin/ha-report", "fleet", "index", tmp_path / "given", "--into", tmp_path / "index"]
     refused = subprocess.run(fleet, check=False, capture_output=True, text=True, env=clean)

@@ -5,6 +5,7 @@ import gzip
 import hashlib
 import lzma
 from contextlib import nullcontext
+from functools import partial
 
 import pytest
 
@@ -15,7 +16,12 @@ from parsers.logs.scan import BLOCK
 
 TEXT = b"".join(b"%d line %s\n" % (number, b"x" * (number % 97)) for number in range(60_000))
 NOISE = b"".join(hashlib.sha512(b"%d" % number).digest() for number in range(50_000))  # cannot be packed
-PACK = {"gzip": gzip.compress, "bzip2": bz2.compress, "xz": lzma.compress, "zstd": zstd.compress}
+PACK = {
+    "gzip": partial(gzip.compress, compresslevel=1),
+    "bzip2": bz2.compress,
+    "xz": partial(lzma.compress, preset=0),
+    "zstd": zstd.compress,
+}
 
 
 @pytest.fixture(scope="module", params=PACK)
