@@ -41,7 +41,8 @@ def products(repository, tmp_path_factory):
     """A folder with what the makefile builds; all of it shares one build."""
     folder = tmp_path_factory.mktemp("products")
     wanted = ["wheelhouse", "pyz", "deb", *(["rpm"] if shutil.which("rpmbuild") else [])]
-    run(sys.executable, "-m", "installers.build", "--into", folder, *wanted, cwd=repository)
+    run(sys.executable, "-m", "installers.build", "--into", folder, *wanted, cwd=repository,
+        environment=os.environ | {"DPKG_DEB_COMPRESSOR_LEVEL": "0"})  # fmt: skip
     return folder
 
 

@@ -3,6 +3,8 @@
 import re
 from typing import NamedTuple
 
+from ha_report.diagnosis.advice import Command
+
 # Each starts, mounts, activates, promotes, repairs or moves something that the cluster may run at the same moment.
 BESIDE_THE_CLUSTER = re.compile(
     r"""--force-(?:start|stop|promote|demote)\b
@@ -70,3 +72,13 @@ def is_done_while_stopped(lines, number):
     stopped = [place for place, line in enumerate(lines[:number]) if STOPPED.search(line)]
     verified = any(VERIFIED.search(line) for line in lines[stopped[-1] : number]) if stopped else False
     return verified and any(RUNS_AGAIN.search(line) for line in lines[number:])
+
+
+def harms_of_report(incident, findings):
+    """Return what does harm in the findings on an incident, and the commands that do not come from `advice`."""
+    online = {node.name for node in incident.nodes if node.state == "online"}
+    lines = [line for finding in findings for line in (*finding.remedy, *finding.verify)]
+    return [
+        *(harm for finding in findings for harm in harms_of(finding, online)),
+        *(Harm(line, "it is free text") for line in lines if line.startswith("$ ") and not isinstance(line, Command)),
+    ]

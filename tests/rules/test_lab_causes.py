@@ -2,11 +2,13 @@
 
 import re
 from pathlib import Path
+from typing import NamedTuple
 
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
 from tests.rules.incidents import copied, diagnosed, errors, incident_of
+from tests.rules.safe_commands import harms_of_report
 
 pytestmark = pytest.mark.long
 LAB = Path(__file__).resolve().parents[3] / "shared" / "lab"
@@ -78,13 +80,20 @@ def name_of(case):
     return f"{case.parent.name}/{case.name}" if case.parent.name != "captures" else case.name
 
 
+class Diagnosis(NamedTuple):
+    case: Path
+    findings: list
+    lines: dict  # that the findings quote, as they stand in the files
+    harms: list
+
+
 @pytest.fixture(scope="module", params=captures() or [None], ids=lambda case: name_of(case) if case else "none")
 def diagnosis(request):
-    """A capture, its findings, and the lines that they quote as they stand in its files."""
+    """A capture, read once for all tests."""
     if request.param is None:
         pytest.skip("the lab's captures are no part of the project; its developers have them beside the checkout")
-    with copied(request.param) as folder:
-        findings = diagnosed(folder)
+    with copied(request.param) as folder, incident_of(folder) as incident:
+        findings = findings_of(incident)
         lines = {
             (quoted.file, quoted.line): (folder / quoted.file)
             .read_bytes()
@@ -94,24 +103,24 @@ def diagnosis(request):
             for quoted in finding.evidence
             if not quoted.file.endswith(".bz2")
         }
-    return request.param, findings, lines
+        return Diagnosis(request.param, findings, lines, harms_of_report(incident, findings))
 
 
 def test_the_first_finding_is_the_cause(diagnosis):
-    case, findings, _ = diagnosis
+    case, findings = diagnosis.case, diagnosis.findings
     first = findings[0]
     assert (first.rule, first.resource, first.node) == OTHERWISE.get(name_of(case), CAUSES[case.name])
     assert first.confidence in ("certain", "likely")
 
 
 def test_each_cause_is_one_error_and_nothing_else_is(diagnosis):
-    case, findings, _ = diagnosis
+    case, findings = diagnosis.case, diagnosis.findings
     expected = [] if case.name in MEANT else SEVERAL.get(case.name, [CAUSES[case.name][0]])
     assert [finding.rule for finding in errors(findings)] == expected
 
 
 def test_every_proof_stands_where_it_is_said_to(diagnosis):
-    _, findings, lines = diagnosis
+    findings, lines = diagnosis.findings, diagnosis.lines
     assert errors(findings) == [] or findings[0].evidence
     for finding in findings:
         for quoted in finding.evidence:
@@ -122,13 +131,16 @@ def test_every_proof_stands_where_it_is_said_to(diagnosis):
 
 def test_what_is_to_be_done_names_real_things(diagnosis):
     """A command with a placeholder is no command to paste; only what no file tells may be left open."""
-    _, findings, _ = diagnosis
-    for finding in errors(findings):
+    for finding in errors(diagnosis.findings):
         assert finding.remedy
         assert finding.verify
         commands = [line for line in (*finding.remedy, *finding.verify) if line.startswith("$ ")]
         assert commands
         assert not [line for line in commands if "None" in line]
+
+
+def test_no_command_does_harm(diagnosis):
+    assert diagnosis.harms == []
 
 
 def test_a_capture_in_the_table_is_there_to_be_tested():

@@ -9,7 +9,7 @@ from ha_report.errors import NothingToRead
 from tests.conftest import SHARED
 from tests.rules.clusters import CALLS, VERSIONS, incident_with
 from tests.rules.incidents import DATA, SYMPTOMS, copied, incident_of
-from tests.rules.safe_commands import Harm, harms_in, harms_of
+from tests.rules.safe_commands import harms_in, harms_of_report
 
 CASES = sorted(path for folder in (DATA, SYMPTOMS) for path in folder.glob("*/positive*"))
 REAL_INCIDENTS = sorted(
@@ -18,7 +18,6 @@ REAL_INCIDENTS = sorted(
         *SHARED.glob("field/small/*/in"),
         *SHARED.glob("field/live/*/in"),
         *(path for path in SHARED.glob("field/forms/*") if path.name != "README.md"),
-        *(path.parent for path in SHARED.glob("lab/captures/*/truth.json")),
     ]
 )
 STOP, LOCATE = "$ crm resource stop fs", "$ crm_resource --resource fs --locate"
@@ -28,18 +27,10 @@ def harms(case):
     """Return what does harm in the report on a case, with the reason; nothing where no report can be made."""
     try:
         with copied(case) as folder, incident_of(folder) as incident:
-            online = {node.name for node in incident.nodes if (node.state or "") == "online"}
-            findings = findings_of(incident)
-            found = [harm for finding in findings for harm in harms_of(finding, online)]
-            found += [Harm(line, "it is free text") for finding in findings for line in free_text(finding)]
+            found = harms_of_report(incident, findings_of(incident))
     except NothingToRead:
         return []
     return [f"{case}: {harm.command} ({harm.why})" for harm in found]
-
-
-def free_text(finding):
-    """Return the commands that do not come from the module of commands."""
-    return [line for line in (*finding.remedy, *finding.verify) if line[:2] == "$ " and not isinstance(line, Command)]
 
 
 @pytest.mark.long
@@ -47,7 +38,7 @@ def test_no_finding_of_the_cases_has_a_command_that_does_harm():
     assert [line for case in CASES for line in harms(case)] == []
 
 
-@pytest.mark.skipif(not REAL_INCIDENTS, reason="the incidents of strangers and of the lab are no part of the project")
+@pytest.mark.skipif(not REAL_INCIDENTS, reason="the incidents of strangers are no part of the project")
 @pytest.mark.long
 def test_no_report_on_a_real_incident_has_a_command_that_does_harm():
     reports = {path: found for path in REAL_INCIDENTS if (found := harms(path))}

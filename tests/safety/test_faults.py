@@ -33,6 +33,10 @@ LINE = (
 )
 
 
+def write_log(here, lines):
+    (here / "source/node02/pacemaker.log").write_text("".join(LINE.format(n % 60, n) for n in range(lines)))
+
+
 @pytest.fixture
 def here(tmp_path):
     (tmp_path / "bin").mkdir()
@@ -42,8 +46,7 @@ def here(tmp_path):
     (tmp_path / "bin/cibadmin").chmod(0o755)
     (tmp_path / "source/node02").mkdir(parents=True)
     (tmp_path / "source/node02/cib.xml").write_text('<cib><nvpair name="passwd" value="Kx7.pQ2z"/></cib>')
-    log = "".join(LINE.format(n % 60, n) for n in range(3000))
-    (tmp_path / "source/node02/pacemaker.log").write_text(log)
+    write_log(tmp_path, 300)
     (tmp_path / "disk").mkdir()
     return tmp_path
 
@@ -95,6 +98,7 @@ NAMES = ["redact", "redact to an archive", "collect", "analyze"]
 
 def moments(name, here):
     """Return how long a run takes, measured, and random moments in it."""
+    write_log(here, 3000)  # so that the work outweighs the start
     begin = time.monotonic()
     status, said = run(name, here)
     assert status == 0, said
@@ -186,7 +190,7 @@ def test_a_log_that_shrinks_while_it_is_read_is_no_error(here):
     log = here / "source/node02/pacemaker.log"
     whole = log.read_bytes()
     for moment in (0.1, 0.3, 0.5):
-        log.write_bytes(whole * 30)
+        log.write_bytes(whole * 300)
         with start("redact", here) as process:
             time.sleep(moment)
             os.truncate(log, 1000)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Sequence
 from functools import lru_cache
-from itertools import chain, islice
+from itertools import chain, islice, takewhile
 
 from ha_report.files.safe_regex import when_used
 from parsers.text.forms.form import Form, Line, Lines
@@ -76,10 +76,8 @@ def _common_prefix(lines: Sequence[str]) -> re.Pattern[str] | None:
     """Return what all lines begin with, but for numbers; None if that is nothing, or only spaces."""
     common = _TOKEN.findall(lines[0][:_LONGEST])
     for line in lines[1:]:
-        tokens = _TOKEN.findall(line[:_LONGEST])
-        pairs = zip(common, tokens, strict=False)
-        same = next((index for index, pair in enumerate(pairs) if not _are_alike(*pair)), min(len(common), len(tokens)))
-        common = common[:same]
+        pairs = zip(common, (token[0] for token in _TOKEN.finditer(line, 0, _LONGEST)), strict=False)
+        common = [token for token, _ in takewhile(lambda pair: _are_alike(*pair), pairs)]
     if not "".join(common).strip():
         return None
     return when_used("".join(r"[ \t]*\d+" if token.strip().isdigit() else re.escape(token) for token in common))
