@@ -24,6 +24,10 @@ import time
 from datetime import date, datetime, timedelta, timezone
 from pathlib import Path
 
+from ha_report.diagnosis.engine import findings_of
+from ha_report.fleet.query import ready_queries
+from ha_report.reading import read_incident
+
 ROOT = Path(__file__).resolve().parent.parent
 LAB = ROOT.parent / "shared/lab"
 CORES = 2
@@ -84,9 +88,6 @@ def make(number, folder, seed=9):
 
 def plain_loop(bundles):
     """Return the seconds that analysing takes in this process, and nothing else, and those of its processor."""
-    from ha_report.diagnosis.engine import findings_of  # noqa: PLC0415 - heavy, and not for those who only make bundles
-    from ha_report.reading import read_incident  # noqa: PLC0415 - the same
-
     began, busy = time.perf_counter(), time.process_time()
     for bundle in bundles:
         with read_incident([str(bundle)], None, lambda _line: None, jobs=1) as (incident, _):
@@ -219,8 +220,6 @@ def index_and_kill(folder, into, address, victim):
 
 def questions(into, example):
     """Return the answer to every ready-made question as JSON, and the best of three times, of the clock and the processor."""
-    from ha_report.fleet.query import ready_queries  # noqa: PLC0415 - after the bundles are made
-
     answers, seconds = {}, {}
     for name in ready_queries():
         more = [str(example)] if name == "similar" else []

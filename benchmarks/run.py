@@ -11,9 +11,7 @@ What ha-report is held against looks for the same anchors in the same files: Deb
 import argparse
 import bz2
 import gzip
-import json
 import lzma
-import os
 import platform
 import resource
 import shutil
@@ -25,16 +23,15 @@ from datetime import datetime, timedelta, timezone
 from functools import partial
 from pathlib import Path
 from statistics import median
-from typing import NamedTuple
 
 import generate
+from measure import ROOT, Took, as_text, medians_of, peak_mib, seconds
 
 from collectors.redaction.compressed_files import zstd
 from ha_report.processes import cores
 from parsers.logs.message_matching import pattern_table
 from parsers.logs.window import ReadWindow, find_section
 
-ROOT = Path(__file__).resolve().parent.parent
 OURS = [sys.executable, "-m", "ha_report", "analyze", "--quiet", "--force"]
 NAIVE = [sys.executable, str(ROOT / "tests/parsers/logs/slow_reader.py")]
 NAIVE_BYTES = 20 << 20  # read by naive Python, which takes as long for each megabyte as for the one before
@@ -50,6 +47,7 @@ DEMO = ROOT / "ha_report/demo/nic"
 PRIMITIVES = "".join(
     f'<primitive id="{name}" class="ocf" provider="pacemaker" type="Dummy"/>' for name in ("r_app", "r_web", "p_state")
 )
+LATE_IMPORTS = ("pandas", "distributed", "pyarrow.parquet", "duckdb", "isal.igzip, indexed_bzip2, lzma_mt")
 COMPRESS = {
     "gz": partial(gzip.open, mode="wb", compresslevel=6),
     "zst": partial(zstd.open, mode="wb"),
@@ -57,21 +55,6 @@ COMPRESS = {
     "bz2": partial(bz2.open, mode="wb"),
 }
 UNPACK = {"gz": "zcat", "zst": "zstd -dcq", "xz": "xz -dc", "bz2": "bzip2 -dc"}
-
-
-class Took(NamedTuple):
-    """How long a command took: on the clock, and of the processors, which tells more on a machine that others use, too."""
-
-    wall: float
-    processor: float
-
-    def __str__(self):
-        return f"{self.wall:.2f} s ({self.processor:.2f} of processors)"
-
-
-def medians_of(times):
-    """Return the medians of the clock's and the processors' times."""
-    return Took(median(took.wall for took in times), median(took.processor for took in times))
 
 
 class Bench:
@@ -128,52 +111,6 @@ class Bench:
         """Note one result."""
         self.rows.append((name, bar, value, details))
         print(f"{name}: {value:.3g} (bar {bar}) | {details}", flush=True)
-
-
-def as_text(medians):
-    """Return seconds as they are printed."""
-    return ", ".join(f"{label} {took}" for label, took in medians.items())
-
-
-def seconds(command):
-    """Return how long a command took, and for how long it kept processors busy."""
-    shell = isinstance(command, str)
-    began, busy = time.perf_counter(), processor_seconds()
-    subprocess.run(
-        command,
-        check=True,  # what fails at once is not fast
-        shell=shell,
-        cwd=ROOT,
-        env=environment(),
-        stdin=subprocess.DEVNULL,
-        capture_output=True,  # grep ends at its first hit when nobody reads what it says
-    )
-    return Took(time.perf_counter() - began, processor_seconds() - busy)
-
-
-def processor_seconds():
-    """Return how long all commands up to now kept processors busy."""
-    used = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return used.ru_utime + used.ru_stime
-
-
-def environment():
-    """Return what the commands run in: the program of this checkout, compiled once as an installed one is."""
-    kept = {name: value for name, value in os.environ.items() if name != "PYTHONDONTWRITEBYTECODE"}
-    return kept | {"PYTHONPATH": str(ROOT)}
-
-
-def peak_mib(command):
-    """Return the most memory that a command or one of its processes had."""
-    script = (
-        "import json, resource, subprocess, sys\n"
-        "subprocess.run(sys.argv[1:], stdout=subprocess.PIPE)\n"
-        "print(json.dumps(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss))"
-    )
-    done = subprocess.run(
-        [sys.executable, "-c", script, *command], check=True, cwd=ROOT, env=environment(), capture_output=True
-    )
-    return json.loads(done.stdout) / 1024
 
 
 def sparse(bench):
@@ -331,6 +268,18 @@ def startup(bench):
     bench.row("--help, seconds", "< 0.1", took.wall, str(took))
 
 
+def imports(bench):
+    """What a small report would take longer if the modules that are imported inside functions were always loaded."""
+    report = bench.ours(DEMO)[3:]
+    program = "{}from ha_report.__main__ import main; main()"
+    for modules in LATE_IMPORTS:
+        commands = {
+            "loaded": [sys.executable, "-c", program.format(f"import {modules}; "), *report],
+            "as it is": [sys.executable, "-c", program.format(""), *report],
+        }
+        bench.compare(f"a small report with {modules} / without", ">= 1.0", commands)
+
+
 def checkouts(bench):
     """The same reports by this checkout and the one of `--against`, turn by turn."""
     if bench.against is None:
@@ -357,7 +306,7 @@ def of_checkout(root, arguments):
     return ["env", "-C", str(root), f"PYTHONPATH={root}", sys.executable, "-m", "ha_report", *arguments]
 
 
-PARTS = (startup, sparse, searchers, naive, compressed, window, memory, growth, peers, checkouts)
+PARTS = (startup, imports, sparse, searchers, naive, compressed, window, memory, growth, peers, checkouts)
 
 
 def report(bench):

@@ -66,6 +66,13 @@ def test_imports_point_down():
     assert {module: names for module, names in wrong.items() if names} == {}
 
 
+def test_no_module_has_more_than_400_lines():
+    others = [
+        path for folder in ("tests", "benchmarks", "installers", "docs") for path in (ROOT / folder).rglob("*.py")
+    ]
+    assert [path for path in (*SOURCES, *others) if path.read_bytes().count(b"\n") > 400] == []
+
+
 @pytest.mark.parametrize(
     ("module", "source"),
     [

@@ -1,6 +1,7 @@
 """The commands for many clusters: index bundles, query the index, report on it.
 
-pyarrow, duckdb, dask and fsspec are an extra, so the modules that use them are imported inside the commands.
+pyarrow, duckdb, dask and fsspec are an extra, and slow to load (docs/performance.md, "Start"), so the modules that use them
+are imported inside the commands.
 """
 
 from __future__ import annotations
@@ -284,7 +285,7 @@ def report(
     ha-report fleet report index -o fleet
     """  # noqa: D301 - click wants the backspace itself
     from ha_report.fleet.query import Filters  # noqa: PLC0415 - loads duckdb
-    from ha_report.fleet.report import write_fleet_report  # noqa: PLC0415 - loads jinja2
+    from ha_report.fleet.report import write_fleet_report  # noqa: PLC0415 - loads duckdb
 
     say = (lambda _line: None) if quiet else (lambda line: click.echo(line, err=True))
     page = write_fleet_report(

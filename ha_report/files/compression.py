@@ -1,7 +1,8 @@
 """Opens plain and compressed files alike; the first bytes tell which, never the name.
 
 A fast decoder reads what is large.  Where it fails the standard one goes on from the same byte: it gives all that stands before
-a defect, and says what that is.
+a defect, and says what that is.  The fast ones are optional, and imported by the first file that needs them: every report would
+wait for them (docs/performance.md, "Start").
 
 Formats: RFC 1952 for gzip, RFC 8878 for zstd, "The .xz File Format" 1.1 for xz.
 """
@@ -188,7 +189,7 @@ def _gzip(file: BinaryIO) -> Any:
 
 
 def _fast_gzip(file: BinaryIO) -> Any:
-    from isal import igzip  # noqa: PLC0415 - it is optional: without it, the standard decoder reads
+    from isal import igzip  # noqa: PLC0415 - see above
 
     return igzip.IGzipFile(fileobj=file)  # type: ignore[no-untyped-call]
 
@@ -201,7 +202,7 @@ class _Bzip2(io.BufferedReader):
     """The decoder of several threads, which read elsewhere than their file stands."""
 
     def __init__(self, file: BinaryIO) -> None:
-        from indexed_bzip2 import IndexedBzip2FileRaw  # noqa: PLC0415 - it is optional: without it, the standard decoder reads
+        from indexed_bzip2 import IndexedBzip2FileRaw  # noqa: PLC0415 - see above
 
         fewest, most = _THREADS
         raw = IndexedBzip2FileRaw(file, max(fewest, min(cores(), most)))
@@ -218,7 +219,7 @@ def _xz(file: BinaryIO) -> Any:
 
 
 def _fast_xz(file: BinaryIO) -> Any:
-    from lzma_mt import LZMAFile  # noqa: PLC0415 - it is optional: without it, the standard decoder reads
+    from lzma_mt import LZMAFile  # noqa: PLC0415 - see above
 
     # On one thread: of several each holds a block, which may call itself any size.
     return LZMAFile(file)  # type: ignore[abstract]  # as its stubs forget some methods

@@ -1,6 +1,6 @@
 """Makes a pandas DataFrame of events, for notebooks and for counting very many events.
 
-Loading pandas takes as long as the report of a small log, so it is imported only when a frame is needed.
+pandas is slow to load (docs/performance.md, "Start"), so it is imported only when a frame is needed.
 """
 
 from __future__ import annotations

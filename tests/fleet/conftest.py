@@ -10,23 +10,6 @@ import pytest
 ROOT = Path(__file__).resolve().parent.parent.parent
 DEMO = ROOT / "ha_report/demo/nic"
 BENCH = runpy.run_path(str(ROOT / "benchmarks/fleet.py"))
-EXTRA = "make venv"
-
-
-def pytest_collection_modifyitems(items):
-    """Without the extra, what is tested here cannot run."""
-    missing = [name for name in ("pyarrow", "duckdb", "distributed", "fsspec") if not is_there(name)]
-    for item in items:
-        if missing and Path(__file__).parent in item.path.parents:
-            item.add_marker(pytest.mark.skip(reason=f"the extra for fleets; {EXTRA} ({', '.join(missing)} not found)"))
-
-
-def is_there(name):
-    try:
-        __import__(name)
-    except ModuleNotFoundError:
-        return False
-    return True
 
 
 @pytest.fixture

@@ -3,18 +3,19 @@ import os
 import tarfile
 from datetime import date
 
+import pandas as pd
+import pyarrow.parquet as pq
 import pytest
 
 from ha_report.errors import UserError
 from ha_report.fleet import bundle_analysis
+from ha_report.fleet.index import opened_for_writing
 from ha_report.fleet.index_layout import arrow_schema
 from ha_report.fleet.tables import TABLES
 from tests.fleet.indexing import ask, files_of, index, rows_file, sql
 
 
 def read(folder, table, cluster="shop", month="2026-10"):
-    import pyarrow.parquet as pq
-
     return pq.read_table(rows_file(folder, table, cluster, month), partitioning=None).to_pylist()
 
 
@@ -37,15 +38,11 @@ def test_a_bundle_becomes_rows_of_every_table(tmp_path, write_bundle):
 
 @pytest.mark.parametrize("table", TABLES)
 def test_the_files_have_the_columns_that_the_rows_say(tmp_path, write_bundle, table):
-    import pyarrow.parquet as pq
-
     index(tmp_path / "index", write_bundle("one"))
     assert pq.read_schema(rows_file(tmp_path / "index", table, "shop", "2026-10")).equals(arrow_schema(TABLES[table]))
 
 
 def test_pandas_reads_the_dataset_with_its_partitions(tmp_path, write_bundle):
-    import pandas as pd
-
     index(tmp_path / "index", write_bundle("one"), write_bundle("two", cluster="bank", day=date(2026, 9, 1)))
     frame = pd.read_parquet(tmp_path / "index/failed_operations")
     assert set(zip(frame["cluster"], frame["month"], strict=True)) == {("shop", "2026-10"), ("bank", "2026-09")}
@@ -241,8 +238,6 @@ def test_a_damaged_table_cannot_be_asked(tmp_path, write_bundle):
 
 
 def test_two_cannot_write_at_once(tmp_path, write_bundle):
-    from ha_report.fleet.index import opened_for_writing
-
     with opened_for_writing(tmp_path / "index"), pytest.raises(UserError, match="another ha-report"):
         index(tmp_path / "index", write_bundle("one"))
 

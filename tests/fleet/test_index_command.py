@@ -2,6 +2,7 @@
 
 import pytest
 from click.testing import CliRunner
+from distributed import LocalCluster
 
 from ha_report.commands.main import main
 from ha_report.fleet.workers import analyse_all
@@ -11,8 +12,6 @@ from tests.fleet.small_bundles import result, small_bundle
 @pytest.fixture
 def dask(tmp_path):
     """A scheduler of this machine with one worker."""
-    from distributed import LocalCluster
-
     with LocalCluster(
         n_workers=1, threads_per_worker=1, processes=False, protocol="tcp://", host="127.0.0.1",
         dashboard_address="127.0.0.1:0", local_directory=str(tmp_path),

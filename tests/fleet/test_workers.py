@@ -12,6 +12,12 @@ from pathlib import Path
 
 import pytest
 
+from ha_report.commands.fleet import _batches
+from ha_report.errors import UserError
+from ha_report.fleet import workers
+from ha_report.fleet.bundle_analysis import Task, analyse
+from ha_report.fleet.bundle_sources import find_bundles
+from ha_report.fleet.index import opened_for_writing
 from ha_report.fleet.query import ready_queries
 from ha_report.fleet.workers import batch_size
 from tests.fleet.indexing import files_of, index, sql
@@ -122,10 +128,6 @@ def test_after_an_update_all_can_be_analysed_again(tmp_path, write_bundle):
 
 
 def test_a_scheduler_that_is_not_there_is_said(monkeypatch):
-    from ha_report.errors import UserError
-    from ha_report.fleet import workers
-    from ha_report.fleet.bundle_analysis import Task
-
     monkeypatch.setattr(workers, "PATIENCE_S", 1)
     with socket.socket() as closed:  # a port of this test, on which nothing listens
         closed.bind(("127.0.0.1", 0))
@@ -136,11 +138,6 @@ def test_a_scheduler_that_is_not_there_is_said(monkeypatch):
 
 def test_what_came_before_an_interruption_is_kept(tmp_path, write_bundle):
     """Ctrl-C after two of three bundles: the next run has one left to do."""
-    from ha_report.commands.fleet import _batches
-    from ha_report.fleet.bundle_analysis import Task, analyse
-    from ha_report.fleet.bundle_sources import find_bundles
-    from ha_report.fleet.index import opened_for_writing
-
     for number in range(3):
         write_bundle(f"bundles/b{number}", day=date(2026, 10, 11 + number))
     found = list(find_bundles(str(tmp_path / "bundles")))

@@ -19,6 +19,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import traceback
 from collections import Counter
 from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass, field
@@ -28,6 +29,9 @@ HERE = Path(__file__).resolve().parent
 sys.path[:0] = [str(HERE.parents[1]), str(HERE)]
 
 from standing import check, nothing_leaked  # noqa: E402 - found by the line above
+
+from ha_report.commands.main import main as commands  # noqa: E402
+from parsers.logs.message_matching import scanner  # noqa: E402
 
 SECRET = "Kx7.pQ2z"  # noqa: S105 - for a test
 LINE = (
@@ -141,8 +145,6 @@ class Program:
 
     def _be(self, words, said, plan):
         """Be the program."""
-        from ha_report.commands.main import main
-
         status = 70
         try:
             os.chdir(self.here / "faulty/disk")
@@ -152,16 +154,14 @@ class Program:
             tempfile.tempdir = str(self.here / "faulty/temporary")
             self.faults.fault_arm(*map(int, plan), str(self.here / ("source" if plan[3] else "faulty")).encode())
             try:
-                main(args=words)
+                commands(args=words)
             except SystemExit as end:
                 status = end.code or 0
             self.faults.fault_arm(0, 0, 0, 0, b"")
             sys.stdout.flush()
             sys.stderr.flush()
-        except BaseException:  # noqa: BLE001 - told, and found in what was said
+        except BaseException:  # noqa: BLE001 - printed, where the trial finds it
             self.faults.fault_arm(0, 0, 0, 0, b"")
-            import traceback
-
             os.write(2, traceback.format_exc().encode())
         finally:
             os._exit(status)
@@ -309,16 +309,15 @@ def contents(folder):
     return {str(path): path.read_bytes() for path in files}
 
 
+def load(*modules):
+    """Load modules before the runs are forked, each of which would load them anew."""
+    for module in modules:
+        importlib.import_module(module)
+
+
 def trials(here, names, step, only=None):
     """Yield what came of each command; called in a process that has the library."""
-    # Each run would load these anew.
-    import ha_report.commands.collect
-    import ha_report.commands.demo
-    import ha_report.commands.diff
-    import ha_report.commands.redact
-    import ha_report.commands.show  # noqa: F401
-    from parsers.logs.message_matching import scanner
-
+    load(*(f"ha_report.commands.{name}" for name in ("collect", "demo", "diff", "redact", "show")))
     os.environ.pop("LD_PRELOAD", None)  # of what collect starts nothing is to fail
     os.environ["PATH"] = f"{here / 'bin'}:{os.environ['PATH']}"
     scanner()
@@ -333,10 +332,7 @@ def trials(here, names, step, only=None):
 @contextmanager
 def scheduler(here, program):
     """Have a scheduler for what needs one, and an index to report on."""
-    import distributed  # noqa: F401
-    import duckdb  # noqa: F401
-    import pyarrow.parquet  # noqa: F401
-
+    load("distributed", "duckdb", "pyarrow.parquet")
     environment = os.environ | {"PYTHONPATH": str(HERE.parents[1])}
     with subprocess.Popen(
         [sys.executable, "-c", SCHEDULER], env=environment, cwd=here, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True

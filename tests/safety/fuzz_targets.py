@@ -25,11 +25,13 @@ from collectors.node import stream
 from collectors.redaction.compressed_files import zstd
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
+from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.files import bundle
 from ha_report.files.compression import DAMAGE, Contents, compression_of, opened
 from ha_report.incident.incident import Window
 from ha_report.incident.model import InputFile
+from ha_report.reading import read_incident
 from ha_report.row_tables import rows_of
 from parsers import messages as message_rows
 from parsers.configuration import cib_configuration, cib_snapshot
@@ -45,6 +47,12 @@ from parsers.status import text as crm_mon_text
 from parsers.status import xml as crm_mon_xml
 from parsers.text import xml_tree
 from parsers.text.dates import latest_date, utc_offset
+from reports import csv_report, json_report, markdown, terminal
+from reports.build_report import build_report
+from reports.difference import html as difference_html
+from reports.difference import text as difference_text
+from reports.difference.compare import compare
+from reports.html import page
 
 sys.path.insert(0, str(Path(__file__).parent))
 
@@ -168,12 +176,6 @@ def bundle_opener(data, folder):
 @in_folder
 def report(data, folder):
     """Go all the way, to each form of the report."""
-    from ha_report.diagnosis.engine import findings_of
-    from ha_report.reading import read_incident
-    from reports import csv_report, json_report, markdown, terminal
-    from reports.build_report import build_report
-    from reports.html import page
-
     (folder / "ha-log").write_bytes(data)
     try:
         with read_incident([str(folder / "ha-log")], UTC, lambda _: None) as (incident, _):
@@ -191,12 +193,6 @@ def report(data, folder):
 @in_folder
 def difference(data, folder):
     """Compare it with what it was made of."""
-    from ha_report.diagnosis.engine import findings_of
-    from ha_report.reading import read_incident
-    from reports.difference import html as difference_html
-    from reports.difference import text as difference_text
-    from reports.difference.compare import compare
-
     (folder / "before").write_bytes(data)
     (folder / "after").write_bytes(mangled(chance_in(data), data, seeds()))
     try:

@@ -4,6 +4,8 @@ import json
 import tarfile
 from pathlib import Path
 
+import pyarrow.parquet as pq
+
 from ha_report.files import bundle
 
 
@@ -35,8 +37,6 @@ def check(folder):
 
 def check_index(folder):
     """Hold that each table can be read, and that all that is told to be there is."""
-    import pyarrow.parquet as pq
-
     rows = {
         path: pq.ParquetFile(path).read(use_threads=False).to_pylist()
         for path in folder.rglob("*.parquet")

@@ -5,6 +5,7 @@ import shutil
 import stat
 import subprocess
 import sys
+import tarfile
 import tempfile
 from pathlib import Path
 
@@ -118,8 +119,6 @@ def test_an_archive_is_not_written_into_a_file_that_stood_ready(here):
 
 
 def test_an_archive_does_not_tell_who_made_it(here):
-    import tarfile
-
     assert CliRunner().invoke(main, ["redact", "bundle", "out.tar.gz"]).exit_code == 0
     with tarfile.open(here / "out.tar.gz") as tar:
         assert {(member.uid, member.gid, member.uname, member.gname) for member in tar} == {(0, 0, "", "")}

@@ -116,12 +116,10 @@ def add(slow, clock, expected, found):
 
 
 def main():
-    """Read a log and make a frame of its events, as the program does at the end."""
-    import pandas as pd
-
+    """Read a log, and print the number of its events."""
     with opened(Path(sys.argv[1])) as file:
         slow = read_slowly(line.rstrip(b"\n") for line in file)
-    sys.stdout.write(f"{len(pd.DataFrame.from_records(slow.events))} events\n")
+    sys.stdout.write(f"{len(slow.events)} events\n")
 
 
 if __name__ == "__main__":
