@@ -42,7 +42,7 @@ PATTERNS = (
     Pattern(
         kind="fencing-result",
         era="cman, done",
-        anchor=" success",
+        anchor="fence ",
         regex=r"^\W*fence \"?(?P<node>[^\s\"]+)\"? (?P<status>success)\s*$",
         example="fence node02 success",
         expect={"node": "node02", "status": "success"},

@@ -4,9 +4,10 @@ import pytest
 
 from ha_report.incident.model import InputFile
 from parsers.logs.log_file import read_log
+from parsers.logs.message_matching import pattern_table
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.year_and_zone import clues_of
-from tests.parsers.logs.generated_logs import make
+from tests.parsers.logs.generated_logs import generator, make
 
 
 def reading_of(path):
@@ -51,3 +52,10 @@ def test_a_log_has_the_size_that_was_asked_for(tmp_path):
         data = (tmp_path / "log").read_bytes()
         assert 0 <= len(data) - size < 1000
         assert data.endswith(b"\n")
+
+
+def test_no_anchor_is_in_the_everyday_lines_of_other_programs():
+    """Each line with an anchor is decoded: " success" would be in every twentieth line of a machine with systemd."""
+    messages = [line.replace("|", "[1]: ").encode() for line in generator().NOISE.strip().splitlines()]
+    assert len(messages) > 10
+    assert [anchor for anchor in pattern_table()[0] if any(anchor in message for message in messages)] == []
