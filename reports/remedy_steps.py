@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING, NamedTuple, Protocol, runtime_checkable
+from typing import TYPE_CHECKING, NamedTuple, Protocol, cast
 
 from ha_report.translation import Phrase
 from reports.formatting import list_text
@@ -39,7 +39,6 @@ PLACE = re.compile(  # the sentence says itself where
 EACH_NODE = re.compile(r"\b(?:each|every|both|all)( the)? nodes?\b", re.IGNORECASE)
 
 
-@runtime_checkable
 class Advised(Protocol):
     """What a command of the diagnosis knows of itself."""
 
@@ -123,16 +122,17 @@ def has_alternatives(steps: Iterable[RemedyStep]) -> bool:
 def _commands(
     sentence: str | None, lines: Sequence[str], nodes: Collection[str], place: str | None
 ) -> tuple[StepCommand, ...]:
-    tools = [line.tool if isinstance(line, Advised) else None for line in lines]
+    advised = [cast("Advised", line) if hasattr(line, "effect") else None for line in lines]
+    tools = [None if command is None else command.tool for command in advised]
     has_both = set(SHELLS) <= set(tools)
     return tuple(
         StepCommand(
             text=line.removeprefix("$ "),
-            effect=line.effect if isinstance(line, Advised) else None,
-            machine=_machine(line, sentence or "", nodes, place) if isinstance(line, Advised) else None,
+            effect=None if command is None else command.effect,
+            machine=None if command is None else _machine(command, sentence or "", nodes, place),
             shell=tool if has_both and tool in SHELLS else None,
         )
-        for line, tool in zip(lines, tools, strict=True)
+        for line, command, tool in zip(lines, advised, tools, strict=True)
     )
 
 

@@ -28,7 +28,6 @@ from ha_report.row_tables import rows_of
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
 
-# Loaded on import, while other processes still read the logs.
 _RULES: tuple[Rule, ...] = tuple(sorted(rows_of(ha_report.diagnosis.rules, "RULES"), key=lambda rule: rule.general))
 
 

@@ -7,11 +7,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from enum import IntEnum
+from functools import lru_cache
 from itertools import chain
 
 from ha_report.files.safe_regex import when_used
 
 _SEARCHED = 600  # characters of a message
+_NUMBER = when_used(r"[0-9]+")
 
 
 class Clarity(IntEnum):
@@ -108,7 +110,11 @@ def clearest_message(messages: Sequence[str]) -> str | None:
 
 def clarity(text: str) -> int:
     """Return how clearly a line names a cause, as a number on the scale of `Clarity`."""
-    text = without_chatter(without_traceback(text)[:_SEARCHED])
+    return _clarity(_NUMBER.sub("0", without_chatter(without_traceback(text)[:_SEARCHED])))
+
+
+@lru_cache(maxsize=4096)  # most lines of a busy machine differ only in their numbers
+def _clarity(text: str) -> int:
     step = next((step for step, pattern in _STEPS.items() if pattern.search(text)), Clarity.NOTHING)
     if step is Clarity.NOTHING:
         return 0
