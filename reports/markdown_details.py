@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from reports.report_data import FailureGroup, InputRow, NodeCard, Report, StoryStep
 
 MORE_STEPS = ("{count} more step, in report.json", "{count} more steps, in report.json")
+LONGEST_FOLD = 30_000  # characters: half of the whole text
 LONGEST_STORY = 60  # steps
 LARGEST_TABLE = 100  # rows
 MOST_NOTES = 20
@@ -33,6 +34,7 @@ class Fold(NamedTuple):
     pieces: Sequence[str]  # each complete in itself: a row, an item of a list, a finding
     head: str = ""  # before the pieces
     most: int = 1_000  # pieces
+    unmade: int = 0  # further pieces, for which there can be no room
 
     def within(self, room: int, say: Language) -> str:
         """Return the part in at most `room` characters; "" if that is too little."""
@@ -47,7 +49,7 @@ class Fold(NamedTuple):
         return self._text(count, say)
 
     def _text(self, count: int, say: Language) -> str:
-        missing = len(self.pieces) - count
+        missing = len(self.pieces) + self.unmade - count
         lines = [*([self.head] if self.head else []), *self.pieces[:count]]
         if missing:
             lines += ["", say.counted("{count} more is in report.json.", "{count} more are in report.json.", missing)]
@@ -66,12 +68,20 @@ def folds(report: Report, rest_of_proof: Sequence[Evidence], say: Language, prin
     if report.failure_groups:
         yield failures(report, say)
     if report.other_findings:
-        texts = [
-            "\n".join(finding_lines(finding, report.node_names, say, printed)) for finding in report.other_findings
-        ]
-        yield Fold(say("Other findings ({count})", count=f"{len(texts):,}"), texts)
+        yield other_findings(report, say, printed)
     yield cluster(report, say)
     yield inputs(report, say)
+
+
+def other_findings(report: Report, say: Language, printed: set[str]) -> Fold:
+    """Return the findings below the first."""
+    findings, texts, size = report.other_findings, list[str](), 0
+    for finding in findings:
+        texts.append("\n".join(finding_lines(finding, report.node_names, say, printed)))
+        size += len(texts[-1])
+        if size > LONGEST_FOLD:
+            break
+    return Fold(say("Other findings ({count})", count=f"{len(findings):,}"), texts, unmade=len(findings) - len(texts))
 
 
 def story(report: Report, say: Language) -> Fold:

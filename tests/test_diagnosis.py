@@ -28,9 +28,7 @@ def failed():
 def diagnosed_with(monkeypatch, incident, *findings):
     """Return what the engine makes of `findings`, as if rules had made them."""
     rows = {rule.id: rule for rule in rules()}
-    made = [
-        replace(rows[finding.rule], find=lambda _incident, finding=finding: iter([finding])) for finding in findings
-    ]
+    made = [replace(rows[finding.rule], find=lambda *_, finding=finding: iter([finding])) for finding in findings]
     monkeypatch.setattr(engine, "rules", lambda: tuple(made))
     return findings_of(incident)
 

@@ -1,27 +1,19 @@
-"""Runs all rules on an incident, keeps the best explanation of each failure, and sorts the findings by their impact.
-
-A finding explains a failed operation if it quotes one of its log lines.  If several findings explain a failure, the one
-with the highest confidence stays, and of equal ones the one that explains the most failures.
-"""
+"""Runs all rules on an incident, keeps the best explanation of each failure, and sorts the findings by their impact."""
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Mapping
-
 import ha_report.diagnosis.rules
 from ha_report.diagnosis.advice.nodes import for_cluster_layer
-from ha_report.diagnosis.confidence import rank_of, with_shown_confidence
+from ha_report.diagnosis.best_explanations import best_explanations
+from ha_report.diagnosis.confidence import with_shown_confidence
 from ha_report.diagnosis.impact import impact_of
 from ha_report.diagnosis.linked_causes import with_linked_cause
 from ha_report.diagnosis.redundant_findings import without_explained
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.unmentioned_errors import with_unmentioned_error
 from ha_report.incident.chapters import chapters
-from ha_report.incident.failures import Failure, failures
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Source
 from ha_report.incident.phrases import clock
 from ha_report.incident.placement import has_outage
 from ha_report.row_tables import rows_of
@@ -39,9 +31,10 @@ def rules() -> tuple[Rule, ...]:
 def findings_of(incident: Incident) -> list[Finding]:
     """Return the findings of all rules, the most important first."""
     known = rules()
-    found = [finding for rule in known if not rule.after_others for finding in rule(incident)]
+    found = [finding for rule in known if not (rule.after_others or rule.last_resort) for finding in rule(incident)]
+    found += [finding for rule in known if rule.last_resort for finding in rule(incident, found)]
     rows = {rule.id: rule for rule in known}
-    kept = _folded(without_explained(_best_explanations(incident, found, rows)), rows)
+    kept = _folded(without_explained(best_explanations(incident, found, rows)), rows)
     if has_outage(incident) and all(rows[finding.rule].background and finding.severity == "notice" for finding in kept):
         kept = []
     for rule in known:
@@ -85,41 +78,3 @@ def _counted(group: list[Finding]) -> Finding:
     until = Phrase(", the last time at {time}", time=clock(microseconds(last.time))) if last.time else ""
     often = Phrase("It happened {count} times{until}.", count=len(group), until=until)
     return first._replace(cause=Phrase.joined([first.cause, often]))
-
-
-def _best_explanations(incident: Incident, found: list[Finding], rows: dict[str, Rule]) -> list[Finding]:
-    """Return the findings without those that only explain failures for which there is a better one."""
-    failures_by_line = _failures_by_line(failures(incident))
-    explained = [_explained(finding, failures_by_line) for finding in found]
-    candidates: dict[int, list[int]] = defaultdict(list)
-    for number, numbers_explained in enumerate(explained):
-        for failure in numbers_explained:
-            candidates[failure].append(number)
-    best = {
-        min(numbers, key=lambda number: _explanation_rank(found[number], len(explained[number]), rows))
-        for numbers in candidates.values()
-    }
-    return [finding for number, finding in enumerate(found) if number in best or not explained[number]]
-
-
-def _failures_by_line(known: tuple[Failure, ...]) -> dict[Source, list[int]]:
-    """Return the numbers of the failures that each line reports."""
-    found: dict[Source, list[int]] = defaultdict(list)
-    for number, failure in enumerate(known):
-        for source in failure.sources:
-            found[source].append(number)
-    return found
-
-
-def _explained(finding: Finding, failures_by_line: Mapping[Source, list[int]]) -> frozenset[int]:
-    """Return the numbers of the failures that an error finding explains."""
-    if finding.severity != "error":
-        return frozenset()
-    return frozenset(
-        number for line in finding.evidence for number in failures_by_line.get(Source(line.file, line.line), ())
-    )
-
-
-def _explanation_rank(finding: Finding, explained: int, rows: dict[str, Rule]) -> tuple[bool, int, int]:
-    """Return a sort key, the best explanation first; `explained` is the number of failures that it explains."""
-    return rows[finding.rule].last_resort, rank_of(finding.confidence), -explained

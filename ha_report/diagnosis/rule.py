@@ -19,9 +19,8 @@ class Rule:
     """
 
     id: str  # stable: it is in report.json
-    find: Callable[
-        ..., Iterator[Finding]
-    ]  # its arguments are the incident, and with `after_others` the findings of all other rules
+    # Its arguments are the incident, and with `after_others` or `last_resort` the findings of all other rules.
+    find: Callable[..., Iterator[Finding]]
     looks_at: tuple[str, ...]  # the evidence that it needs, and how it differs from similar rules
     example: str  # real lines
     advice: bool = False  # is about risks or missing data, so it comes after what happened
@@ -35,4 +34,4 @@ class Rule:
 
     def __call__(self, incident: Incident, findings: Sequence[Finding] = ()) -> Iterator[Finding]:
         """Yield the findings of the rule; `findings` are those of the other rules."""
-        return self.find(incident, findings) if self.after_others else self.find(incident)
+        return self.find(incident, findings) if self.after_others or self.last_resort else self.find(incident)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from itertools import chain
 from typing import TYPE_CHECKING
@@ -118,9 +118,9 @@ def _when(event: Event) -> int:
     return END_OF_TIME if event.time_us is None else event.time_us
 
 
-def between(events: list[Event], begin_us: int, end_us: int) -> list[Event]:
+def between(events: Sequence[Event], begin_us: int, end_us: int) -> list[Event]:
     """Return those of `events`, which are in order of time, from `begin_us` to `end_us`."""
-    return events[bisect_left(events, begin_us, key=_when) : bisect_right(events, end_us, key=_when)]
+    return list(events[bisect_left(events, begin_us, key=_when) : bisect_right(events, end_us, key=_when)])
 
 
 def quote(incident: Incident, source: Source | Event) -> Evidence:

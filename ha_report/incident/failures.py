@@ -142,7 +142,7 @@ class Failure:
         """Return when it failed first."""
         return None if self.first.time is None else microseconds(self.first.time)
 
-    @property
+    @cached_property
     def sources(self) -> frozenset[Source]:
         """Return the places of all lines that report it."""
         return frozenset(Source(*source) for operation in self.operations for source in operation.sources)

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left, bisect_right
 from collections import defaultdict
+from itertools import accumulate
 from typing import TYPE_CHECKING
 
 from ha_report.incident.configuration_lookups import configurations, states_of
@@ -110,10 +112,15 @@ def _doubtful(incident: Incident, lines: Lines, end_us: int) -> Iterator[NamedBa
 
 def uncovered(bars: Iterable[Bar], doubts: Sequence[Bar]) -> list[Bar]:
     """Return the bars without the parts for which a doubtful time stands."""
-    whole = list(bars)
-    for doubt in doubts:
-        whole = [part for bar in whole for part in _without(bar, doubt)]
-    return whole
+    doubts = sorted(doubts, key=lambda doubt: doubt.begin)
+    begins, latest_ends = [doubt.begin for doubt in doubts], list(accumulate((doubt.end for doubt in doubts), max))
+    found: list[Bar] = []
+    for bar in bars:
+        parts = [bar]
+        for doubt in doubts[bisect_right(latest_ends, bar.begin) : bisect_left(begins, bar.end)]:
+            parts[-1:] = _without(parts[-1], doubt) if parts else ()  # the others end before this doubt
+        found += parts
+    return found
 
 
 def _without(bar: Bar, doubt: Bar) -> Iterator[Bar]:

@@ -115,11 +115,13 @@ def _bar(stay: Stay, data: LaneData) -> Bar:
 def _in_tracks(bars: Iterable[Bar]) -> Iterator[Bar]:
     """Yield the bars, each of those that overlap in a track of its own."""
     overlapping: list[Bar] = []
+    end: datetime | None = None  # of the bars so far
     for bar in sorted(bars, key=_begin):
-        if overlapping and bar.begin >= max(other.end for other in overlapping):
+        if end is not None and bar.begin >= end:
             yield from _side_by_side(overlapping)
             overlapping = []
         overlapping.append(bar)
+        end = max(end or bar.end, bar.end)
     yield from _side_by_side(overlapping)
 
 

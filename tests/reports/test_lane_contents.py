@@ -175,6 +175,11 @@ def test_a_doubt_covers_the_bars_of_its_node_and_outages_but_not_those_of_other_
     assert spans(bars) == [(0, 10, "started"), (20, 30, "down"), (0, 30, "started")]
 
 
+def test_doubts_cover_a_bar_in_any_order_and_though_they_lie_inside_each_other():
+    doubts = [bar(*span, "possibly") for span in ((22, 24), (6, 8), (0, 12), (26, 40))]
+    assert spans(uncovered([bar(10, 30)], doubts)) == [(12, 22, "started"), (24, 26, "started")]
+
+
 @pytest.mark.parametrize(("failed", "expected"), [((20, 10), [(10, 30, "down")]), ((30,), [])])
 def test_a_resource_is_down_from_its_first_failed_start_until_it_runs(failed, expected):
     made = incident([start(30, "node01"), END], failed_operations=[failure(time) for time in failed])

@@ -1,5 +1,8 @@
 """Tests that what is asked for each failure does not walk all resources: with thousands of both that takes minutes."""
 
+import cProfile
+import pstats
+import re
 from collections import Counter
 from dataclasses import replace
 
@@ -14,6 +17,7 @@ from reports import json_report
 from reports.build_report import build_report
 from reports.html import page
 from reports.language import ENGLISH
+from tests.parsers.logs.generated_logs import generator
 from tests.rules.incidents import incident_of
 
 PRIMITIVE = (
@@ -98,3 +102,20 @@ def test_the_first_page_of_all_may_have_no_timeline(tmp_path):
     made.bytecode_cache = None  # templates are compiled as on a machine that has made no page yet
     assert report.timeline is None
     assert made.get_template("timeline.html.j2")
+
+
+def calls_of_a_report(folder, pieces):
+    """Return how often each of our functions is called for the findings and the timeline of a long log."""
+    folder.mkdir()
+    generator().generate("syslog", pieces * 2**20, folder / "syslog", cluster_lines=pieces * 3000, piece=2**20)
+    with incident_of(folder) as incident, cProfile.Profile() as profile:
+        build_report(incident, findings_of(incident), version="0")
+    stats = pstats.Stats(profile).stats
+    return {place: calls for place, (_, calls, *_) in stats.items() if re.search(r"/(ha_report|reports)/", place[0])}
+
+
+@pytest.mark.long
+def test_three_times_as_many_incidents_in_a_log_call_no_function_nine_times_as_often(tmp_path):
+    few, many = calls_of_a_report(tmp_path / "few", 1), calls_of_a_report(tmp_path / "many", 3)
+    assert len(few) > 500
+    assert {place: calls for place, calls in many.items() if calls > 6 * few.get(place, 0) + 1000} == {}

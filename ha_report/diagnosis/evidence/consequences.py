@@ -332,19 +332,21 @@ def _is_on_fail(incident: Incident, name: str) -> bool:
 
 def _last_start(incident: Incident, resource: str, since: int | None, node: str) -> Event | None:
     """Return the last successful start on `node` after `since`, from the most detailed log."""
-    worked = [event for event in later(results_of(incident, resource), since) if _is_start(event, node)]
-    end = worked[-1].time_us or 0 if worked else 0
-    return _best_file(event for event in worked if (event.time_us or 0) >= end - SECOND)
+    worked = later(_starts(IncidentKey(incident), resource, node), since)
+    return _best_file(later(worked, worked[-1].time_us)) if worked else None
 
 
-def _is_start(event: Event, node: str | None) -> bool:
-    """Say whether this is a successful start on `node`, or if that is None, on any node."""
-    return (
-        event.operation == "start"
+@lru_cache(maxsize=256)
+def _starts(key: IncidentKey, resource: str, node: str | None) -> list[Event]:
+    """Return the successful starts on `node`, or if that is None, on any node, in order of time."""
+    return [
+        event
+        for event in results_of(key.incident, resource)
+        if event.operation == "start"
         and event.rc == OcfRc.OK
-        and (node is None or event.node == node)
+        and node in (None, event.node)
         and event.time_us is not None
-    )
+    ]
 
 
 def _best_file(events: Iterable[Event]) -> Event | None:
@@ -353,7 +355,7 @@ def _best_file(events: Iterable[Event]) -> Event | None:
 
 def _started(incident: Incident, resource: str, since: int | None, node: str | None) -> Event | None:
     """Return the first successful start after `since` on `node`, or on any node, from the most detailed log."""
-    worked = (event for event in later(results_of(incident, resource), since) if _is_start(event, node))
+    worked = iter(later(_starts(IncidentKey(incident), resource, node), since))
     first = next(worked, None)
     if first is None:
         return None

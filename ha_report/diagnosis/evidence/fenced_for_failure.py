@@ -5,9 +5,12 @@ Source: lib/pengine/unpack.c of Pacemaker, which gives pe_fence_node() the reaso
 
 from __future__ import annotations
 
+from bisect import bisect_right
+from functools import lru_cache
+from operator import attrgetter
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.event_lookups import events_of
+from ha_report.incident.event_lookups import IncidentKey, events_of
 from ha_report.incident.failures import Failure, failures, later
 from ha_report.incident.model import Event
 from ha_report.incident.phrases import clock
@@ -37,7 +40,7 @@ def fenced_for(incident: Incident, failure: Failure) -> Outcome | None:
     if decision is None and failure.operation not in HAVE_OUTCOME:
         return None
     since = failure.time_us if decision is None else decision.time_us
-    results = [event for event in later(events_of(incident, "fencing-result"), since) if event.node == failure.node]
+    results = (event for event in later(events_of(incident, "fencing-result"), since) if event.node == failure.node)
     done = next((event for event in results if event.status in ("OK", "Succeeded") or event.value == ""), None)
     if done is not None:
         return Outcome(
@@ -68,30 +71,52 @@ def _decision(incident: Incident, failure: Failure) -> Event | None:
     """Return the scheduler's line that the node will be fenced because of this failure."""
     if failure.node is None or failure.time_us is None:
         return None
-    planned = later(events_of(incident, "fencing-scheduled", "fencing-planned"), failure.time_us)
-    return next(
-        (event for event in planned if event.node == failure.node and _blamed(incident, event) is failure), None
-    )
+    return next(iter(later(_decisions(IncidentKey(incident)).get(id(failure), []), failure.time_us)), None)
 
 
-def _blamed(incident: Incident, decision: Event) -> Failure | None:
+@lru_cache(maxsize=2)
+def _decisions(key: IncidentKey) -> dict[int, list[Event]]:
+    """Return the decisions to fence by the id of the failure that each names, in order of time."""
+    runs = _failed_runs(key.incident)
+    found: dict[int, list[Event]] = {}
+    for decision in events_of(key.incident, "fencing-scheduled", "fencing-planned"):
+        if (failure := _blamed(decision, runs)) is not None:
+            found.setdefault(id(failure), []).append(decision)
+    return found
+
+
+class _FailedRun(NamedTuple):
+    """One of the times at which an operation failed; of those at one time, the one to blame sorts last."""
+
+    time_us: int
+    is_stop: bool
+    rank: int  # the higher, the earlier the failure began
+    failure: Failure
+
+
+_FailedRuns = dict[tuple[str | None, str | None], list[_FailedRun]]  # by node and resource; None: of any resource
+
+
+def _failed_runs(incident: Incident) -> _FailedRuns:
+    runs = [
+        _FailedRun(microseconds(run.time), failure.operation == "stop", -number, failure)
+        for number, failure in enumerate(failures(incident))
+        for run in failure.operations
+        if run.time is not None and failure.time_us is not None
+    ]
+    found: _FailedRuns = {}
+    for run in sorted(runs, key=attrgetter("time_us", "is_stop", "rank")):
+        for resource in (run.failure.resource, None):
+            found.setdefault((run.failure.node, resource), []).append(run)
+    return found
+
+
+def _blamed(decision: Event, runs: _FailedRuns) -> Failure | None:
     """Return the failure that a decision to fence names: the last one before it, as a failed monitor is followed by a stop."""
     reason, time_us = decision.reason or "", decision.time_us
     if time_us is None or not (reason.endswith(_FAILED_THERE) or reason.startswith(_ANY_RESOURCE)):
         return None
     name = base_name(reason.removesuffix(_FAILED_THERE)) if reason.endswith(_FAILED_THERE) else None
-    before = [
-        failure
-        for failure in failures(incident)
-        if failure.node == decision.node
-        and name in (None, failure.resource)
-        and failure.time_us is not None
-        and failure.time_us <= time_us + SECOND
-    ]
-    return max(before, key=lambda failure: (_last_us(failure, time_us), failure.operation == "stop"), default=None)
-
-
-def _last_us(failure: Failure, until_us: int) -> int:
-    """Return when the operation failed last before a time."""
-    times = [microseconds(run.time) for run in failure.operations if run.time is not None]
-    return max((time_us for time_us in times if time_us <= until_us + SECOND), default=0)
+    named = runs.get((decision.node, name), [])
+    before = bisect_right(named, time_us + SECOND, key=attrgetter("time_us"))
+    return named[before - 1].failure if before else None

@@ -31,7 +31,7 @@ from ha_report.diagnosis.evidence.fencing_by_others import (
 from ha_report.diagnosis.evidence.fencing_of_strangers import is_stranger, no_such_node
 from ha_report.diagnosis.evidence.start_refused import named
 from ha_report.diagnosis.rule import Rule
-from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
+from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
 from ha_report.incident.failures import Failure, failures, result_lines
 from ha_report.incident.fence_devices import agent_statements, device_for, has_worked, statements_of, waiting_resources
 from ha_report.incident.fencing import Fencing, fencings
@@ -128,10 +128,10 @@ def _still_off(incident: Incident) -> Iterator[Finding]:
 def _not_unfenced(incident: Incident) -> Iterator[Finding]:
     """Yield the nodes without access to the shared disks: devices such as fence_scsi grant it when a node joins."""
     for event in distinct_events(events_of(incident, "unfencing-failed")):
-        at = event.time_us
-        recent = [
-            line for line in agent_statements(incident) if at is None or 0 <= at - (line.time_us or at) <= _UNFENCING
-        ]
+        at, lines = event.time_us, agent_statements(incident)
+        recent = (
+            lines if at is None else [*between(lines, at - _UNFENCING, at), *between(lines, END_OF_TIME, END_OF_TIME)]
+        )
         explanation = explain(
             incident, [line for line in recent if line.writer in (event.node, None)], None, event.node
         )

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, look_closer, watch
+from ha_report.diagnosis.best_explanations import explained_failures
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, finding_from, related_failures, where
 from ha_report.diagnosis.evidence.clearest_line import clearest_line
 from ha_report.diagnosis.evidence.silent_answers import meaning_of, steps_of
@@ -22,15 +23,17 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 
-def unexplained(incident: Incident) -> Iterator[Finding]:
+def unexplained(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Say that an operation failed and its cause is not known.
 
-    Every failure gets such a finding, which is dropped if another rule explains the failure.  Failures that are in no log
-    and over are left to failure-still-listed.
+    Every failure that no other rule explains gets such a finding.  Failures that are in no log and over are left to
+    failure-still-listed.
     """
     are_over = {stale.failure for stale in stale_failures(incident) if stale.only_shown}
+    explained = explained_failures(incident, findings)
     for group in related_failures(incident, lambda failure: failure not in are_over):
-        yield finding_from(incident, group, _why(incident, group))
+        if not explained.issuperset(group):
+            yield finding_from(incident, group, _why(incident, group))
 
 
 def _why(incident: Incident, group: list[Failure]) -> Conclusion:
