@@ -47,7 +47,7 @@ DEMO = ROOT / "ha_report/demo/nic"
 PRIMITIVES = "".join(
     f'<primitive id="{name}" class="ocf" provider="pacemaker" type="Dummy"/>' for name in ("r_app", "r_web", "p_state")
 )
-LATE_IMPORTS = ("pandas", "distributed", "pyarrow.parquet", "duckdb", "isal.igzip, indexed_bzip2, lzma_mt")
+LATE_IMPORTS = ("pandas", "distributed", "pyarrow.parquet", "duckdb")
 COMPRESS = {
     "gz": partial(gzip.open, mode="wb", compresslevel=6),
     "zst": partial(zstd.open, mode="wb"),

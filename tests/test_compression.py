@@ -55,7 +55,7 @@ def test_a_fast_decoder_reads_where_there_is_one(kind, monkeypatch):
 
 @pytest.mark.parametrize("kind", FAST)
 def test_the_standard_one_takes_its_place_where_there_is_none(kind, monkeypatch):
-    monkeypatch.setitem(__import__("sys").modules, FAST[kind], None)
+    monkeypatch.delitem(compression._FAST, kind, raising=False)  # noqa: SLF001 - as if it were not installed
     assert read(PACK[kind](TEXT), kind, fast=True) == (TEXT, None)
 
 

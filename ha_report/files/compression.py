@@ -1,8 +1,7 @@
 """Opens plain and compressed files alike; the first bytes tell which, never the name.
 
 A fast decoder reads what is large.  Where it fails the standard one goes on from the same byte: it gives all that stands before
-a defect, and says what that is.  The fast ones are optional, and imported by the first file that needs them: every report would
-wait for them (docs/performance.md, "Start").
+a defect, and says what that is.
 
 Formats: RFC 1952 for gzip, RFC 8878 for zstd, "The .xz File Format" 1.1 for xz.
 """
@@ -27,9 +26,23 @@ if sys.version_info >= (3, 14):
 else:
     from backports import zstd
 
+_FAST: dict[str, Callable[[BinaryIO], Any]] = {}  # those of the extra `fast` that are installed
+with suppress(ImportError):
+    from isal import igzip
+
+    _FAST["gzip"] = lambda file: igzip.IGzipFile(fileobj=file)  # type: ignore[no-untyped-call]
+with suppress(ImportError):
+    from indexed_bzip2 import IndexedBzip2FileRaw
+
+    _FAST["bzip2"] = lambda file: _Bzip2(file)  # noqa: PLW0108 - the class stands below
+with suppress(ImportError):
+    from lzma_mt import LZMAFile
+
+    _FAST["xz"] = LZMAFile  # on one thread: of several each holds a block, which may call itself any size
+
 _MAGIC = {b"\x1f\x8b": "gzip", b"BZh": "bzip2", b"\xfd7zXZ\x00": "xz", b"\x28\xb5\x2f\xfd": "zstd"}
 _SKIPPABLE_FRAME = b"\x2a\x4d\x18"  # pzstd puts one first; the byte before it varies
-_LARGE = 1 << 18  # bytes of a packed file, from which on the fast decoder is worth loading
+_LARGE = 1 << 18  # bytes of a packed file, from which on the fast decoder is worth starting
 _BUFFER = 1 << 15  # bytes; who asks for more is given it without a copy
 _SKIPPED = 1 << 17  # bytes at a time
 AT_ONCE = 1 << 16  # bytes to ask a decoder for: of a file that is cut off so many may be lost
@@ -157,7 +170,7 @@ class _Decoding(io.RawIOBase):
             size: int = self._decoder.readinto1(room)
             if not size and not self._given:
                 raise EOFError  # noqa: TRY301 - nothing at all may be a defect
-        except Exception:  # noqa: BLE001 - there is none for this machine, or a defect, of which the standard one tells
+        except Exception:  # noqa: BLE001 - a defect, which the standard one names
             self._fast, place = None, self._given
             self._begin_again()
             self.seek(place)
@@ -188,12 +201,6 @@ def _gzip(file: BinaryIO) -> Any:
     return gzip.GzipFile(fileobj=file)
 
 
-def _fast_gzip(file: BinaryIO) -> Any:
-    from isal import igzip  # noqa: PLC0415 - see above
-
-    return igzip.IGzipFile(fileobj=file)  # type: ignore[no-untyped-call]
-
-
 def _bzip2(file: BinaryIO) -> Any:
     return bz2.BZ2File(file)
 
@@ -202,8 +209,6 @@ class _Bzip2(io.BufferedReader):
     """The decoder of several threads, which read elsewhere than their file stands."""
 
     def __init__(self, file: BinaryIO) -> None:
-        from indexed_bzip2 import IndexedBzip2FileRaw  # noqa: PLC0415 - see above
-
         fewest, most = _THREADS
         raw = IndexedBzip2FileRaw(file, max(fewest, min(cores(), most)))
         super().__init__(raw, _BUFFER)
@@ -218,16 +223,8 @@ def _xz(file: BinaryIO) -> Any:
     return lzma.LZMAFile(file)
 
 
-def _fast_xz(file: BinaryIO) -> Any:
-    from lzma_mt import LZMAFile  # noqa: PLC0415 - see above
-
-    # On one thread: of several each holds a block, which may call itself any size.
-    return LZMAFile(file)  # type: ignore[abstract]  # as its stubs forget some methods
-
-
 def _zstd(file: BinaryIO) -> Any:
     return zstd.ZstdFile(file)
 
 
 _STANDARD: dict[str, Callable[[BinaryIO], Any]] = {"gzip": _gzip, "bzip2": _bzip2, "xz": _xz, "zstd": _zstd}
-_FAST: dict[str, Callable[[BinaryIO], Any]] = {"gzip": _fast_gzip, "bzip2": _Bzip2, "xz": _fast_xz}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from functools import lru_cache
 from itertools import chain
 from typing import TYPE_CHECKING
@@ -20,6 +20,9 @@ LONGEST = 4096  # characters of a text that rules look at: some expressions take
 END_OF_TIME = 1 << 62
 # If several files have the same message, the detail log has most of it.
 _BEST_FILES = ("pacemaker.log", "corosync.log", "ha-log", "messages", "syslog")
+_COMMON_KINDS = (
+    "operation-result", "node-state", "controller-state", "transition-ended", "membership", "dc-set", "attribute-changed",
+)  # fmt: skip
 _OF_RESOURCES = ("operation-result", "restart-prevented", "banned-by-failures", "cannot-run")
 
 
@@ -69,22 +72,13 @@ def events_of(incident: Incident, *kinds: str) -> list[Event]:
     return _by_kind(IncidentKey(incident))[kinds]
 
 
-def written_by(incident: Incident, node: str) -> list[Event]:
-    """Return the events of a few common kinds in the node's own logs, in order of time."""
-    return _written(IncidentKey(incident), node)
+def written_by(incident: Incident, node: str, kinds: tuple[str, ...] = _COMMON_KINDS) -> list[Event]:
+    """Return the events of `kinds`, by default a few common ones, in the node's own logs, in order of time."""
+    return _written(IncidentKey(incident), node, kinds)
 
 
-@lru_cache(maxsize=16)
-def _written(key: IncidentKey, node: str) -> list[Event]:
-    kinds = (
-        "operation-result",
-        "node-state",
-        "controller-state",
-        "transition-ended",
-        "membership",
-        "dc-set",
-        "attribute-changed",
-    )
+@lru_cache(maxsize=64)
+def _written(key: IncidentKey, node: str, kinds: tuple[str, ...]) -> list[Event]:
     return [event for event in events_of(key.incident, *kinds) if event.writer == node]
 
 
@@ -118,9 +112,9 @@ def _when(event: Event) -> int:
     return END_OF_TIME if event.time_us is None else event.time_us
 
 
-def between(events: Sequence[Event], begin_us: int, end_us: int) -> list[Event]:
+def between(events: list[Event], begin_us: int, end_us: int) -> list[Event]:
     """Return those of `events`, which are in order of time, from `begin_us` to `end_us`."""
-    return list(events[bisect_left(events, begin_us, key=_when) : bisect_right(events, end_us, key=_when)])
+    return events[bisect_left(events, begin_us, key=_when) : bisect_right(events, end_us, key=_when)]
 
 
 def quote(incident: Incident, source: Source | Event) -> Evidence:

@@ -102,13 +102,13 @@ def has_worked(incident: Incident, device: str) -> bool:
     )
 
 
-def agent_statements(incident: Incident) -> tuple[Event, ...]:
+def agent_statements(incident: Incident) -> list[Event]:
     """Return what fence agents report, in order of time; each text once for each second."""
     return _agent_statements(IncidentKey(incident))
 
 
 @lru_cache(maxsize=2)
-def _agent_statements(key: IncidentKey) -> tuple[Event, ...]:
+def _agent_statements(key: IncidentKey) -> list[Event]:
     found: dict[tuple[str, str | None, int | None], Event] = {}
     for event in sorted(
         events_of(key.incident, *_STATEMENTS), key=lambda event: (file_rank(event.file), event.file, event.line)
@@ -117,9 +117,7 @@ def _agent_statements(key: IncidentKey) -> tuple[Event, ...]:
         if (event.kind != "agent-error" or is_plugin(event)) and text and not _NOISE.search(text):
             second = None if event.time_us is None else event.time_us // (2 * SECOND)
             found.setdefault((text, event.writer, second), event)
-    return tuple(
-        sorted(found.values(), key=lambda event: (event.time_us is None, event.time_us or 0, event.file, event.line))
-    )
+    return sorted(found.values(), key=lambda event: (event.time_us is None, event.time_us or 0, event.file, event.line))
 
 
 def words_of_agent(event: Event) -> str:

@@ -113,9 +113,15 @@ def _lost_at_once(event: Event, states: list[Event]) -> dict[str, str]:
 
 def other_names(incident: Incident, node: str) -> frozenset[str]:
     """Return the other names of the node's id: the machine was renamed, or two nodes have the same id."""
+    of_ids = _names_by_id(IncidentKey(incident)).values()
+    return frozenset(name for same in of_ids if node in same for name in same if name != node)
+
+
+@lru_cache(maxsize=2)
+def _names_by_id(key: IncidentKey) -> dict[str, set[str]]:
     names: dict[str, set[str]] = {}
-    for event in events_of(incident, "node-state"):
+    for event in events_of(key.incident, "node-state"):
         match = _ID.search(event.text)
         if match and event.node:
             names.setdefault(match[1] or match[2], set()).add(event.node)
-    return frozenset(name for same in names.values() if node in same for name in same if name != node)
+    return names

@@ -122,9 +122,8 @@ def is_node_up(incident: Incident, node: str) -> bool | None:
 
 def end_of_cluster(incident: Incident, node: str) -> Event | Source | None:
     """Return the proof that the cluster does not run on a node: its last log line, or the collector's marker."""
-    started = max(
-        (event.time_us or 0 for event in events_of(incident, "stack-started") if event.writer == node), default=0
-    )
+    starts = reversed(written_by(incident, node, ("stack-started",)))
+    started = next((event.time_us for event in starts if event.time_us is not None), 0)
     ended = between(events_of(incident, "stack-stopped"), started, END_OF_TIME - 1)
     last = next((event for event in reversed(ended) if event.writer == node and not event.reason), None)
     if last is not None and last.time_us and between(written_by(incident, node), last.time_us + _SOON, END_OF_TIME - 1):

@@ -260,7 +260,7 @@ def last_line(incident: Incident, departure: Departure) -> Event | None:
     """Return the last line of the node's own log before its loss; None if the log continues."""
     events = written_by(incident, departure.node)
     before = between(events, 0, departure.time_us)
-    began = [event for event in events_of(incident, "stack-started") if event.writer == departure.node]
+    began = written_by(incident, departure.node, ("stack-started",))
     booted = min(
         (event.time_us or 0 for event in between(began, departure.time_us, END_OF_TIME - 1)), default=END_OF_TIME
     )
