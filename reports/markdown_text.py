@@ -22,8 +22,6 @@ _QUOTED = re.compile(r"(?<!`)`([^`\n]+)`(?!`)")
 _GAPS = re.compile(r"([^\x21-\x7e]+|[\"'(),;<>|]+)")
 # @person, #12, GH-12, :heart:, addresses of pages, and a backtick without a partner
 _CHANGED = re.compile(r"@\w|#\d|\bGH-\d|:(?!\d\d:)[\w+-]+:|://|^www\.|`", re.IGNORECASE)
-# Something of it is in every match of _SPECIAL and _CHANGED; most sentences have none.
-_MAY_NEED_ESCAPE = re.compile(r"[\\*\[\]<>~#$&@`]|(?<![^\W_])_|_(?![^\W_])|:[\w+/-]|(?i:GH-|www\.)")
 
 
 @lru_cache(maxsize=1024)  # findings of one rule share most of their sentences
@@ -39,9 +37,6 @@ def escaped(text: str) -> str:
 
 def _plain(text: str) -> Iterator[str]:
     """Yield the words of a text and what is between them."""
-    if text and not _MAY_NEED_ESCAPE.search(text):
-        yield text
-        return
     for word in _GAPS.split(text):
         if word:
             yield code(word) if _CHANGED.search(word) else _SPECIAL.sub(r"\\\g<0>", word)
