@@ -269,7 +269,7 @@ def startup(bench):
 
 
 def imports(bench):
-    """What a small report would take longer if the modules that are imported inside functions were always loaded."""
+    """A small report with and without each package that is imported inside functions."""
     report = bench.ours(DEMO)[3:]
     program = "{}from ha_report.__main__ import main; main()"
     for modules in LATE_IMPORTS:
