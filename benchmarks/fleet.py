@@ -29,7 +29,7 @@ from ha_report.fleet.query import ready_queries
 from ha_report.reading import read_incident
 
 ROOT = Path(__file__).resolve().parent.parent
-LAB = ROOT.parent / "shared/lab"
+LAB = Path(os.environ.get("HA_REPORT_TEST_DATA") or ROOT.parent / "shared") / "lab"
 CORES = 2
 NO_PROFILE = "DASK_DISTRIBUTED__WORKER__PROFILE__ENABLED"  # as docs/fleet.md advises
 LAST_DAY = date(2026, 11, 22)

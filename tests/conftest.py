@@ -1,7 +1,8 @@
-"""What all tests share: where the data beside the checkout lies, and which suites this machine can run.
+"""What all tests share: where the outside data lies, and which suites this machine can run.
 
 A suite whose parts are missing is left out, and the last lines of a run say so.  With
---complete (`make test COMPLETE=1`, as CI runs it) leaving out one test is a failure.
+--complete (`make test COMPLETE=1`, as CI runs it) leaving out one test is a failure,
+unless all that it lacks is outside data.
 """
 
 import gc
@@ -21,7 +22,7 @@ import hypothesis
 import pytest
 
 ROOT = Path(__file__).resolve().parent.parent
-SHARED = ROOT.parent / "shared"
+SHARED = Path(os.environ.get("HA_REPORT_TEST_DATA") or ROOT.parent / "shared").resolve()
 OCF_AGENT = Path("/usr/lib/ocf/resource.d/heartbeat/IPaddr2")
 CLUSTER_PROGRAMS = "pacemakerd crm_mon cibadmin corosync crm sshd rsyslogd ip ifconfig unshare nsenter".split()
 ADMINS_PATH = os.pathsep.join([os.environ.get("PATH", os.defpath), "/usr/sbin", "/sbin"])
@@ -83,7 +84,7 @@ class Suite(NamedTuple):
 
 
 PACKAGES = "make system-packages (Debian and Ubuntu, as root)"
-NOT_INCLUDED = "they are no part of the project; its developers have them beside the checkout"
+NOT_INCLUDED = "not part of the project: HA_REPORT_TEST_DATA names the folder"
 SUITES = (
     Suite("cluster", "a real cluster on this machine", cluster_missing, PACKAGES),
     Suite("commands", "the cluster's own commands, on a scratch configuration", cluster_commands_missing, PACKAGES),
@@ -91,6 +92,7 @@ SUITES = (
     Suite("shellcheck", "the checks of shell files", lambda: programs_missing("shellcheck"), PACKAGES),
     Suite("debian", "the package for Debian", debian_missing, "Debian or Ubuntu, as root"),
     Suite("corpus", "the corpus of strangers' clusters", lambda: folder_missing(SHARED / "corpus"), NOT_INCLUDED),
+    Suite("field", "incidents from the field", lambda: folder_missing(SHARED / "field"), NOT_INCLUDED),
     Suite("lab", "the lab's captures", lambda: folder_missing(SHARED / "lab"), NOT_INCLUDED),
     Suite(
         "scheduler",
@@ -99,7 +101,13 @@ SUITES = (
         NOT_INCLUDED,
     ),
 )
-SUITE_OF_FIXTURE = {"corpus": "corpus", "lab_captures": "lab", "lab_eras": "lab", "scheduler_cases": "scheduler"}
+SUITE_OF_FIXTURE = {
+    "corpus": "corpus",
+    "field": "field",
+    "lab_captures": "lab",
+    "lab_eras": "lab",
+    "scheduler_cases": "scheduler",
+}
 LEFT_OUT = pytest.StashKey[Counter]()  # reason -> number of tests
 
 
@@ -107,6 +115,12 @@ LEFT_OUT = pytest.StashKey[Counter]()  # reason -> number of tests
 def corpus():
     """The cases of strangers' clusters, a folder each."""
     return SHARED / "corpus" / "dev"
+
+
+@pytest.fixture(scope="session")
+def field():
+    """Incidents from the field, and the smallest inputs that show one fault: small/, samples/, incidents/ and others."""
+    return SHARED / "field"
 
 
 @pytest.fixture(scope="session")
@@ -179,7 +193,9 @@ def ordinary_user(monkeypatch):
 
 
 def pytest_addoption(parser):
-    parser.addoption("--complete", action="store_true", help="a test that is left out is a failure")
+    parser.addoption(
+        "--complete", action="store_true", help="a test that is left out is a failure, but for outside data"
+    )
 
 
 def pytest_configure(config):
@@ -196,7 +212,7 @@ def pytest_collection_modifyitems(items):
         needed = {mark.name for mark in item.iter_markers()}
         needed |= {SUITE_OF_FIXTURE[name] for name in item.fixturenames if name in SUITE_OF_FIXTURE}
         for marker in sorted(needed & reasons.keys()):
-            item.add_marker(pytest.mark.skip(reason=f"{remedies[marker]} ({reasons[marker]})"))
+            item.add_marker(pytest.mark.skip(reason=f"{remedies[marker]} ({reasons[marker]})"), append=False)
         # The tests of a file share what is costly to make; clusters beside each other would time each other out.
         if "xdist_group" not in needed:
             item.add_marker(pytest.mark.xdist_group("cluster" if "cluster" in needed else str(item.path)))
@@ -229,10 +245,16 @@ def note_if_left_out(config, report):
         config.stash[LEFT_OUT][report.longrepr[2].removeprefix("Skipped: ")] += 1
 
 
+def not_allowed(config):
+    """Return the reasons for leaving out tests that fail this run."""
+    complete = config.getoption("complete")
+    return [reason for reason in config.stash[LEFT_OUT] if complete and NOT_INCLUDED not in reason]
+
+
 def pytest_sessionfinish(session):
     if hasattr(session.config, "workeroutput"):
         session.config.workeroutput["left out"] = dict(session.config.stash[LEFT_OUT])
-    if session.config.getoption("complete") and session.config.stash[LEFT_OUT] and session.exitstatus == 0:
+    if not_allowed(session.config) and session.exitstatus == 0:
         session.exitstatus = pytest.ExitCode.TESTS_FAILED
 
 
@@ -249,7 +271,7 @@ def pytest_unconfigure(config):
     terminal = config.pluginmanager.getplugin("terminalreporter")
     if not terminal or not left_out:
         return
-    complete = config.getoption("complete")
-    terminal.write_line("Left out, which --complete does not allow:" if complete else "Left out:", yellow=True)
+    terminal.write_line("Left out:", yellow=True)
     for reason, count in left_out.items():
-        terminal.write_line(f"  {count} test{'s' * (count > 1)}: {reason}")
+        verdict = "; --complete does not allow this" if reason in not_allowed(config) else ""
+        terminal.write_line(f"  {count} test{'s' * (count > 1)}: {reason}{verdict}")

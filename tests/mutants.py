@@ -32,6 +32,7 @@ from queue import SimpleQueue
 from typing import NamedTuple
 
 from tests import reached
+from tests.conftest import SHARED
 
 ROOT = Path(__file__).resolve().parent.parent
 QUICK = "not long and not cluster and not browser"
@@ -213,7 +214,7 @@ def pytest(*arguments):
 
 def environment(copy):
     """Return the environment in which tests import the modules of a copy."""
-    return os.environ | {"PYTHONPATH": str(copy)}
+    return os.environ | {"PYTHONPATH": str(copy), "HA_REPORT_TEST_DATA": str(SHARED)}
 
 
 def first_failure(copy, tests, limit):
@@ -253,11 +254,9 @@ def caught_by(mistake, copies, runs, limit):
 
 
 def copied(scratch):
-    """Return a copy of the checkout, with the data beside it."""
+    """Return a copy of the checkout."""
     copy = scratch / "checkout"
     shutil.copytree(ROOT, copy, ignore=shutil.ignore_patterns(".*", "__pycache__"))
-    if (ROOT.parent / "shared").is_dir():
-        (scratch / "shared").symlink_to(ROOT.parent / "shared")
     return copy
 
 

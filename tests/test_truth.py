@@ -13,9 +13,9 @@ from pathlib import Path
 import pytest
 
 from ha_report.reading import read_incident
+from tests.conftest import SHARED
 
 ROOT = Path(__file__).resolve().parents[1]
-SHARED = ROOT.parent / "shared"
 COMMAND = f"{sys.executable} -m ha_report analyze --quiet"
 
 

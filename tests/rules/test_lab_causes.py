@@ -7,11 +7,12 @@ from typing import NamedTuple
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
+from tests.conftest import SHARED
 from tests.rules.incidents import copied, diagnosed, errors, incident_of
 from tests.rules.safe_commands import harms_of_report
 
-pytestmark = pytest.mark.long
-LAB = Path(__file__).resolve().parents[3] / "shared" / "lab"
+pytestmark = [pytest.mark.long, pytest.mark.lab]
+LAB = SHARED / "lab"
 
 # scenario -> (rule, resource, node) of the first finding; None where a cause has no resource or no one node.
 CAUSES = {
@@ -90,8 +91,6 @@ class Diagnosis(NamedTuple):
 @pytest.fixture(scope="module", params=captures() or [None], ids=lambda case: name_of(case) if case else "none")
 def diagnosis(request):
     """A capture, read once for all tests."""
-    if request.param is None:
-        pytest.skip("the lab's captures are no part of the project; its developers have them beside the checkout")
     with copied(request.param) as folder, incident_of(folder) as incident:
         findings = findings_of(incident)
         lines = {
@@ -144,15 +143,11 @@ def test_no_command_does_harm(diagnosis):
 
 
 def test_a_capture_in_the_table_is_there_to_be_tested():
-    if not captures():
-        pytest.skip("the lab's captures are no part of the project; its developers have them beside the checkout")
     assert {case.name for case in captures()} == set(CAUSES)
 
 
 def test_rules_leave_the_incident_as_it_was():
     cases = captures()
-    if not cases:
-        pytest.skip("the lab's captures are no part of the project; its developers have them beside the checkout")
     with copied(cases[0]) as folder, incident_of(folder) as incident:
         assert findings_of(incident) == findings_of(incident)
 
@@ -172,8 +167,6 @@ ERAS = ("captures", "1.0.12-heartbeat")
 )
 def test_logs_without_configuration_and_snapshots_tell_the_same_cause(case, names):
     """What is missing makes a finding weaker, and never another one."""
-    if case is None:
-        pytest.skip("the lab's captures are no part of the project; its developers have them beside the checkout")
     with copied(case) as folder:
         for path in [path for path in folder.rglob("*") if path.is_file()]:
             if path.name not in names or "snap" in path.relative_to(folder).parts:

@@ -38,7 +38,7 @@ def test_no_finding_of_the_cases_has_a_command_that_does_harm():
     assert [line for case in CASES for line in harms(case)] == []
 
 
-@pytest.mark.skipif(not REAL_INCIDENTS, reason="the incidents of strangers are no part of the project")
+@pytest.mark.field
 @pytest.mark.long
 def test_no_report_on_a_real_incident_has_a_command_that_does_harm():
     reports = {path: found for path in REAL_INCIDENTS if (found := harms(path))}

@@ -17,10 +17,11 @@ from parsers.configuration import pcs as configure_pcs
 from parsers.configuration import text as configure
 from parsers.configuration.builder import full_score, milliseconds
 from parsers.text import xml_tree
+from tests.conftest import SHARED
 
 ROOT = Path(__file__).resolve().parents[3]
 DATA = ROOT / "tests/data/configuration"
-CAPTURES = sorted((ROOT.parent / "shared/lab/captures").glob("*/node*/crm_configure.txt"))
+CAPTURES = sorted((SHARED / "lab/captures").glob("*/node*/crm_configure.txt"))
 PCS = ("pcs-0.9.txt", "pcs-0.10.txt", "pcs-0.11.txt", "pcs-0.12.txt", "pcs-0.12-terminal.txt")
 
 

@@ -1,7 +1,6 @@
 """What corosync.conf, ha.cf and the tools of corosync and Heartbeat tell of rings, votes and times."""
 
 import re
-from pathlib import Path
 
 import pytest
 from hypothesis import given
@@ -11,9 +10,9 @@ from ha_report.incident.configuration import Link, Member
 from ha_report.incident.model import Source
 from parsers.membership import cluster_conf, reader
 from parsers.text import xml_tree
+from tests.conftest import SHARED
 
-LAB = Path(__file__).resolve().parents[4] / "shared/lab"
-CAPTURED = sorted((LAB / "captures").glob("*/node*/corosync.conf"))
+CAPTURED = sorted((SHARED / "lab/captures").glob("*/node*/corosync.conf"))
 
 
 def read(text):

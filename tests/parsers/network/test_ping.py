@@ -1,14 +1,11 @@
 """Lost and late pings, told by whole outputs of ping and by parts of them."""
 
-from pathlib import Path
-
 import pytest
 
 from ha_report.incident.model import Source
 from parsers.network import ping as network_ping
 from parsers.network import reader
-
-SHARED = Path(__file__).resolve().parents[4] / "shared"
+from tests.conftest import SHARED
 
 
 def at(line):

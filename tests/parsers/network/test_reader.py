@@ -1,7 +1,6 @@
 """Addresses, routes and neighbours, of every program that prints them and of texts that lost their shape."""
 
 import re
-from pathlib import Path
 
 import pytest
 from hypothesis import given
@@ -12,8 +11,8 @@ from ha_report.incident.model import Source
 from parsers.network import reader
 from parsers.network.ifconfig import prefix_of
 from parsers.recognise import text_format
+from tests.conftest import SHARED
 
-SHARED = Path(__file__).resolve().parents[4] / "shared"
 NODES = sorted((SHARED / "lab/captures").glob("*/node*/ip_addr.txt"))
 
 

@@ -6,7 +6,6 @@ Truth and snapshot speak of the same execution when resource, operation, interva
 import functools
 import json
 from datetime import timezone
-from pathlib import Path
 
 import pytest
 
@@ -15,8 +14,8 @@ from parsers.configuration import cib_snapshot
 from parsers.status import recognise, xml
 from parsers.status import text as crm_mon_text
 from parsers.text import xml_tree
+from tests.conftest import SHARED
 
-SHARED = Path(__file__).resolve().parents[4] / "shared"
 NAMES = ("crm_mon*.txt", "crm_mon*.xml", "*_status.txt", "excerpt.txt", "crm_simulate.txt", "cib.xml")
 EXECUTION = ("resource", "operation", "interval_ms", "node", "call")
 

@@ -8,9 +8,9 @@ import pytest
 from ha_report.incident.model import FailCount, NodeState
 from parsers.status.recognise import has_hints, has_status_lines, looks_like
 from parsers.status.text import read
+from tests.conftest import SHARED
 
 DATA = Path(__file__).parents[2] / "data" / "crm_mon"
-SHARED = Path(__file__).resolve().parents[4] / "shared"  # may be absent
 ERA_1_0 = (DATA / "heartbeat-1.0.txt").read_text()  # pieces of outputs of Pacemaker 1.0.12
 ERA_2_0 = (DATA / "pcs-2.0.txt").read_text()  # and of 2.0.5
 TOKYO = timezone(timedelta(hours=9))
