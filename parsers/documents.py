@@ -18,7 +18,18 @@ from ha_report.incident.model import CLUSTER_STOPPED, Evidence, InputFile, Snaps
 from parsers.configuration import cib_configuration, cib_snapshot
 from parsers.configuration import text as configuration_text
 from parsers.logs.log_file import EXAMPLE_LENGTH, EXAMPLES
-from parsers.machine import disks, drbd, firewall, manifest, open_files, processes, sbd_slots, sockets, units
+from parsers.machine import (
+    disks,
+    drbd,
+    firewall,
+    manifest,
+    open_files,
+    processes,
+    sbd_settings,
+    sbd_slots,
+    sockets,
+    units,
+)
 from parsers.membership import cluster_conf, versions
 from parsers.membership import reader as membership
 from parsers.network import reader as network
@@ -60,6 +71,7 @@ READERS: dict[str, Callable[[Sequence[str], str], Facts]] = {
     "firewall": firewall.read,
     "disks": disks.read,
     "sbd-slots": sbd_slots.read,
+    "sbd-settings": sbd_settings.read,
     "drbd": drbd.read,
     units.FORMAT: units.read,
     "manifest": manifest.read,
@@ -68,6 +80,7 @@ READERS: dict[str, Callable[[Sequence[str], str], Facts]] = {
 PASTED: dict[str, Callable[[Sequence[str], str], MachineFacts]] = {
     "open-files": open_files.read,
     "processes": processes.read,
+    "sbd-settings": sbd_settings.read,
     units.FORMAT: units.read,
 }
 XML_READ = ("cib", "crm_mon-xml", cluster_conf.FORMAT)

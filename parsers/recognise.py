@@ -91,6 +91,7 @@ TEXTS = (
     ContentRow("firewall", r"^table (?:ip6?|inet) \S+ \{|^-A (?:INPUT|OUTPUT) ", "table inet filter {", ("table i", "-A INPUT ", "-A OUTPUT ")),
     ContentRow("disks", r"^Filesystem +\S.* (?:Use|IUse|Capacity)% +Mounted on", "Filesystem      Size  Used Avail Use% Mounted on", ("Mounted on",)),
     ContentRow("members", r"^ *Nodeid +(?:Votes +)?(?:Qdevice +)?Name$|^runtime\.(?:totem\.pg\.mrp\.srp\.)?members\.\d+\.|[#$] *crm_node +(?:-p|--partition)\b|^\d+ [\w.-]+ (?:member|lost)$", "Nodeid      Votes Name", ("Nodeid ", "runtime.", "crm_node ", " member", " lost")),
+    ContentRow("sbd-settings", r"^SBD_(?:DEVICE|STARTMODE|WATCHDOG_DEV|PACEMAKER|OPTS)=", "SBD_STARTMODE=always", ("SBD_",)),
     ContentRow(MANIFEST, r'^ *"schema": "ha-report-bundle/', ' "schema": "ha-report-bundle/1",', ("ha-report-bundle/",)),
     ContentRow("hosts", r"^(?:127\.0\.0\.1|::1)\s+\S*localhost", "127.0.0.1\tlocalhost", ("localhost",)),
 )  # fmt: skip

@@ -291,6 +291,14 @@ class SbdSlot(NamedTuple):
     source: Source
 
 
+class SbdSetting(NamedTuple):
+    """A variable in /etc/sysconfig/sbd or /etc/default/sbd."""
+
+    name: str  # "SBD_STARTMODE"
+    value: str  # without quotes
+    source: Source
+
+
 class DrbdConnection(NamedTuple):
     """How a node's DRBD device is connected to its peer."""
 
@@ -320,6 +328,7 @@ class MachineFacts(NamedTuple):
     blocking_rules: tuple[BlockingRule, ...] = ()
     file_systems: tuple[FileSystem, ...] = ()
     sbd_slots: tuple[SbdSlot, ...] = ()
+    sbd_settings: tuple[SbdSetting, ...] = ()
     drbd_connections: tuple[DrbdConnection, ...] = ()
     ended_units: tuple[EndedUnit, ...] = ()
     nodes: tuple[CollectedNode, ...] = ()

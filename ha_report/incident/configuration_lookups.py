@@ -8,7 +8,7 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from ha_report.incident.configuration import CollectedNode, Configuration, ConfiguredResource, MachineFacts
+from ha_report.incident.configuration import CollectedNode, Configuration, ConfiguredResource, MachineFacts, SbdSetting
 from ha_report.incident.event_lookups import IncidentKey, events_of
 from ha_report.incident.model import ResourceState, Source
 from ha_report.incident.resource_names import base_name
@@ -147,6 +147,16 @@ def properties_of(incident: Incident) -> dict[str, str]:
     return properties
 
 
+def fencing_option(incident: Incident, option: str) -> tuple[str, str | None]:
+    """Return the name under which the property "fencing-OPTION" is set, and its value; None if it is not set.
+
+    Pacemaker 3.0.2 renamed "stonith-OPTION".  If both are set, the new name counts: lib/common/options.c.
+    """
+    properties = properties_of(incident)
+    name = f"fencing-{option}" if f"fencing-{option}" in properties else f"stonith-{option}"
+    return name, properties.get(name)
+
+
 def property_source(incident: Incident, *names: str) -> Source | None:
     """Return the line that sets the first of the properties `names` that is set at all."""
     for configuration in _current_configurations(incident):
@@ -216,6 +226,17 @@ def failure_timeout_of(incident: Incident, name: str) -> str | None:
     )
     timeout = configured or default
     return timeout if timeout and timeout.strip("0smh") else None
+
+
+def sbd_settings(incident: Incident, node: str | None = None) -> dict[str, SbdSetting]:
+    """Return the variables of sbd on a node; if its file is missing, those of another node, which should be the same."""
+    files = [
+        (file.node, file.facts.sbd_settings)
+        for file in incident.facts
+        if isinstance(file.facts, MachineFacts) and file.facts.sbd_settings
+    ]
+    chosen = [settings for owner, settings in files if owner == node] or [settings for _, settings in files]
+    return {setting.name: setting for setting in chosen[-1]} if chosen else {}
 
 
 def collected_nodes(incident: Incident) -> list[CollectedNode]:

@@ -21,7 +21,7 @@ from ha_report.times import SECOND
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-_OFF = ("false", "no", "off", "0")
+_OFF = ("false", "no", "off", "n", "0")
 _STATEMENTS = ("fence-agent-output", "agent-error", "fencing-plugin-failed")
 _SBD = "sbd"  # the program, which the agents external/sbd and fence_sbd call; it writes to syslog itself
 _PLUGINS = ("external/", "stonith", "fence_")  # how programs are named that write for a fence device

@@ -279,10 +279,9 @@ DAEMON_SYMPTOMS = (
     DaemonSymptom(
         id="corosync-reload-refused",
         programs=_COROSYNC,
-        says=r"Unable to reload config file: (?P<reason>.*\S)|(?:Crypto configuration|Configuration) is not valid: (?P<error>.*\S)"
-        r"|Modified entry '(?P<entry>[^']+)' in corosync\.conf cannot be changed at run-time",
+        says=r"Unable to reload config file: (?P<reason>.*\S)|(?:Crypto configuration|Configuration) is not valid: (?P<error>.*\S)",
         title="corosync on {node} rejected the changed configuration and keeps the old one",
-        cause="{reason|{error|A setting cannot be changed while corosync runs: {entry}}}.",
+        cause="{reason|{error}}.",
         remedy=(
             "Test the file on {node}; this starts nothing:",
             cluster_daemons.COROSYNC_TEST,
@@ -294,6 +293,25 @@ DAEMON_SYMPTOMS = (
         down=FAULT,
         severity="warning",
         follows=("corosync-no-interface", "corosync-configuration-error"),
+    ),
+    DaemonSymptom(
+        id="corosync-setting-needs-restart",  # exec/cfg.c, delete_and_notify_if_changed
+        programs=_COROSYNC,
+        says=r"Modified entry '(?P<entry>[^']+)' in corosync\.conf cannot be changed at run-time",
+        title="corosync on {node} left the change of {entry} out of a reload",
+        cause="This setting cannot be changed while corosync runs. It takes effect at the next start, and does not keep"
+        " corosync from applying the rest of the file.",
+        remedy=(
+            (
+                "If the change is a mistake, undo it in corosync.conf on all nodes. If it is wanted, plan a restart of the"
+                " whole cluster: nodes that differ in such a setting may not be able to join each other."
+            ),
+        ),
+        verify=_MEMBERS,
+        versions="corosync 2 to 3",
+        example="Jun 18 10:15:12 node01 corosync[2799]:   [CFG   ] Modified entry 'totem.transport' in corosync.conf cannot be changed at run-time",
+        down=FAULT,
+        severity="warning",
     ),
     DaemonSymptom(
         id="corosync-address-changed",  # exec/totemconfig.c, check_things_have_not_changed

@@ -12,9 +12,9 @@ DAEMON_SYMPTOMS = (
         id="pacemaker-node-renamed",
         programs=PACEMAKER,
         # The critical line names the new node first, the warning before it names it last.
-        says=r"Node '(?P<new>[^']+)' and '(?P<old>[^']+)' share the same cluster nodeid:? (?P<number>\d+): assuming"
-        r"|Node '(?P<former>[^']+)' and '(?P<present>[^']+)' share the same cluster nodeid: (?P<id>\d+)",
-        title="{new|{present}} cannot join the cluster: its node ID still belongs to {old|{former}}",
+        says=r"Nodes? '(?P<new>[^']+)' and '(?P<old>[^']+)' share the same cluster nodeid:? (?P<number>\d+): assuming"
+        r"|Nodes? '(?P<former>[^']+)' and '(?P<present>[^']+)' share the same cluster nodeid: (?P<id>\d+)",
+        title="{new|{present}} and {old|{former}} share the node ID {number|{id}}",
         cause="The machine was renamed, or a copy of the machine has the same node ID {number|{id}} in corosync.conf.",
         remedy=(
             "Compare the names that the cluster knows, those in corosync.conf, and the machine's own:",
@@ -35,7 +35,7 @@ DAEMON_SYMPTOMS = (
     DaemonSymptom(
         id="pacemaker-name-twice",
         programs=PACEMAKER,
-        says=r"Nodes? (?P<first>\d+) and (?P<second>\d+) share the same name '(?P<name>[^']+)'",
+        says=r"Nodes? (?P<first>\d+) and (?P<second>\d+) share the same name:? '(?P<name>[^']+)'",
         title="Two nodes of the cluster have the name {name}: those with the node IDs {first} and {second}",
         cause="A machine was copied and kept its host name, or a node was set up again with another ID, and its"
         " old entry still exists.",

@@ -89,7 +89,7 @@ def locks_without_fencing(incident: Incident, no_devices: tuple[Evidence, ...] |
         resource=names[0] if names else None,
         time=utc(failed[0].time_us if failed else waiting[0].first_us),
         evidence=joined(
-            quotes(incident, [property_source(incident, "stonith-enabled", "fencing-enabled")])
+            quotes(incident, [property_source(incident, "fencing-enabled", "stonith-enabled")])
             if is_off
             else no_devices or (),
             (line for failure in (*failed, *on_top) for line in result_lines(incident, failure)),

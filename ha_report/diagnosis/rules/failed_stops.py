@@ -14,9 +14,10 @@ from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.fenced_for_failure import Outcome, fenced_for
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_search import findings_by_cause
-from ha_report.incident.configuration_lookups import parents_of, properties_of
+from ha_report.incident.configuration_lookups import parents_of
 from ha_report.incident.failure_wording import answer_text, reported_reason
 from ha_report.incident.failures import Failure, is_complete
+from ha_report.incident.fence_devices import fencing_is_off
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc
 from ha_report.incident.phrases import listed
@@ -53,7 +54,7 @@ def _is_blocked(incident: Incident, failure: Failure) -> bool:
         base_name(instance.id) in names and (instance.blocked or (instance.failed and instance.managed is False))
         for instance in incident.resources
     )
-    return shown or properties_of(incident).get("stonith-enabled") == "false"
+    return shown or fencing_is_off(incident)
 
 
 def stop_failed(incident: Incident) -> Iterator[Finding]:

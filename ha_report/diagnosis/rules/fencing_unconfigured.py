@@ -199,7 +199,7 @@ def _nothing_fenced(incident: Incident, lost: list[Departure]) -> Finding:
         node=lost[0].node,
         time=utc(lost[0].time_us),
         evidence=quotes(
-            incident, [property_source(incident, "stonith-enabled", "fencing-enabled"), lost[0].reports[0]]
+            incident, [property_source(incident, "fencing-enabled", "stonith-enabled"), lost[0].reports[0]]
         ),
         remedy=(*turn_on_fencing(incident),),
         verify=(fence_devices_now(incident),),
@@ -208,7 +208,7 @@ def _nothing_fenced(incident: Incident, lost: list[Departure]) -> Finding:
 
 
 def _nothing_starts(incident: Incident, stopped: list[str], proof: tuple[Evidence, ...]) -> Finding:
-    source = property_source(incident, "stonith-enabled", "fencing-enabled")
+    source = property_source(incident, "fencing-enabled", "stonith-enabled")
     return Finding(
         rule="fencing-unconfigured",
         severity="error",

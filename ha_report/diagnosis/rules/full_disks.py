@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from pathlib import PurePosixPath
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import system, watch
@@ -18,7 +19,10 @@ if TYPE_CHECKING:
 
 _FULL_PERCENT = 100
 _OUT_OF_SPACE = "No space left on device"
-_WRITTEN_BY_CLUSTER = ("/", "/var", "/tmp", "/run", "/dev/shm")  # noqa: S108 - names of file systems
+_WRITTEN_BY_CLUSTER = (
+    "/var/lib/pacemaker/cib", "/var/lib/pacemaker/pengine", "/var/lib/corosync", "/var/lib/heartbeat/crm", "/var/lib/pengine",
+    "/var/log/pacemaker", "/var/log/cluster", "/var/log/corosync", "/var/run", "/var/tmp", "/run", "/tmp", "/dev/shm",  # noqa: S108 - only named
+)  # fmt: skip
 
 
 def disk_full(incident: Incident) -> Iterator[Finding]:
@@ -38,7 +42,8 @@ def disk_full(incident: Incident) -> Iterator[Finding]:
 
 
 def _is_written_by_cluster(mount: str) -> bool:
-    return mount in _WRITTEN_BY_CLUSTER or mount.startswith(("/var/lib", "/var/log", "/var/run", "/var/tmp"))  # noqa: S108 - as above
+    """Say whether one of the cluster's directories is at or below a mount point."""
+    return any(PurePosixPath(directory).is_relative_to(mount) for directory in _WRITTEN_BY_CLUSTER)
 
 
 def _disk_finding(incident: Incident, node: str | None, disk: FileSystem) -> Finding:

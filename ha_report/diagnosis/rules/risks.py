@@ -26,6 +26,7 @@ from ha_report.incident.configuration import Configuration, ConfiguredOperation,
 from ha_report.incident.configuration_lookups import (
     agent_type,
     configurations,
+    fencing_option,
     known_nodes,
     properties_of,
     property_source,
@@ -83,29 +84,27 @@ def _risk(incident: Incident, title: str, cause: str, sources: Sequence[Source |
 
 def _fencing(incident: Incident) -> Iterator[Finding]:
     is_reported = any(departure.kind == "lost" for departure in departures(incident))  # by fencing-unconfigured
+    enabled, is_enabled = fencing_option(incident, "enabled")
+    action, after_fencing = fencing_option(incident, "action")
     if fencing_is_off(incident) and not is_reported:
         yield _risk(
             incident,
-            Phrase("Fencing is off (stonith-enabled=false)"),
+            Phrase("Fencing is off ({setting})", setting=f"{enabled}={is_enabled}"),
             Phrase(
                 "When a node is lost, the cluster cannot make sure that it is down. Resources may then run twice, and"
                 " a failed stop blocks its resource."
             ),
-            [property_source(incident, "stonith-enabled", "fencing-enabled")],
+            [property_source(incident, enabled)],
             tuple(turn_on_fencing(incident)),
             severity="warning",
         )
-    elif (
-        not fencing_is_off(incident)
-        and fence_devices(incident)
-        and properties_of(incident).get("stonith-action") == "off"
-    ):
+    elif not fencing_is_off(incident) and fence_devices(incident) and after_fencing in ("off", "poweroff"):
         yield _risk(
             incident,
-            Phrase("A fenced node is switched off and stays off (stonith-action=off)"),
+            Phrase("A fenced node is switched off and stays off ({setting})", setting=f"{action}={after_fencing}"),
             Phrase("It must be switched on by hand."),
-            [property_source(incident, "stonith-action")],
-            (Phrase("Have a fenced node start again:"), *set_property(incident, "stonith-action", "reboot")),
+            [property_source(incident, action)],
+            (Phrase("Have a fenced node start again:"), *set_property(incident, action, "reboot")),
         )
 
 
@@ -318,7 +317,7 @@ RULES = (
         id="risky-configuration",
         find=risky_configuration,
         looks_at=(
-            "stonith-enabled, stonith-action, no-quorum-policy",
+            "stonith-enabled and stonith-action (fencing-enabled and fencing-action from 3.0.2 on), no-quorum-policy",
             "addresses without nic, and the interfaces of all nodes",
             "resources without a recurring monitor, or with two of the same interval; on-fail=block; timeouts below 20 s",
             "migration-threshold without failure-timeout",

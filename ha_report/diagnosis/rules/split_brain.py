@@ -179,7 +179,7 @@ def _split_sources(incident: Incident, partition: Partition) -> Iterator[Source 
     yield from paused(incident, partition)[:1]
     yield from partition.active_twice_events[:2]
     yield from [stay.source for pair in partition.double_stays[:1] for stay in pair]
-    yield property_source(incident, "stonith-enabled", "fencing-enabled")
+    yield property_source(incident, "fencing-enabled", "stonith-enabled")
     yield property_source(incident, "no-quorum-policy")
 
 

@@ -166,9 +166,37 @@ SYMPTOMS = (
         ),
     ),
     Symptom(
+        id="fence-request-timed-out",
+        agents=FENCE,
+        waits=True,
+        says=r"HTTPS?ConnectionPool\(host='(?P<host>[\w.:-]+?) ?', port=\d+\).*(?:Read timed out|ConnectTimeoutError)",
+        title="{host} does not answer the agent's request in time",
+        cause="The fence device hangs or is overloaded, or the network to it drops packets.",
+        remedy=("See whether {node} reaches the device:", networking.REACHABLE, _TRY),
+        verify=(_TRY, *_DEVICES),
+        versions=_VERSIONS,
+        example=_LINE.format(
+            "fence_redfish",
+            "Failed: send_post_request: HTTPSConnectionPool(host='bmc02', port=443): Read timed out. (read timeout=None)",
+        ),
+        proof=OPEN_CAUSE,
+    ),
+    Symptom(
+        id="fence-redfish-request",  # fence_redfish.py writes this before the text of any exception
+        agents=FENCE,
+        says=r"Failed: send_(?:get|post)_request",
+        title="a request to the management board failed",
+        cause="The agent got no answer from the board, or one that it cannot read.",
+        remedy=("Ask the board, and read what it answers:", _TRY),
+        verify=(_TRY, *_DEVICES),
+        versions="fence-agents 4.3 and later",
+        example=_LINE.format("fence_redfish", "Failed: send_get_request: Expecting value: line 1 column 1 (char 0)"),
+        restates=True,
+    ),
+    Symptom(
         id="fence-redfish-path",
         agents=FENCE,
-        says=r"Couldn't get power information|Unable to get PowerState: (?P<address>\S+)|Error sending power command|Failed: send_(?:get|post)_request",
+        says=r"Couldn't get power information|Unable to get PowerState: (?P<address>\S+)|Error sending power command",
         title="the management board reports no power state at {address|the configured path}",
         cause="systems_uri is not the path of this machine on the board, or the user may not read or switch its power.",
         remedy=(

@@ -3,7 +3,17 @@
 Sources: agents/scsi, agents/mpath and agents/sbd of fence-agents 4.x.
 """
 
-from ha_report.diagnosis.advice import QUORUM, Wanted, fence_devices, fence_devices_now, set_parameter, system, want
+from ha_report.diagnosis.advice import (
+    QUORUM,
+    Wanted,
+    fence_devices,
+    fence_devices_now,
+    set_parameter,
+    show_resource,
+    system,
+    want,
+    watch,
+)
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.symptom import Symptom
 
@@ -48,14 +58,34 @@ SYMPTOMS = (
     Symptom(
         id="fence-disk-itself",
         agents=DISKS,
-        says=r"keys cannot be same\. You can not fence yourself|nodename or key is required|key cannot be 0|key-value has to be|enter plug number or machine",
-        title="the two nodes do not have different keys",
-        cause="Each node needs its own key. key or nodename is not set, or pcmk_host_map gives two nodes the"
-        " same name.",
-        remedy=("Give each node its own key:", want(set_parameter, "pcmk_host_map", "NODE1:1;NODE2:2")),
+        says=r"keys cannot be same\. You can not fence yourself",
+        title="the agent refuses to remove the key of the node on which it runs",
+        cause="Most often a node was asked to fence itself, because no other node could use the device. The agent also"
+        " refuses if key, plug or nodename is set on the device: all nodes then have the same key.",
+        remedy=(
+            "Only another node can fence this one. See that one is online, and that the device is listed there:",
+            Wanted(watch),
+            *_DEVICES,
+            "See that the device has none of these parameters:",
+            want(show_resource),
+        ),
         verify=("Each node must have its own key there:", fence_devices.DISK_KEYS),
         versions=_VERSIONS,
         example=_LINE.format("fence_scsi", "Failed: keys cannot be same. You can not fence yourself."),
+        proof=OPEN_CAUSE,
+    ),
+    Symptom(
+        id="fence-disk-key-invalid",
+        agents=DISKS,
+        says=r"nodename or key is required|key cannot be 0|key-value has to be|enter plug number or machine",
+        title="the agent has no valid key for the node",
+        cause="The agent was called without a node, or key or key_value is invalid. fence_scsi derives the key from the"
+        " name of the node; fence_mpath needs the key of each node in pcmk_host_map.",
+        remedy=("Read how the device is configured:", want(show_resource)),
+        verify=("Each node must have its own key there:", fence_devices.DISK_KEYS),
+        versions=_VERSIONS,
+        example=_LINE.format("fence_scsi", "Failed: nodename or key is required"),
+        proof=OPEN_CAUSE,
     ),
     Symptom(
         id="fence-disk-node-name",
