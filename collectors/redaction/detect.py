@@ -26,10 +26,11 @@ REST_OF_NAME = re.compile(rb"[\w.-]{0,64}")
 PARTS = (
     "passw passp passc _pass _pw pwd secret token ommunit credential psk bindpw rootpw connectionstring authtok"
     " requirepass storepass keypass masterauth sst_auth cli_auth regcode erlang_cookie key-data"
+    " hexadecimal_kg hexadecimal-kg"
 ).split()
 # Words that are in every log count only with a sign after them.
 BEFORE_VALUES = {
-    "pass": ("=", ":", '"', "'", "<", " ="),
+    "pass": ("=", ":", '"', "'", "<", " =", "]"),
     "pw": ("=", ":", '"'),
     "key": ("=", ":", '"', "'", "<", " =", " ("),
 }
@@ -81,7 +82,13 @@ class Finder:
                         found += secrets
         if self._user_names:
             found += self._by_user_names(text, self._user_names)
-        return sorted(found)
+        return sorted(set(found))  # a name may have parts in two of the searches
+
+    def places(self, text: bytes) -> Iterator[int]:
+        """Yield the places at which `find` looks, in any order: a text without one has no secret."""
+        for _, find in self._finders:
+            yield from (begin for _, begin, _ in find(text) if not _is_bare(text, begin))
+        yield from (match.start() for match in self._user_names.finditer(text)) if self._user_names else ()
 
     def _by_user_names(self, text: bytes, user_names: re.Pattern[bytes]) -> Iterator[Secret]:
         for match in user_names.finditer(text):

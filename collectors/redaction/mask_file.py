@@ -50,13 +50,17 @@ class Redactor:
         if CIB.search(text, 0, HEAD):
             self.known.learn_common(text)
         found = self.finder.find(text)
+        self.remember(text, found)
+        return found
+
+    def remember(self, text: bytes, found: Sequence[Secret]) -> None:
+        """Remember the secrets that were found in `text`, to mask them elsewhere."""
         for secret in found:
             value = text[secret.begin : secret.end]
             if secret.elsewhere:
                 self.known.learn(value, secret.name)
             for part in inside(secret.name, value):
                 self.known.learn(part, secret.name)
-        return found
 
     def _whole(self, read: Read, counts: Counter[str]) -> Iterator[bytes]:
         """Mask a file that is a secret as a whole, and remember its contents."""
@@ -123,14 +127,18 @@ def _line_before(text: bytes, place: int) -> int:
     return begin or (place if place > BEHIND else 0)
 
 
-def masked(text: bytes, secrets: Sequence[Secret], counts: Counter[str], *, binary: bool = False) -> bytes:
-    """Return `text` with the secrets masked, and count them; a binary file keeps its length."""
+def masked(
+    text: bytes, secrets: Sequence[Secret], counts: Counter[str], *, binary: bool = False, mask: bytes = MASK
+) -> bytes:
+    """Return `text` with the secrets masked, and count them; those that overlap are one.  A binary file keeps its length."""
     pieces, done = [], 0
     for secret in sorted(secrets):
         if secret.end <= done:
             continue
         begin = max(done, secret.begin)
-        counts[secret.name] += 1
-        pieces += [text[done:begin], b"*" * (secret.end - begin) if binary else MASK]
+        is_new = secret.begin >= done
+        if is_new:
+            counts[secret.name] += 1
+        pieces += [text[done:begin], b"*" * (secret.end - begin) if binary else mask * is_new]
         done = secret.end
     return b"".join((*pieces, text[done:])) if pieces else text

@@ -17,8 +17,8 @@ SECRET = re.compile(
     rb"|client|hmac|symmetric|routing|integration|activation|kg|preshared|license|tsig|rndc|instrumentation|subscription|wpa|aes|pre|crypto|cipher"
     rb"|vault|unseal|consumer|sas|deploy|app|service|heartbeat|cluster)keys?$|clientkeydata$"
     rb"|(?:^|user|login|auth|bind|root|admin|db|my|remote|proxy|http|https|smtp|imap|ldap|ipmi|bmc|fence|snmp|vnc|ssh|ftp|mysql|sql"
-    rb"|rep|repl|replication|hac|store|private|priv|chap|amt|ilo|drac|server|client|require|default)pass$|(?:key|trust)?storepass$|keypass$|becomepass$|sudopass$|vaultpass$"
-    rb"|pwds?$|psk$|communit(?:y|ies)$|communityname$|communitystring$|cliauth$|(?:^|bind|user|root|admin|db|my|ipmi)pw$|connectionstring$|regcode$|registrationcode$|^masterauth$|sstauth$|cliauth$|erlangcookie$|setcookie$"
+    rb"|rep|repl|replication|hac|store|private|priv|chap|amt|ilo|drac|server|client|require|default|test)pass$|(?:key|trust)?storepass$|keypass$|becomepass$|sudopass$|vaultpass$"
+    rb"|pwds?$|psk$|communit(?:y|ies)$|communityname$|communitystring$|cliauth$|(?:^|bind|user|root|admin|db|my|ipmi)pw$|connectionstring$|regcode$|registrationcode$|hexadecimalkg$|^masterauth$|sstauth$|cliauth$|erlangcookie$|setcookie$"
 )
 # A name that ends with one of these describes a secret, and is none.
 HARMLESS_LAST = frozenset(
@@ -28,7 +28,7 @@ HARMLESS_LAST = frozenset(
     b" username attempts attempt retries retry max min interval provider manager agent helper field column attr attribute param"
     b" parameter option ref source env var line lines format version status state issued lifetime ttl period grace error errors"
     b" failed failure failures fails invalid reset update updated name id ids label description desc usage scope class less"
-    b" aging strength fingerprint digest public pub node nodes list index unit service socket mount".split()
+    b" aging strength fingerprint digest public pub node nodes list index unit service socket mount empty".split()
 )
 WORDS = re.compile(rb"[A-Z]+(?![a-z])|[A-Z]?[a-z]+")
 # A value that means "none", or is a placeholder.
@@ -41,6 +41,7 @@ PLACEHOLDER = re.compile(
 PATH = re.compile(rb"(?:file:)?(?:~|\.{1,2}|/[\w.+@-]+)(?:/[\w.+@%-]*)+")
 SYSTEM_PATH = re.compile(rb"/(?:etc|var|usr|root|home|run|tmp|opt|dev|proc|srv|mnt|bin|lib)(?:/[\w.+@%-]+)+")
 NUMBER = re.compile(rb"[+-]?\d+(?:\.\d+)?(?:ms|us|s|min|h|d)?")
+LONG_NUMBER = 6  # digits
 ADDRESS = re.compile(rb"\d{1,3}(?:\.\d{1,3}){3}|[0-9A-Fa-f]{0,4}(?::[0-9A-Fa-f]{0,4}){2,7}")
 OPERATION_KEY = re.compile(rb"\S+_[a-z-]+_\d+")
 FINGERPRINT = re.compile(rb"(?:SHA\d+|MD5):\S+")
@@ -62,9 +63,14 @@ def is_secret_value(name: bytes, value: bytes) -> bool:
     lower = name.lower()
     if b"passw" in lower or b"pwd" in lower or b"psk" in lower:
         return not SYSTEM_PATH.fullmatch(value)
-    if PATH.fullmatch(value) or NUMBER.fullmatch(value):
+    if PATH.fullmatch(value) or (NUMBER.fullmatch(value) and not _is_long_number(lower, value)):
         return False
     return not (b"key" in lower and (OPERATION_KEY.fullmatch(value) or FINGERPRINT.match(value)))
+
+
+def _is_long_number(name: bytes, value: bytes) -> bool:
+    """Return whether a number is too long for a count or a timeout; tokens of corosync and of locks are numbers."""
+    return value.isdigit() and len(value) >= LONG_NUMBER and b"token" not in name
 
 
 def is_harmless_word(word: bytes) -> bool:

@@ -52,6 +52,7 @@ TEXT = re.compile(
 BELOW = re.compile(
     rb"""["']?[ \t]*\r?\n[ \t]+value:[ \t]*["']?(?P<value>[^\s"']{1,4096})"""
 )  # name: PASSWORD, value: x
+SET_TO = re.compile(rb"['\]] to ['\[](?P<value>[^\n]{1,400}?)['\]](?=\s|$)")  # Tomcat: property 'keystorePass' to 'x'
 STATEMENT = re.compile(
     rb"""[ \t](?:is|was|string|set to|changed to)[: \t]{1,8}["'`]?(?P<value>[^\s"'`]{4,400}[^\s"'`,.;:)])"""
 )
@@ -84,6 +85,7 @@ WORD = re.compile(
 UNCLOSED = re.compile(
     rb"""["'](?P<value>[^\s"']{4,400})(?=(?:[ \t][^\n"']{0,400})?(?:\n|\Z))"""
 )  # where a log cut off the rest
+QUOTED_WORDS = re.compile(rb"""=(?P<value>[^\s"'=]{1,200}(?: [^\s"'=]{1,200}){1,20})(?P<quote>["'])""")
 BRACES = re.compile(rb"\{([^{}\"'\n]{1,400})\}")  # PWD={x;y} of ODBC
 BRACKETS = re.compile(rb"\[([^\[\]\"'\s=]{1,400})\]")
 LINE = re.compile(rb"[^\r\n\0]{1,4096}")
@@ -175,6 +177,8 @@ def _of_place(before: bytes) -> Iterator[re.Pattern[bytes]]:
         yield ESCAPED_ELEMENT
     if before.endswith((b">", b">--")):
         yield LISTED
+    if before.endswith((b"property '", b"property [")):
+        yield SET_TO
 
 
 def of_word(text: bytes, begin: int) -> list[Value]:
@@ -223,7 +227,17 @@ def _behind(text: bytes, before: bytes, separator: re.Match[bytes]) -> list[Valu
     if NOT_A_SETTING.search(before) and separator["sign"] == b":" and not separator["close"]:
         return []
     sure = bool(separator["sign"] != b":" or separator["close"] or begins_line)
-    return [value._replace(sure=value.sure or sure) for value in of_word(text, begin)]
+    words = [value._replace(sure=value.sure or sure) for value in of_word(text, begin)]
+    return words + _rest_of_quotes(text, before, separator)
+
+
+def _rest_of_quotes(text: bytes, before: bytes, separator: re.Match[bytes]) -> list[Value]:
+    """Return the value of "name=two words", as pcs and systemd quote it; "NAME=value program" is a command of a shell."""
+    rest = QUOTED_WORDS.match(text, separator.start())
+    if not rest or before[-1:] != rest["quote"]:
+        return []
+    is_variable = text[separator.start() - 1 : separator.start()].isupper() and b"Environment=" not in before
+    return [] if is_variable else [Value(*rest.span("value"), sure=True)]
 
 
 def _of_pair(text: bytes, begin: int, end: int) -> list[Value]:

@@ -43,6 +43,17 @@ def test_the_first_trigger_of_a_shape_begins_what_it_matches(row):
 
 
 SECRETS = [
+    "Setting property 'keystorePass' to '«Kx7.pQ2z»' did not find a matching property.",
+    "failed to set property [keystorePass] to [«Kx7.pQ2z»]",
+    '<nvpair id="f-kg" name="hexadecimal_kg" value="«0f1e2d3c4b5a»"/>',
+    '<nvpair id="ftp-p" name="test_pass" value="«Kx7.pQ2z»"/>',
+    '<nvpair id="f-s" name="secret" value="«73190428»"/>',
+    "fence_ipmilan --hexadecimal-kg=«0f1e2d3c4b5a» -o status",
+    "/usr/bin/ipmitool -I lanplus -H 10.0.0.1 -y «0f1e2d3c4b5a» chassis power status",
+    '      "password=«my long Kx7.pQ2z»"',
+    'Environment="DB_PASSWORD=«my long Kx7.pQ2z»"',
+    'su -c "PGPASSWORD=«Kx7.pQ2z» psql app" postgres',
+    'primary_conninfo "password=«Kx7.pQ2z» host=db01"',
     '<nvpair id="f-passwd" name="passwd" value="«Kx7.pQ2z»"/>',
     '<nvpair value="«Kx7.pQ2z»" id="f-passwd" name="passwd"/>',
     "<nvpair id='f' name='ipmi_password' value='«Kx7 pQ2»'/>",

@@ -5,15 +5,27 @@ Sources: the manuals of the programs that are named.
 
 from __future__ import annotations
 
-from collectors.redaction.patterns.pattern import ATTACHED, EITHER, LINE, SEPARATE, UP_TO_ANOTHER, SecretPattern, option
+from collectors.redaction.patterns.pattern import (
+    ARG,
+    ATTACHED,
+    EITHER,
+    LINE,
+    SEPARATE,
+    UP_TO_ANOTHER,
+    SecretPattern,
+    option,
+)
 
 COMMANDS = (
     SecretPattern("password", (b"connect to ", b"CONNECT TO "), rb"(?i:connect to) \S{1,80} (?i:user) \S{1,80} (?i:using) ['\"]?(?P<a>[^\s'\"]{1,400})", "db2 connect to HA user db2inst1 using «Kx7.pQ2»"),
-    SecretPattern("password", (b"sqlplus ", b"rman target ", b"expdp ", b"impdp "), rb"(?:sqlplus|rman target|expdp|impdp)(?: -\w{1,8}){0,4} [\"']?[\w$#]{1,80}/(?P<a>[^\s@\"']{1,200})", "sqlplus -s sys/«Kx7.pQ2»@ORCL as sysdba"),
+    SecretPattern("password", (b"sqlplus ", b"rman target ", b"expdp ", b"impdp ", b"dgmgrl "), rb"(?:sqlplus|rman target|expdp|impdp|dgmgrl)(?: -\w{1,8}){0,4} [\"']?[\w$#]{1,80}/(?P<a>[^\s@\"']{1,200})", "sqlplus -s sys/«Kx7.pQ2»@ORCL as sysdba"),
     SecretPattern("password", (b"set password ",), rb"set password \d+ ['\"]?(?P<a>[^\s'\"]{1,200})", "ipmitool user set password 2 «Kx7.pQ2»"),
+    SecretPattern("password", (b"cibsecret ",), rb"cibsecret (?:-C )?set \S{1,200} \S{1,200} " + ARG, "cibsecret set fence1 passwd «Kx7.pQ2»"),
+    SecretPattern("password", (b"resource secret ",), rb"resource secret \S{1,200} set \S{1,200} " + ARG, "crm resource secret fence1 set login «Kx7.pQ2»"),
+    SecretPattern("password", (b"dbmcli",), rb"dbmcli" + LINE + rb"-u [^\s,]{1,80},(?P<a>\S{1,200})", "dbmcli -d HA1 -u control,«Kx7.pQ2» db_state", (b"-u ",)),
     SecretPattern("password", (b"chpasswd",), rb"chpasswd[ ]*<<<[ ]*[\"']?[\w-]+:(?P<a>[^\s\"']{1,200})", "chpasswd <<< hacluster:«Kx7.pQ2»"),
     SecretPattern("password", (b"echo ",), rb"""echo (?:-\w )?(?:["']?[\w-]{1,40}:(?P<a>[^\s"'|]{1,200})["']?[ ]*\|[ ]*(?:sudo )?chpasswd|["']?(?P<b>[^\s"'|]{1,200})["']?[ ]*\|[ ]*(?:sudo )?(?:passwd --stdin|sudo -S|smbpasswd|kinit|cryptsetup|ldapmodify))""", "echo '«Kx7.pQ2»' | passwd --stdin hacluster"),
-    option("password", (b"ipmitool", b"ipmi-", b"ipmipower"), (b"-P", b"-k"), EITHER, "/usr/bin/ipmitool -I lanplus -H 10.0.0.1 -p 623 -U root -P «Kx7.pQ2» chassis power status"),
+    option("password", (b"ipmitool", b"ipmi-", b"ipmipower"), (b"-P", b"-k", b"-y"), EITHER, "/usr/bin/ipmitool -I lanplus -H 10.0.0.1 -p 623 -U root -P «Kx7.pQ2» chassis power status"),
     option("password", (b"fence_",), (b"-p", b"-P"), SEPARATE, "fence_ipmilan -a 10.0.0.1 -l root -p «Kx7.pQ2» -o status", UP_TO_ANOTHER),
     option("password", (b"fence_",), (b"-p",), ATTACHED, "fence_ipmilan -a 10.0.0.1 -l root -p«Kx7.pQ2» -o status", UP_TO_ANOTHER),
     option("cloud key", (b"fence_aws", b"fence_aliyun", b"fence_openstack"), (b"-s",), SEPARATE, "fence_aws -n i-1 -s «Zk2Lw9sBv4TnEo0Rg5» -r us"),

@@ -10,15 +10,17 @@ import re
 from collectors.redaction.patterns.cloud_tokens import TOKENS
 from collectors.redaction.patterns.command_arguments import COMMANDS
 from collectors.redaction.patterns.pattern import SecretPattern
+from collectors.redaction.patterns.service_logs import SERVICES
 
 BODY = rb"[A-Za-z0-9+/=\s\\:,.-]"
 
 SECRET_PATTERNS = (
     *TOKENS,
     *COMMANDS,
+    *SERVICES,
     SecretPattern(
         "private key", (b"-----BEGIN ", b"---- BEGIN SSH2 "),
-        rb"-----?-? ?BEGIN [A-Z0-9 ]{0,40}(?:PRIVATE KEY|Static key V1)(?: BLOCK)? ?-----?(?:(?P<a>(?:[^-]|-(?!-{3,4} ?BEGIN )){1,16384}?)(?=-{4,5} ?END )|(?P<b>" + BODY + rb"{1,65536}))",
+        rb"-----?-? ?BEGIN [A-Z0-9 ]{0,40}(?:PRIVATE KEY|Static key V1)(?: BLOCK)? ?-----?(?!-)(?:(?P<a>(?:[^-]|-(?!-{3,4} ?BEGIN )){1,16384}?)(?=-{4,5} ?END )|(?P<b>" + BODY + rb"{1,65536}))",
         "-----BEGIN RSA PRIVATE KEY-----«\nMIIEpAIBAAKCAQEA7bq\nq9Jx\n»-----END RSA PRIVATE KEY-----",
     ),
     SecretPattern(

@@ -7,7 +7,8 @@ stands between « and ».
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass, field
+from dataclasses import dataclass
+from functools import cached_property
 
 # An argument as it stands on a command line: no option, and quoted or not.
 ARG = rb"""(?:"(?P<a>[^"\n]{1,400})"|'(?P<b>[^'\n]{1,400})'|(?P<c>[^\s"'|;&<>\\,\])-][^\s"'|;<>\],]{0,400}))"""
@@ -28,10 +29,11 @@ class SecretPattern:
     example: str
     needs: tuple[bytes, ...] = ()  # texts one of which stands a little behind it
     elsewhere: bool = True  # whether the same text is to be masked wherever it stands
-    pattern: re.Pattern[bytes] = field(init=False, repr=False, compare=False)
 
-    def __post_init__(self) -> None:
-        object.__setattr__(self, "pattern", re.compile(self.regex, re.MULTILINE))
+    @cached_property
+    def pattern(self) -> re.Pattern[bytes]:
+        """The regular expression, compiled when a trigger is first found: a report needs few of them."""
+        return re.compile(self.regex, re.MULTILINE)
 
 
 def option(
