@@ -16,6 +16,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from ha_report import __version__, demo
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.node_answers import answers_of
+from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from reports.write_report import write_report
 from tests.browser.driver import started
@@ -52,6 +53,7 @@ def page_in(language: str, folder: Path) -> str:
             findings_of,
             folder / language,
             version=__version__,
+            mask=Mask(incident),
             force=False,
             language=language,
             explain=answers_of,

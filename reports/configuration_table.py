@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from typing import TYPE_CHECKING
 
 from ha_report.incident.configuration_lookups import configurations
@@ -15,10 +14,6 @@ if TYPE_CHECKING:
     from ha_report.incident.configuration import Configuration, ConfiguredOperation, ConfiguredResource
     from ha_report.incident.incident import Incident
 
-# hb_report and crm report mask such values; files that were copied by hand have them in clear text.
-SECRET = re.compile(r"passw|secret|credential|private_?key", re.IGNORECASE)
-MASKED = "******"
-
 
 def settings_of(incident: Incident) -> tuple[Setting, ...]:
     """Return each setting with its value from the latest file that has it."""
@@ -26,7 +21,7 @@ def settings_of(incident: Incident) -> tuple[Setting, ...]:
     for configuration in configurations(incident):
         for setting in settings_in(configuration):
             latest.setdefault((setting.kind, setting.subject, setting.name), setting)
-    return tuple(sorted((masked(setting) for setting in latest.values()), key=place_in_table))
+    return tuple(sorted(latest.values(), key=place_in_table))
 
 
 def settings_in(configuration: Configuration) -> Iterator[Setting]:
@@ -65,11 +60,6 @@ def details(operation: ConfiguredOperation) -> Iterable[str]:
     if operation.on_fail:
         yield f"on-fail {operation.on_fail}"
     yield from (f"{name} {value}" for name, value in operation.more.items())
-
-
-def masked(setting: Setting) -> Setting:
-    """Return a setting, a secret value replaced, as people send reports by mail."""
-    return setting._replace(value=MASKED) if SECRET.search(setting.name) else setting
 
 
 def place_in_table(setting: Setting) -> tuple[int, str, int]:

@@ -193,10 +193,11 @@ class ContextReader:
 
 
 def context_line(line: Evidence, *, quoted: bool) -> ContextLine:
-    """Return a line; one that is not quoted is cut to LONGEST_NEIGHBOUR."""
+    """Return a line; one that is not quoted is cut to LONGEST_NEIGHBOUR, between words: half a secret has no known look."""
     if quoted or len(line.text) <= LONGEST_NEIGHBOUR:
         return ContextLine(line, quoted)
-    return ContextLine(Evidence(line.file, line.line, f"{line.text[:LONGEST_NEIGHBOUR]} …"), quoted)
+    beginning = line.text[: LONGEST_NEIGHBOUR + 1].rsplit(" ", 1)[0][:LONGEST_NEIGHBOUR]
+    return ContextLine(Evidence(line.file, line.line, f"{beginning} …"), quoted)
 
 
 def by_file(sources: Iterable[Source]) -> Iterator[tuple[str, list[int]]]:

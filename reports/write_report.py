@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.line_map import in_original_lines
 from reports import csv_report, json_report, markdown
@@ -17,11 +17,20 @@ if TYPE_CHECKING:
 
     from ha_report.incident.finding import Finding
     from ha_report.incident.incident import Incident
+    from ha_report.incident.model import Event
     from ha_report.incident.node_answers import ClusterAnswers
     from reports.report_data import Report
 
     Diagnose = Callable[[Incident], Sequence[Finding]]
     Explain = Callable[[Incident], ClusterAnswers | None]
+    Mask = Callable[["Contents"], "Contents"]
+
+
+class Contents(NamedTuple):
+    """All that the files of a report show."""
+
+    report: Report
+    events: Sequence[Event]  # with the columns that only events.csv has
 
 
 def write_report(
@@ -31,6 +40,7 @@ def write_report(
     *,
     version: str,
     force: bool,
+    mask: Mask,
     language: str = "en",
     explain: Explain = lambda _: None,
 ) -> Path:
@@ -39,28 +49,21 @@ def write_report(
     Raises DestinationInTheWay before anything is written, and UserError when the system refuses to write.
     """
     check_destination(dest, force=force)
-    fill_folder(dest, partial(write_files, incident, diagnose, version=version, language=language, explain=explain))
+    report = build_report(incident, diagnose(incident), version=version, answers=explain(incident))
+    fill_folder(dest, partial(write_files, mask(contents_of(incident, report)), language=language))
     return dest / "index.html"
 
 
-def write_files(
-    incident: Incident,
-    diagnose: Diagnose,
-    folder: Path,
-    *,
-    version: str,
-    language: str = "en",
-    explain: Explain = lambda _: None,
-) -> None:
+def contents_of(incident: Incident, report: Report) -> Contents:
+    """Return what the files of a report are written from, not yet masked."""
+    return Contents(report, in_original_lines(incident.event_rows, incident.line_maps))
+
+
+def write_files(contents: Contents, folder: Path, language: str) -> None:
     """Write the four files into `folder`, where none of them exists; report.json and events.csv are always in English."""
-    report = build_report(incident, diagnose(incident), version=version, answers=explain(incident))
-    write_built_report(incident, report, folder, language)
-
-
-def write_built_report(incident: Incident, report: Report, folder: Path, language: str) -> None:
-    """Do the same with a report that is built already."""
+    report = contents.report
     as_markdown = markdown.render(report, language)
-    write_private(folder / "events.csv", csv_report.render(in_original_lines(incident.event_rows, incident.line_maps)))
+    write_private(folder / "events.csv", csv_report.render(contents.events))
     write_private(folder / "report.json", json_report.render(report))
     write_private(folder / "report.md", as_markdown)
     write_private(folder / "index.html", page.render(report, language, as_markdown))

@@ -15,6 +15,7 @@ from ha_report.commands.problems import exit_with_problems
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.node_answers import answers_of
 from ha_report.incident.incident import ALL_TIMES, Window
+from ha_report.masking.mask import Mask
 from ha_report.reading import name_of, read_incident
 from reports import write_report as reports
 from reports.report_folder import check_destination
@@ -27,6 +28,7 @@ ARCHIVE_ENDINGS = (".gz", ".bz2", ".xz", ".zst", ".tgz", ".tbz", ".txz", ".tar",
 @click.option("-o", "--output", "dest", type=click.Path(path_type=Path), metavar="DEST",
               help="Folder to write the report into. [default: SOURCE's name with -report, in the current folder]")  # fmt: skip
 @options.reading
+@options.redact
 @options.force
 @options.quiet
 def analyze(
@@ -38,6 +40,7 @@ def analyze(
     language: str,
     limits: Limits | None,
     jobs: int | None,
+    redact: bool,
     force: bool,
     quiet: bool,
 ) -> None:
@@ -52,7 +55,8 @@ def analyze(
     ha-report analyze node01/ha-log node02/ha-log crm_mon.txt -o incident
     """  # noqa: D301 - click wants the backspace itself
     window = options.window_of(begin, end, zone)
-    write_report(sources, dest or Path(default_name(sources[0])), zone, force, quiet, window, language, limits, jobs)
+    dest = dest or Path(default_name(sources[0]))
+    write_report(sources, dest, zone, force, quiet, window, language, limits, jobs, redact=redact)
 
 
 def write_report(
@@ -65,6 +69,8 @@ def write_report(
     language: str = "en",
     limits: Limits | None = None,
     jobs: int | None = None,
+    *,
+    redact: bool = True,
 ) -> None:
     """Read `sources`, write the report into `dest`, and print where it is."""
     check_destination(dest, force=force)
@@ -72,8 +78,16 @@ def write_report(
         incident,
         problems,
     ):
+        mask = Mask(incident, secrets=redact)
         page = reports.write_report(
-            incident, findings_of, dest, version=__version__, force=force, language=language, explain=answers_of
+            incident,
+            findings_of,
+            dest,
+            version=__version__,
+            force=force,
+            mask=mask,
+            language=language,
+            explain=answers_of,
         )
     if not quiet:
         failures, nodes = len(incident.failed_operations), len(incident.nodes)

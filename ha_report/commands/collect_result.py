@@ -17,12 +17,13 @@ from ha_report.diagnosis.node_answers import answers_of
 from ha_report.errors import PARTIAL, NothingToRead, UserError
 from ha_report.files.bundle import Manifest
 from ha_report.files.destination import NoScratch
+from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from reports.build_report import build_report
 from reports.control_characters import one_line
 from reports.language import language_of
 from reports.report_data import Verdict
-from reports.write_report import write_built_report
+from reports.write_report import contents_of, write_files
 
 
 class _NotWhole(UserError):
@@ -79,9 +80,10 @@ def _report(options: Options, folder: Path, dest: Path, manifest: Manifest) -> N
         with read_incident([str(folder)], options.zone, lambda _: None) as (incident, _):
             incident.sources = [str(dest)]
             report = build_report(incident, findings_of(incident), version=__version__, answers=answers_of(incident))
+            contents = Mask(incident)(contents_of(incident, report))
             if not options.quiet:
-                _print_verdict(report.verdict, manifest, options.language)
-            write_built_report(incident, report, folder, options.language)
+                _print_verdict(contents.report.verdict, manifest, options.language)
+            write_files(contents, folder, options.language)
     except NothingToRead:
         click.echo("ha-report: the collected files contain nothing about a cluster.", err=True)
         return

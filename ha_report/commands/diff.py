@@ -14,6 +14,7 @@ from ha_report.commands.problems import exit_with_problems
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import DestinationInTheWay, UserError
 from ha_report.files.destination import refuse_links, write_whole
+from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from reports.difference import text as difference_text
 from reports.difference.compare import Difference, compare
@@ -28,8 +29,9 @@ from reports.difference.html import render
 @click.option("-o", "--output", "dest", type=click.Path(path_type=Path), metavar="DEST",
               help="Write an HTML page instead.  A name without an ending gets .html; in a folder the page is diff.html.")  # fmt: skip
 @options.timezone("as the files say, else yours")
+@options.redact
 @click.option("-Z", "--force", is_flag=True, help="Replace a page that is already there.")
-def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | None, force: bool) -> None:
+def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | None, redact: bool, force: bool) -> None:
     """Show what changed between two bundles of one cluster.
 
     Compares findings, failed operations, versions, configuration, nodes, resources and where they run.
@@ -43,7 +45,7 @@ def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | N
     page = _page_at(dest) if dest else None
     refuse_links(dest, page)
     _refuse_what_is_in_the_way(page, force)
-    difference, problems = _compared(before, after, zone)
+    difference, problems = _compared(before, after, zone, redact=redact)
     if page is None:
         click.echo(_told(difference, form), nl=False)
     else:
@@ -52,14 +54,18 @@ def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | N
     exit_with_problems(problems)
 
 
-def _compared(before: str, after: str, zone: tzinfo | None) -> tuple[Difference, list[str]]:
+def _compared(before: str, after: str, zone: tzinfo | None, *, redact: bool) -> tuple[Difference, list[str]]:
     """Return what differs, and what could not be read."""
     with (
         read_incident([before], zone, lambda _line: None) as (first, first_problems),
         read_incident([after], zone, lambda _line: None) as (second, second_problems),
     ):
         found = (first, findings_of(first)), (second, findings_of(second))
-        return compare(*found, version=__version__), [*first_problems, *second_problems]
+        # The proofs of the findings can name a secret that a title repeats.
+        difference, *_ = Mask(first, second, secrets=redact)(
+            (compare(*found, version=__version__), found[0][1], found[1][1])
+        )
+        return difference, [*first_problems, *second_problems]
 
 
 def _told(difference: Difference, form: str) -> str:

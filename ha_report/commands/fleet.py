@@ -21,6 +21,7 @@ from ha_report.errors import PARTIAL, UserError
 from ha_report.fleet.bundle_analysis import AnalysedBundle, Task, analyse
 from ha_report.fleet.bundle_sources import FoundBundle, find_bundles
 from ha_report.fleet.optional_packages import require
+from ha_report.masking.mask import Mask
 from ha_report.times import local_zone, parse_time
 
 if TYPE_CHECKING:
@@ -222,7 +223,8 @@ def query(
     if (question == "similar") != (bundle is not None):
         raise click.UsageError("The question similar needs a BUNDLE, and only that question takes one.")
     answer = _answer(folder, question, bundle, sql, Filters(cluster, agent, operation, begin, end))
-    click.echo(format_answer(answer._replace(rows=answer.rows[:limit]), form), nl=False)
+    rows = Mask()(answer.rows[:limit])  # an earlier version may have written the index
+    click.echo(format_answer(answer._replace(rows=rows), form), nl=False)
 
 
 def _answer(folder: Path, question: str | None, bundle: str | None, sql: str | None, filters: Filters) -> Answer:

@@ -80,6 +80,9 @@ unpack_limit = click.option(
     help="Unpack at most this much from an archive. [default: 20, and a thousand times its size]",
 )
 force = click.option("-Z", "--force", is_flag=True, help="Replace a report that is already in DEST.")
+redact = click.option(
+    "--redact/--no-redact", default=True, help="Mask passwords, keys and tokens in the output. [default: yes]"
+)
 quiet = click.option("-q", "--quiet", is_flag=True, help="Print nothing but errors.")
 _from = click.option(
     "-f",

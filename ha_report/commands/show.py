@@ -13,6 +13,7 @@ from ha_report.commands import options
 from ha_report.commands.problems import exit_with_problems, print_problems
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import CHECK_FAILED
+from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from reports import terminal
 from reports.build_report import build_report
@@ -21,6 +22,7 @@ from reports.build_report import build_report
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
 @options.sources
 @options.reading
+@options.redact
 @click.option("--check", is_flag=True, help="Exit with status 4 if there is a finding of severity error.")
 def show(
     sources: tuple[str, ...],
@@ -30,6 +32,7 @@ def show(
     language: str,
     limits: Limits | None,
     jobs: int | None,
+    redact: bool,
     check: bool,
 ) -> None:
     """Print the report in the terminal, and write nothing.
@@ -43,7 +46,7 @@ def show(
     window = options.window_of(begin, end, zone)
     with read_incident(sources, zone, _print_progress, window, limits, jobs) as (incident, problems):
         findings = findings_of(incident)
-        report = build_report(incident, findings, version=__version__)
+        report = Mask(incident, secrets=redact)(build_report(incident, findings, version=__version__))
     encoding = sys.stdout.encoding or "ascii"
     lines = terminal.lines(report, colour=sys.stdout.isatty(), encoding=encoding, language=language)
     click.echo("\n".join(lines))

@@ -18,6 +18,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
+from ha_report.masking.mask import Mask
 from ha_report.placement.moments import Evaluated, evaluated, latest, scheduler_inputs, state_at
 from ha_report.placement.moves import moves as moves_of
 from ha_report.placement.reasons.explain import Explainer
@@ -40,6 +41,7 @@ _MOST_NAMED = 20
 @options.timezone("as the files say, else yours")
 @options.language
 @options.unpack_limit
+@options.redact
 def why(
     source: str,
     resource: str,
@@ -50,6 +52,7 @@ def why(
     zone: tzinfo | None,
     language: str,
     limits: Limits | None,
+    redact: bool,
 ) -> None:
     """Say why a resource runs on a node, may run there, or may not.
 
@@ -65,15 +68,20 @@ def why(
     if at is not None:
         options.moment_of("--at", at, zone)
     with read_incident([source], zone, lambda _line: None, limits=limits) as (incident, problems):
-        page = Page(incident, language_of(language), colour=sys.stdout.isatty())
+        mask = Mask(incident, secrets=redact)
+        page = Page(incident, mask, language_of(language), colour=sys.stdout.isatty())
         if moves:
-            found = moves_of(incident, resource)
-            text = page.moves(resource, found) if form == "text" else moves_as_json(incident, resource, found)
+            found = mask(moves_of(incident, resource))
+            text = page.moves(resource, found) if form == "text" else moves_as_json(incident, mask, resource, found)
         elif (state := _state(incident, at, zone)) is not None:
-            answers = _answers(state, resource, node)
-            text = page.answers(state, answers, node) if form == "text" else answers_as_json(incident, state, answers)
+            answers = mask(_answers(state, resource, node))
+            text = (
+                page.answers(state, answers, node)
+                if form == "text"
+                else answers_as_json(incident, mask, state, answers)
+            )
         else:
-            text = _without_state(incident, resource, page)
+            text = _without_state(incident, mask, resource, page)
     click.echo(text)
     exit_with_problems(problems)
 
@@ -120,7 +128,7 @@ def _some(names: dict[str, None]) -> str:
     return f"there are {listed(shown)}" + (f" and {len(names) - len(shown)} more" if len(names) > len(shown) else "")
 
 
-def _without_state(incident: Incident, resource: str, page: Page) -> str:
+def _without_state(incident: Incident, mask: Mask, resource: str, page: Page) -> str:
     """Return what the rules of the diagnosis found on a resource, where no CIB shows the state of the cluster."""
     findings = [finding for finding in findings_of(incident) if _is_about(finding, resource)]
     if not findings:
@@ -128,7 +136,7 @@ def _without_state(incident: Incident, resource: str, page: Page) -> str:
             f"These files do not show why {resource} is where it is: they contain no CIB with the state of the cluster.\n"
             "Give a bundle with cib.xml or inputs of the scheduler (pe-input-*.bz2), or the output of `cibadmin --query`."
         )
-    return page.findings(resource, findings)
+    return page.findings(resource, mask(findings))
 
 
 def _is_about(finding: Finding, resource: str) -> bool:

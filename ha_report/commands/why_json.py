@@ -9,6 +9,7 @@ from typing import Any
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.placement_remedies import remedies
 from ha_report.incident.incident import Incident
+from ha_report.masking.mask import Mask
 from ha_report.placement.moments import Evaluated
 from ha_report.placement.moves import Move
 from ha_report.placement.reasons.reason import Answer, Reason
@@ -16,12 +17,13 @@ from ha_report.times import instant
 from reports.control_characters import encodable
 
 
-def answers_as_json(incident: Incident, state: Evaluated, answers: Sequence[Answer]) -> str:
-    """Return the answers for the nodes."""
+def answers_as_json(incident: Incident, mask: Mask, state: Evaluated, answers: Sequence[Answer]) -> str:
+    """Return the answers for the nodes, which are masked already; `mask` is for what is added to them."""
+    file = mask(state.file)
     return _text(
         {
             "resource": answers[0].resource,
-            "file": state.file,
+            "file": file,
             "time": _time(state.time_us),
             "nodes": [
                 {
@@ -29,7 +31,7 @@ def answers_as_json(incident: Incident, state: Evaluated, answers: Sequence[Answ
                     "verdict": answer.verdict.value,
                     "role": answer.role,
                     "stays": answer.stays,
-                    "reasons": [_reason(incident, state.file, reason) for reason in answer.reasons],
+                    "reasons": [_reason(incident, mask, file, reason) for reason in answer.reasons],
                 }
                 for answer in answers
             ],
@@ -37,7 +39,7 @@ def answers_as_json(incident: Incident, state: Evaluated, answers: Sequence[Answ
     )
 
 
-def moves_as_json(incident: Incident, name: str, moves: Sequence[Move]) -> str:
+def moves_as_json(incident: Incident, mask: Mask, name: str, moves: Sequence[Move]) -> str:
     """Return the moves of a resource."""
     return _text(
         {
@@ -49,7 +51,7 @@ def moves_as_json(incident: Incident, name: str, moves: Sequence[Move]) -> str:
                     "to": move.after,
                     "file": move.source.file,
                     "line": move.source.line,
-                    "reasons": [_reason(incident, move.source.file, reason) for reason in move.reasons],
+                    "reasons": [_reason(incident, mask, move.source.file, reason) for reason in move.reasons],
                 }
                 for move in moves
             ],
@@ -57,19 +59,19 @@ def moves_as_json(incident: Incident, name: str, moves: Sequence[Move]) -> str:
     )
 
 
-def _reason(incident: Incident, file: str, reason: Reason) -> dict[str, Any]:
+def _reason(incident: Incident, mask: Mask, file: str, reason: Reason) -> dict[str, Any]:
     return {
         "kind": reason.kind,
         "text": f"{reason.text}.",
         "file": file if reason.line else None,
         "line": reason.line,
         "constraint": reason.element,
-        "because": [_reason(incident, file, cause) for cause in reason.because],
+        "because": [_reason(incident, mask, file, cause) for cause in reason.because],
         "remedy": [
             {"command": step.text, "effect": step.effect, "node": step.node}
             if isinstance(step, Command)
             else {"text": str(step)}
-            for step in remedies(incident, reason)
+            for step in mask(remedies(incident, reason))
         ],
     }
 

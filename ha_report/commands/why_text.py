@@ -9,6 +9,7 @@ from ha_report.diagnosis.placement_remedies import remedies
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
 from ha_report.incident.phrases import listed
+from ha_report.masking.mask import Mask
 from ha_report.placement.moments import Evaluated
 from ha_report.placement.moves import Move
 from ha_report.placement.reasons.reason import Answer, Reason, Verdict
@@ -36,24 +37,28 @@ _COLOURS = {Verdict.RUNS: "1;32", Verdict.MAY_RUN: "1", Verdict.MAY_NOT_RUN: "1;
 class Page:
     """The lines about one incident."""
 
-    def __init__(self, incident: Incident, say: Language, *, colour: bool) -> None:
-        """Prepare for one incident."""
-        self._incident, self._say, self._colour = incident, say, colour
+    def __init__(self, incident: Incident, mask: Mask, say: Language, *, colour: bool) -> None:
+        """Prepare for one incident; what the methods are given is masked already, and `mask` is for the rest."""
+        self._incident, self._mask, self._say, self._colour = incident, mask, say, colour
         self._shown: set[tuple[str, ...]] = set()  # remedies that stand above
 
     def answers(self, state: Evaluated, answers: Sequence[Answer], node: str | None) -> str:
         """Return the answers for the nodes; for a single node with the causes of all reasons."""
-        name = answers[0].resource
-        lines = [*self._text(self._headline(name, state, answers, node)), *self._text(self._origin(state), "  "), ""]
+        name, file = answers[0].resource, self._mask(state.file)
+        lines = [
+            *self._text(self._headline(name, state, answers, node)),
+            *self._text(self._origin(state, file), "  "),
+            "",
+        ]
         common = self._common(answers) if node is None else []
         if common:
-            lines += [*self._text(Phrase("On all nodes:")), *self._reasons(common, state.file, "  "), ""]
+            lines += [*self._text(Phrase("On all nodes:")), *self._reasons(common, file, "  "), ""]
         for answer in answers:
             reasons = [reason for reason in answer.reasons if reason not in common]
             lines += self._answer(answer)
             if common and not reasons:
                 lines += self._text(Phrase("Nothing else keeps it from there."), "  ")
-            lines += [*self._reasons(reasons, state.file, "  ", deep=node is not None), ""]
+            lines += [*self._reasons(reasons, file, "  ", deep=node is not None), ""]
         return "\n".join(lines[:-1])
 
     def _headline(self, name: str, state: Evaluated, answers: Sequence[Answer], node: str | None) -> str:
@@ -73,11 +78,11 @@ class Page:
         del state
         return Phrase("{resource} runs nowhere.", resource=name)
 
-    def _origin(self, state: Evaluated) -> str:
+    def _origin(self, state: Evaluated, file: str) -> str:
         if state.time_us is None:
-            return Phrase("State when the files were gathered ({file})", file=state.file)
+            return Phrase("State when the files were gathered ({file})", file=file)
         time = f"{instant(state.time_us):%Y-%m-%d %H:%M:%S} UTC"
-        return Phrase("State of {time} ({file})", time=time, file=state.file)
+        return Phrase("State of {time} ({file})", time=time, file=file)
 
     def _common(self, answers: Sequence[Answer]) -> list[Reason]:
         """Return the reasons that hold on each node, if the resource runs nowhere."""
@@ -116,7 +121,7 @@ class Page:
             yield self._paint(f"{indent}{' ' * len(mark)}{one_line(file)}:{reason.line}", "2")
 
     def _remedy(self, reason: Reason, indent: str) -> Iterator[str]:
-        steps = remedies(self._incident, reason)
+        steps = self._mask(remedies(self._incident, reason))
         if steps in self._shown:
             return
         self._shown.add(steps)

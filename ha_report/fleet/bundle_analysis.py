@@ -19,6 +19,7 @@ from ha_report.fleet.bundle_sources import Contents, contents_of, local_copy
 from ha_report.fleet.tables import BundleRow
 from ha_report.incident.incident import with_original_lines
 from ha_report.incident.line_map import in_original_lines
+from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from ha_report.times import named_zone
 
@@ -110,7 +111,11 @@ def _rows(task: Task, path: Path, contents: Contents) -> AnalysedBundle:
     zone = named_zone(task.zone) if task.zone else None
     # One process, as the other cores analyse other bundles.
     with read_incident([str(path)], zone, lambda _line: None, jobs=1) as (incident, problems):
-        findings = findings_of(incident)
+        findings, mask = findings_of(incident), Mask(incident)
+        # Before signatures are made of them; the events can name a secret that a failure repeats.
+        findings, incident.failed_operations, incident.inputs, _ = mask(
+            (findings, incident.failed_operations, incident.inputs, incident.event_rows)
+        )
         analysed = _without_rows(task, contents)
         analysed.cluster = incident_rows.cluster_label(incident)
         analysed.month = incident_rows.month_of(incident)

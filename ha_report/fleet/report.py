@@ -16,6 +16,7 @@ from ha_report.errors import DestinationInTheWay, UserError
 from ha_report.files.destination import NoScratch, exchange, refuse_links
 from ha_report.fleet.bundle_sources import local_copy
 from ha_report.fleet.report_page import SCHEMA, WorstCluster, as_json, page_of, render
+from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from reports.report_folder import cannot_write
 from reports.write_report import write_report
@@ -42,6 +43,7 @@ def write_fleet_report(
             folder = Path(scratch, "page")
             folder.mkdir()
             page = page._replace(worst=with_reports(page.worst, folder, reports, version, say))
+            page = Mask()(page)  # an earlier version may have written the index
             (folder / "index.html").write_text(render(page, version), encoding="utf-8")
             (folder / MARKER).write_text(as_json(page, version), encoding="utf-8")
             exchange(folder, dest) if dest.exists() else folder.rename(dest)
@@ -96,7 +98,15 @@ def with_report(
     say(f"Reporting on {cluster.source}")
     try:
         with _read_bundle(cluster.source) as incident:
-            write_report(incident, findings_of, folder / subfolder, version=version, force=False, explain=answers_of)
+            write_report(
+                incident,
+                findings_of,
+                folder / subfolder,
+                version=version,
+                force=False,
+                mask=Mask(incident),
+                explain=answers_of,
+            )
     except _BundleGone:
         return cluster._replace(missing="its bundle is not there any more")
     except UserError:

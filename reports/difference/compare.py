@@ -5,6 +5,7 @@ Findings, settings and resources are matched by their subjects.  Different times
 
 from __future__ import annotations
 
+import re
 from collections import Counter, defaultdict
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -36,6 +37,7 @@ if TYPE_CHECKING:
     from reports.difference.direction import Direction
 
 NEW, GONE, CHANGED = "new", "gone", "changed"
+MASK = re.compile(r"\*{4,}")  # as collectors write it in place of a secret
 Values = dict[tuple[str, str], str]  # subject and name -> value
 
 
@@ -138,7 +140,22 @@ def side(incident: Incident) -> Side:
 def changes(before: Values, after: Values) -> tuple[Change, ...]:
     """Return the values that differ: those of `after` in its order, then those that are gone."""
     keys = dict.fromkeys([*after, *before])
-    return tuple(Change(*key, before.get(key), after.get(key)) for key in keys if before.get(key) != after.get(key))
+    return tuple(
+        Change(*key, before.get(key), after.get(key)) for key in keys if differ(before.get(key), after.get(key))
+    )
+
+
+def differ(before: str | None, after: str | None) -> bool:
+    """Return whether two values are known to differ; where only one bundle has a secret masked, it may be the same."""
+    if before is None or after is None or before == after:
+        return before != after
+    return not (may_stand_for(before, after) or may_stand_for(after, before))
+
+
+def may_stand_for(masked: str, value: str) -> bool:
+    """Return whether `value` has the text before the first mask of `masked`, and that behind its last one."""
+    parts = MASK.split(masked)
+    return len(parts) > 1 and value.startswith(parts[0]) and value.endswith(parts[-1])
 
 
 def identity(finding: Finding) -> tuple[str, str | None, str | None, str | None]:
@@ -204,7 +221,7 @@ def version_text(nodes_by_version: Mapping[str, Sequence[str]]) -> str:
 
 
 def settings(incident: Incident) -> Values:
-    """Return the configuration, secret values masked."""
+    """Return the configuration."""
     return {
         (setting.subject or "cluster", f"{setting.kind} {setting.name}"): setting.value
         for setting in settings_of(incident)

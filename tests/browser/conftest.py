@@ -7,6 +7,7 @@ from selenium.webdriver.support.ui import WebDriverWait
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.node_answers import answers_of
+from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from reports.language import LANGUAGES
 from reports.write_report import write_report
@@ -20,7 +21,14 @@ def page_of(diagnosed, folder, language="en", explain=lambda _: None):
     """Return the address of the page that tells of an incident and its findings."""
     incident, findings = diagnosed
     page = write_report(
-        incident, lambda _: findings, folder, version=VERSION, force=False, language=language, explain=explain
+        incident,
+        lambda _: findings,
+        folder,
+        version=VERSION,
+        force=False,
+        mask=Mask(incident),
+        language=language,
+        explain=explain,
     )
     return page.as_uri()
 

@@ -34,7 +34,7 @@ def test_a_resource_is_told_setting_by_setting():
     assert rows == [
         ("primitive", "r_ip", "agent", "ocf:heartbeat:IPaddr2", 3),
         ("parameter", "r_ip", "ip", "192.168.200.50", 4),
-        ("parameter", "r_ip", "password", "******", 3),
+        ("parameter", "r_ip", "password", "hunter2", 3),
         ("meta", "r_ip", "migration-threshold", "3", 3),
         ("operation", "r_ip", "monitor every 10 s", "timeout 20 s, on-fail fence, enabled true", 5),
     ]

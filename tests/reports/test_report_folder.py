@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 
 from ha_report.errors import DestinationInTheWay, UserError
+from ha_report.masking.mask import Mask
 from reports import csv_report, write_report
 from reports.html import page
 from reports.report_folder import NAMES
@@ -13,7 +14,9 @@ from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, quiet
 
 
 def written(dest, incident=None, *, force=False):
-    return write_report.write_report(incident or nic_none(), lambda _: [NO_ROUTE], dest, version=VERSION, force=force)
+    return write_report.write_report(
+        incident or nic_none(), lambda _: [NO_ROUTE], dest, version=VERSION, force=force, mask=Mask()
+    )
 
 
 def names(folder):

@@ -1,0 +1,96 @@
+"""Masks the secrets in many short texts, such as those of a report: each by itself, and a value of one in all others.
+
+The texts are joined for the search for literals, so that only the few with a hit are looked at.
+"""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_right
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import accumulate
+
+from collectors.redaction.detect import Secret, inside
+from collectors.redaction.mask_file import MASK, Redactor, masked
+from collectors.redaction.repeated_values import SHORT, KnownSecrets, find_known
+from collectors.redaction.secret_names import is_secret_name, is_secret_value
+from ha_report.literal_search import literal_finder
+
+BETWEEN = b"\n\xff\n"  # no text in UTF-8 has it
+IN_A_LINE = b"program: "  # before a message: at the beginning of a line, "Invalid password given" would be a setting
+COMMAND = b"$ "
+TO_FILL_IN = b"SECRET"  # in a command, where a shell would expand asterisks
+PLACEHOLDER = re.compile(rb"[A-Z_]+")  # of a command, which the reader replaces
+SHORTEST_CUT = 100  # bytes of a text that may have been cut off
+CUT_MARK = re.compile(rb"(?: ?\xe2\x80\xa6|\.\.\.)$")
+
+
+def is_secret(name: bytes, value: bytes) -> bool:
+    """Return whether the value of a parameter or attribute is a secret as a whole."""
+    return is_secret_name(name) and is_secret_value(name, value)
+
+
+def learn_setting(redactor: Redactor, name: bytes, value: bytes) -> None:
+    """Remember the value of a parameter or attribute, if its name is that of a secret."""
+    if is_secret(name, value):
+        label = name.decode("ascii", "replace")
+        for secret in (value, *inside(label, value)):
+            redactor.known.learn(secret, label)
+
+
+def without_found(redactor: Redactor, texts: Sequence[bytes], *, whole_lines: bool) -> list[bytes]:
+    """Return the texts without the secrets found by name or pattern, and remember these."""
+    result, before = list(texts), b"" if whole_lines else IN_A_LINE
+    for number in _numbers(texts, redactor.finder.places(BETWEEN.join(texts))):
+        text = before + texts[number]
+        is_command = not whole_lines and texts[number].startswith(COMMAND)
+        secrets = [
+            secret
+            for secret in redactor.finder.find(text)
+            if not (is_command and PLACEHOLDER.fullmatch(text, secret.begin, secret.end))
+        ]
+        redactor.remember(text, secrets)
+        result[number] = _masked(text, secrets, is_command=is_command)[len(before) :]
+    return result
+
+
+def without_known(known: KnownSecrets, texts: Sequence[bytes], *, whole_lines: bool) -> list[bytes]:
+    """Return the texts without the values that are known, also where a text was cut off inside one."""
+    result, lookup = list(texts), known.lookup()
+    if not lookup.literals:
+        return result
+    joined = BETWEEN.join(texts)
+    for number in _numbers(texts, (secret.begin for secret in find_known(joined, lookup))):
+        is_command = not whole_lines and texts[number].startswith(COMMAND)
+        result[number] = _masked(texts[number], find_known(texts[number], lookup), is_command=is_command)
+    for number, text in _cut_off(known, result):
+        result[number] = text
+    return result
+
+
+def _cut_off(known: KnownSecrets, texts: Sequence[bytes]) -> Iterator[tuple[int, bytes]]:
+    """Yield the long texts that end with the beginning of a known value, by their numbers and without it."""
+    values: dict[bytes, list[bytes]] = {}
+    for value in known.values:
+        if known.bounded(value) is not None:
+            values.setdefault(value[:SHORT], []).append(value)
+    heads = list(values)
+    find = literal_finder(heads)
+    for number in _numbers(texts, (begin for _, begin, _ in find(BETWEEN.join(texts)))):
+        text = CUT_MARK.sub(b"", texts[number])
+        for head, begin, _ in find(text) if len(text) >= SHORTEST_CUT else ():
+            rests = (value for value in values[heads[head]] if len(text) - begin < len(value))
+            if any(value.startswith(text[begin:]) for value in rests) and known.bounded(text[begin:]) is not None:
+                yield number, text[:begin] + MASK + texts[number][len(text) :]
+                break
+
+
+def _numbers(texts: Sequence[bytes], places: Iterable[int]) -> list[int]:
+    """Return the numbers of the texts that hold `places`, which count the bytes of the joined texts."""
+    ends = list(accumulate(len(text) + len(BETWEEN) for text in texts))
+    return sorted({bisect_right(ends, place) for place in places})
+
+
+def _masked(text: bytes, secrets: Sequence[Secret], *, is_command: bool) -> bytes:
+    return masked(text, secrets, Counter(), mask=TO_FILL_IN if is_command else MASK)

@@ -1,0 +1,41 @@
+"""Names the sources in an output without the folders of this machine, which hold names of users and customers."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections import Counter
+from collections.abc import Callable, Collection, Mapping
+from pathlib import PurePath
+
+PIPES = ("/dev/fd/", "/dev/stdin")
+
+
+def short_names(sources: Collection[str]) -> dict[str, str]:
+    """Return for each source outside the current folder its last part, and as many folders as tell it from the others."""
+    parts = {source: _parts(source) for source in sources}
+    endings = Counter(names[start:] for names in set(parts.values()) for start in range(len(names)))
+    short = {}
+    for source in filter(_leads_out, parts):
+        names = parts[source]
+        start = next((start for start in reversed(range(len(names))) if endings[names[start:]] == 1), 0)
+        short[source] = "/".join(names[start:]) or source
+    return short
+
+
+def _leads_out(source: str) -> bool:
+    """Return whether a path names folders outside the current one; that of a pipe, such as /dev/fd/63, names nobody."""
+    return (source.startswith("/") and not source.startswith(PIPES)) or ".." in PurePath(source).parts
+
+
+def _parts(source: str) -> tuple[str, ...]:
+    return PurePath(os.path.abspath(source)).parts[1:] if _leads_out(source) else PurePath(source).parts  # noqa: PTH100 - a link keeps its name
+
+
+def shortener(names: Mapping[str, str]) -> Callable[[str], str]:
+    """Return a function that replaces each of the paths in `names` in a text, where it is no part of a longer path."""
+    if not names:
+        return str
+    paths = "|".join(map(re.escape, sorted(names, key=len, reverse=True)))
+    pattern = re.compile(rf"(?<![\w./-])(?:{paths})(?![\w/-]|\.\w)")
+    return lambda text: pattern.sub(lambda found: names[found[0]], text) if "/" in text or ".." in text else text

@@ -1,0 +1,120 @@
+"""The one step between an analysis and its outputs that masks what must not be passed on.
+
+It works on the data from which an output is written, and not on the written text: that is escaped, wrapped, cut and
+compressed, so a secret could be missed in it and its syntax be damaged.  No file is read again.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from itertools import groupby
+from typing import TYPE_CHECKING, TypeVar
+
+from collectors.redaction.mask_file import MASK, Redactor
+from collectors.redaction.mask_texts import is_secret, learn_setting, without_found, without_known
+from ha_report.incident.configuration_lookups import configurations, known_nodes
+from ha_report.masking.input_paths import short_names, shortener
+from ha_report.masking.texts import Place, Walk
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.model import Evidence
+
+T = TypeVar("T")
+Texts = dict[Place, list[bytes]]
+
+
+class Mask:
+    """Returns data about some incidents without their secrets, and without the folders in which their sources lie."""
+
+    def __init__(self, *incidents: Incident, secrets: bool = True) -> None:
+        """Learn the secrets that the configurations name; without `secrets` they stay."""
+        self._redactor = Redactor() if secrets else None
+        names = short_names([source for incident in incidents for source in incident.sources])
+        files = {entry.path for incident in incidents for entry in incident.inputs}
+        self._short_source = shortener(names)
+        self._short_file = shortener({path: name for path, name in names.items() if path in files})
+        if self._redactor:
+            for incident in incidents:
+                _learn_configuration(self._redactor, incident)
+
+    def __call__(self, data: T) -> T:
+        """Return `data`, rows and collections of any shape, masked; a secret that one text names is masked in all."""
+        found = Walk()
+        found.over(data)
+        old = {place: [*map(_encoded, texts)] for place, texts in found.texts.items()}
+        new = self._without_paths(found, old)
+        values = {}
+        if self._redactor:
+            new = _without_secrets(self._redactor, new, found.lines)
+            values = {pair: MASK.decode() for pair in found.named if _is_secret_pair(*pair)}
+        changed = {place: _differences(found.texts[place], old[place], new[place]) for place in old}
+        return Walk(changed, values).over(data) if values or any(changed.values()) else data
+
+    def _without_paths(self, found: Walk, texts: Texts) -> Texts:
+        """Return the texts with short names of files; a quoted line or a command means a path on a node, which stays."""
+        sources = map(self._short_source, found.texts.get(Place.SOURCE, ()))
+        others = (
+            text if text.startswith("$ ") else self._short_file(text) for text in found.texts.get(Place.OTHER, ())
+        )
+        return texts | {Place.SOURCE: [*map(_encoded, sources)], Place.OTHER: [*map(_encoded, others)]}
+
+
+def _without_secrets(redactor: Redactor, texts: Texts, lines: Iterable[Evidence]) -> Texts:
+    without_found(redactor, [*_passages(lines)], whole_lines=True)
+    texts = {place: without_found(redactor, texts[place], whole_lines=place is Place.LINE) for place in texts}
+    return {place: without_known(redactor.known, texts[place], whole_lines=place is Place.LINE) for place in texts}
+
+
+def _passages(lines: Iterable[Evidence]) -> Iterator[bytes]:
+    """Yield the lines that follow each other in a file as one text: a key or a setting may have several."""
+    ordered = sorted({(line.file, line.line): line.text for line in sorted(lines)}.items())
+    for _, run in groupby(enumerate(ordered), lambda entry: (entry[1][0][0], entry[1][0][1] - entry[0])):
+        texts = [text for _, (_, text) in run]
+        if len(texts) > 1:
+            yield _encoded("\n".join(texts))
+
+
+def _learn_configuration(redactor: Redactor, incident: Incident) -> None:
+    settings = dict.fromkeys((_encoded(name), _encoded(value)) for name, value in settings_in(incident))
+    for name, value in settings:
+        learn_setting(redactor, name, value)
+    without_found(redactor, [value for _, value in settings], whole_lines=False)
+    redactor.known.common.update(_encoded(name).lower() for name in _names_in(incident))
+
+
+def settings_in(incident: Incident) -> Iterator[tuple[str, str]]:
+    """Yield name and value of each parameter, attribute and property, also of earlier configurations."""
+    tables: list[Mapping[str, str]] = []
+    for snapshot in incident.snapshots:
+        tables += [snapshot.properties, *snapshot.parameters.values(), *snapshot.attributes.values()]
+    for configuration in configurations(incident):
+        tables += [configuration.properties, configuration.rsc_defaults, configuration.op_defaults]
+        tables += configuration.nodes.values()
+        for resource in configuration.resources:
+            tables += [resource.parameters, resource.meta, *(operation.more for operation in resource.operations)]
+            tables += [{name: value} for name, values in resource.by_rule.items() for value in values]
+    return (setting for table in tables for setting in table.items())
+
+
+def _names_in(incident: Incident) -> Iterator[str]:
+    """Yield the names of the cluster, its nodes, resources and agents; as a password, each is masked only by its name."""
+    yield from (incident.cluster.name or "", *known_nodes(incident))
+    agents = {resource.id: resource.agent for resource in incident.resources}
+    for configuration in configurations(incident):
+        agents |= {resource.id: resource.agent for resource in configuration.resources}
+    for resource, agent in agents.items():
+        yield from f"{resource}:{agent or ''}".split(":")
+
+
+def _is_secret_pair(name: str, value: str) -> bool:
+    """Return whether a value is a secret; `diff` puts the kind of a setting before its name."""
+    return is_secret(_encoded(name.rpartition(" ")[2]), _encoded(value))
+
+
+def _differences(texts: Iterable[str], old: list[bytes], new: list[bytes]) -> dict[str, str]:
+    return {text: now.decode("utf-8", "replace") for text, was, now in zip(texts, old, new, strict=True) if now != was}
+
+
+def _encoded(text: str) -> bytes:
+    return text.encode("utf-8", "surrogatepass")

@@ -1,0 +1,115 @@
+"""What masking does to the data of an output, and what it leaves alone."""
+
+from dataclasses import replace
+from typing import NamedTuple
+
+import pytest
+
+from ha_report.diagnosis.advice import Command
+from ha_report.incident.finding import Finding
+from ha_report.incident.model import Evidence, InputFile, Snapshot
+from ha_report.masking.input_paths import short_names
+from ha_report.masking.mask import Mask
+from ha_report.times import TimeWord
+from ha_report.translation import Phrase
+from reports.context_lines import LONGEST_NEIGHBOUR, context_line
+from tests.reports.incidents import incident
+
+VALUE = "Kx7.pQ2z-long"
+
+
+def mask_of(password=VALUE):
+    return Mask(incident(snapshots=[Snapshot("cib.xml", "cib", parameters={"fence1": {"passwd": password}})]))
+
+
+def test_a_phrase_keeps_its_template_and_its_times():
+    time = TimeWord(0)
+    masked = mask_of()(Phrase("Its password: {words} at {time}", words=f"said {VALUE}", time=time))
+    assert (masked.template, masked.words["words"]) == ("Its password: {words} at {time}", "said ******")
+    assert masked.words["time"] is time
+
+
+def test_a_command_gets_a_word_to_fill_in_and_keeps_its_effect():
+    masked = mask_of()(Command(f"curl 'http://mon:{VALUE}@web/' -u ha:abc", "changes", "node01"))
+    assert (masked.text, masked.effect, masked.node) == (
+        "curl 'http://mon:SECRET@web/' -u ha:SECRET",
+        "changes",
+        "node01",
+    )
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "$ pcs stonith update fence1 password=PASSWORD",
+        "$ getent passwd hacluster",
+        "Invalid password given",
+        "Token has not been received in 2250 ms",
+        "check_passwd_use_empty=1",
+    ],
+)
+def test_what_only_speaks_of_secrets_stays(text):
+    assert mask_of()(text) is text
+
+
+def test_a_whole_line_of_a_file_is_read_as_a_setting():
+    assert Mask()(Evidence("redis.conf", 1, "requirepass sesame")).text == "requirepass ******"
+
+
+def test_a_key_is_masked_in_the_lines_that_follow_its_heading():
+    texts = ["-----BEGIN PRIVATE KEY-----", "MIIEvQ" + "Zk2Lw9sB" * 7, "-----END PRIVATE KEY-----"]
+    masked = Mask()([Evidence("log", number, text) for number, text in enumerate(texts, 5)])
+    assert [line.text for line in masked] == [texts[0], "******", texts[2]]
+
+
+def test_a_secret_that_a_long_text_cuts_off_is_masked():
+    beginning = "the agent said " * 10
+    assert mask_of()([f"{beginning}{VALUE[:7]}...", f"{beginning}Kx7.pZ"]) == [
+        f"{beginning}******...",
+        f"{beginning}Kx7.pZ",
+    ]
+
+
+def test_a_neighbouring_line_is_not_cut_inside_a_secret():
+    line = Evidence("log", 1, "x " * (LONGEST_NEIGHBOUR // 2 - 12) + f"https://app:{VALUE}@db/ refused")
+    assert "Kx7" not in Mask()(context_line(line, quoted=False)).line.text
+
+
+def test_a_password_that_is_a_keyword_leaves_the_keyword():
+    finding = Finding("rule", "error", "likely", "It said likely", "")
+    assert mask_of("likely")(finding) == finding._replace(title="It said ******")
+
+
+def test_a_row_that_is_shared_stays_shared_and_one_without_secrets_stays_itself():
+    plain, secret = Evidence("log", 1, "nothing"), Evidence("log", 9, VALUE)
+    first, (second, third), table = mask_of()((secret, [secret, plain], {(secret,): None}))
+    assert first is second is next(iter(table))[0]
+    assert (first.text, third is plain) == ("******", True)
+
+
+def test_data_that_cannot_be_looked_into_is_not_passed_on():
+    class Row(NamedTuple):
+        inside: object
+
+    with pytest.raises(TypeError, match="Mask is no plain data"):
+        Mask()(Row(Mask()))
+
+
+@pytest.mark.parametrize(
+    "names",
+    [
+        {"/home/ann/acme.tar.xz": "acme.tar.xz", "logs/ha-log": None},
+        {"/srv/a/node01/ha-log": "node01/ha-log", "/srv/a/node02/ha-log": "node02/ha-log"},
+        {"/srv/a/ha-log": "a/ha-log", "ha-log": None},
+        {"../../home/ann/incident/": "incident"},
+    ],
+)
+def test_a_source_is_named_by_as_little_of_its_path_as_tells_it_apart(names):
+    assert short_names(names) == {path: name for path, name in names.items() if name}
+
+
+def test_the_path_of_a_source_stays_where_it_means_the_file_on_a_node():
+    path = "/var/log/messages"
+    mask = Mask(replace(incident(inputs=[InputFile(path)]), sources=[path]))
+    data = (Evidence(path, 1, f"cannot open {path}"), f"$ tail {path}", f"{path} has no year", f"{path}.1")
+    assert mask(data) == (data[0]._replace(file="messages"), data[1], "messages has no year", data[3])
