@@ -119,6 +119,7 @@ class Gathering:
         record = receiver.record
         if record.state != bundle.UNREACHABLE:
             record.items = receiver.records(_expected(self.window, only), settled=settled)
+            record.left_out = receiver.left_out()
         if record.state == bundle.COMPLETE and any(item.problem == LOST for item in record.items):
             record.state, record.problem = bundle.PARTIAL, "the connection ended before all had come"
 

@@ -30,7 +30,10 @@ def _both(before: NodeRecord, now: NodeRecord, folder: Path) -> NodeRecord:
         del items["logs"]  # stood for all logs; they have come, each by its name
     kept = sorted((_kept(item, folder) for item in items.values()), key=lambda item: item.name)
     state = now.state if now.state == bundle.COMPLETE else before.state
-    return replace(now, state=state, items=kept, received_bytes=before.received_bytes + now.received_bytes)
+    settled = {item.command for item in now.items if item.bytes} | {file["path"] for file in now.left_out}
+    left_out = [*(file for file in before.left_out if file["path"] not in settled), *now.left_out]
+    received_bytes = before.received_bytes + now.received_bytes
+    return replace(now, state=state, items=kept, left_out=left_out, received_bytes=received_bytes)
 
 
 def _kept(item: ItemRecord, folder: Path) -> ItemRecord:

@@ -3,9 +3,11 @@
 # A part of the program that runs on a cluster node; see node.sh, and window.sh for how a log is cut.
 #
 # Given are ha_logs and extra_logs (the files that the user named, one a line), from, to and cap; of node.sh: box, work, copy, have, limited,
-# stamp.
+# stamp; of rights.sh: reach, opened, leave_out.
 
 : "${from:=0}" "${to:=0}" "${cap:=0}" "${ha_logs=}" "${extra_logs=}" "${work=}" "${box=}" "${stamp=}"
+
+longest_name=95  # with "out/", what fits into one block of a tar header
 
 # Prints the files that are logs of this node, one a line: those that the user named, those that the configuration
 # names, and those where they usually are.
@@ -14,11 +16,23 @@ log_paths() {
     log_settings /etc/corosync/corosync.conf /etc/ais/openais.conf /etc/ha.d/ha.cf /etc/logd.cf \
         /etc/ha.d/logd.cf /etc/sysconfig/pacemaker /etc/default/pacemaker
     syslog_files /etc/rsyslog.conf /etc/rsyslog.d/*.conf /etc/syslog.conf
-    printf '%s\n' /var/log/pacemaker/pacemaker.log /var/log/pacemaker.log /var/log/cluster/corosync.log \
+    one_a_line /var/log/pacemaker/pacemaker.log /var/log/pacemaker.log /var/log/cluster/corosync.log \
         /var/log/corosync/corosync.log /var/log/corosync.log /var/log/ha-log /var/log/ha-log.txt /var/log/ha-debug \
         /var/log/messages /var/log/syslog /var/log/daemon.log /var/log/sbd.log /var/log/pcsd/pcsd.log \
         /var/log/crmsh/crmsh.log /var/log/ha-cluster-bootstrap.log /var/log/booth.log /var/log/cluster/*.log /var/log/pacemaker/*.log \
         /var/log/pacemaker/bundles/*/*.log
+}
+
+# Succeeds unless the path $1 has a line break, which would forge a line of a list.
+is_one_line() {
+    case $1 in *'
+'*) leave_out "$1" 'its name has a line break' ;; esac
+}
+
+one_a_line() {
+    for line_path; do
+        ! is_one_line "$line_path" || printf '%s\n' "$line_path"
+    done
 }
 
 # Prints the lines of the files that fit the expression $1; all lines where there is no grep, which is there for speed
@@ -26,7 +40,7 @@ log_paths() {
 lines_with() {
     lines_fit=$1
     shift
-    if have grep; then grep -h -e "$lines_fit" -- "$@"; else copy "$@"; fi
+    if have grep; then copy "$@" | grep -e "$lines_fit"; else copy "$@"; fi
 } 2>/dev/null
 
 # Prints what "logfile: X" (corosync), "logfile X" and "debugfile X" (heartbeat), PCMK_logfile=X name in the files.
@@ -59,7 +73,7 @@ log_facts() {
     while IFS= read -r facts_path; do
         case $facts_path in /*) ;; *) continue ;; esac
         for facts_file in "$facts_path" "$facts_path".[0-9]* "$facts_path"-[0-9]* "$facts_path".old; do
-            [ -f "$facts_file" ] && [ -r "$facts_file" ] && set -- "$@" "$facts_file"
+            [ -f "$facts_file" ] && [ -r "$facts_file" ] && is_one_line "$facts_file" && set -- "$@" "$facts_file"
         done
     done
     [ $# = 0 ] || stat -L -c '%s %Y %d:%i %n' -- "$@"
@@ -71,14 +85,15 @@ logs() {
     make_box logs
     log_paths | log_facts >"$work/logs-found"
     stamp
-    began=$stamp seen=' ' names=' ' whole=
+    began=$stamp seen=' ' names=' '
     while read -r log_size log_changed log_id log_path; do
         case $seen in *" $log_id "*) continue ;; esac
-        seen="$seen$log_id "
-        [ "$log_changed" -lt "$from" ] || log
+        if [ "$log_changed" -ge "$from" ] && reach "$log_path" && opened true 2>/dev/null; then
+            seen="$seen$log_id "
+            log
+        fi
     done <"$work/logs-found"
-    # shellcheck disable=SC2086  # names without blanks
-    [ -z "$whole" ] || (cd "$box" && tar -chf - $whole 2>/dev/null)
+    cd / || return
     asked_but_missing >>"$box/status/logs"
     unreadable_logs >"$box/err/logs"
     [ ! -s "$box/err/logs" ] || echo "logs 13 $began $began" >>"$box/status/logs"  # 13: EACCES
@@ -104,7 +119,7 @@ unreadable_logs() {
     done
 }
 
-# Sends the log log_path, of log_size bytes, that was last written to at log_changed.
+# Sends the log log_path, which was reached, of log_size bytes, that was last written to at log_changed.
 log() {
     stamp
     began=$stamp
@@ -117,9 +132,7 @@ log() {
     limited "$name" 30 cut_log
     if [ "$rc" = 0 ] && read -r log_start log_length log_cut <"$box/out/$name"; then
         [ "$log_cut" = 0 ] || rc=truncated
-        if [ "$log_length" = "$log_size" ]; then send_whole
-        elif [ "$log_length" != 0 ]; then send "$log_start" "$log_length"
-        fi
+        [ "$log_length" = 0 ] || send "$name" "$log_changed" "$log_start" "$log_length"
     fi
     log_done
 }
@@ -129,14 +142,14 @@ log_done() {
     echo "$name $rc $began $stamp $log_path" >>"$box/status/logs"
 }
 
-cut_log() { part_of "$log_path" "$log_size"; }
+cut_log() { part_of "$log_size"; }
 
 # A rotated log is sent as it is: to look into it costs as much as to send it.
 packed() {
     rc=0
-    packed_first=$("$1" -dc <"$log_path" 2>/dev/null | head -n 20 | first_time)
+    packed_first=$(opened "$1" -dc 2>/dev/null | head -n 20 | first_time)
     [ "${packed_first:-$from}" -le "$to" ] || return 0
-    if [ "$log_size" -gt "$cap" ]; then rc=skipped; else send_whole; fi
+    if [ "$log_size" -gt "$cap" ]; then rc=skipped; else send "$name" "$log_changed" 0 "$log_size"; fi
     log_done
 }
 
@@ -146,26 +159,20 @@ log_name() {
     case $name in ha-log) name=ha-log.txt ;; esac
     case $name in *[!A-Za-z0-9._@+=:-]*) name=$(printf %s "$name" | tr -c 'A-Za-z0-9._@+=:-' _) ;; esac
     case $names in *" $name "*) name=$(printf %s "${1#/}" | tr -c 'A-Za-z0-9._@+=:-' _) ;; esac
+    while [ ${#name} -gt $longest_name ]; do name=${name#?}; done
     names="$names$name "
 }
 
-# Leaves the log to the one tar that sends all logs of which nothing is cut: a process a log would be many.
-send_whole() {
-    rm -f "$box/out/$name"
-    [ "$log_size" = 0 ] || { ln -s "$log_path" "$box/out/$name" && whole="$whole out/$name"; }
-}
-
-# Sends $2 bytes of the log from byte $1 on, as out/$name; nothing is copied to the disk for it.
+# Sends $4 bytes from byte $3 on of the file that was reached, as out/$1 with the time $2; nothing is copied to the disk for it.
 send() {
     # A file of that size which occupies nothing: tar makes the header of it.
-    rm -f "$box/out/$name"
-    dd if=/dev/null of="$box/out/$name" bs=1 count=0 seek="$2" 2>/dev/null
-    touch -r "$log_path" "$box/out/$name"
-    (cd "$box" && tar -cf - "out/$name" 2>/dev/null) | dd bs=512 count=1 2>/dev/null
+    rm -f "$box/out/$1"
+    dd if=/dev/null of="$box/out/$1" bs=1 count=0 seek="$4" 2>/dev/null
+    touch -d "@$2" "$box/out/$1"
+    (cd "$box" && tar -cf - "out/$1" 2>/dev/null) | dd bs=512 count=1 2>/dev/null
     {
-        dd if="$log_path" bs=65536 skip=$(($1 / 65536)) 2>/dev/null | tail -c +$(($1 % 65536 + 1)) | head -c "$2"
+        opened dd bs=65536 skip=$(($3 / 65536)) | tail -c +$(($3 % 65536 + 1)) | head -c "$4"
         cat /dev/zero  # fills the last block, and what a log that was just emptied no longer has
-    } 2>/dev/null | head -c $((($2 + 511) / 512 * 512))
-    rm -f "$box/out/$name"
+    } </dev/null 2>/dev/null | head -c $((($4 + 511) / 512 * 512))
+    rm -f "$box/out/$1"
 }
-

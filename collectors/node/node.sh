@@ -9,7 +9,8 @@
 # The stream: one line "ha-report-stream 1 COMPRESSOR TIME NODE UID", then tar, compressed in frames, a
 # frame a phase: out/NAME (an item's output), err/NAME (its standard error) and status/PHASE, a line
 # an item: "NAME EXIT_STATUS BEGIN END", in seconds since the node was booted.
-# A file that is sent while it is made comes in parts: part/NAME, and out/NAME as the last.
+# A file that is sent while it is made comes in parts: part/NAME, and out/NAME as the last.  err/left-out has a
+# line "PATH<tab>WHY" for each file that rights.sh did not read.
 #
 # Formats: POSIX.1-2017 XCU 2 (shell), pax ustar.
 
@@ -136,7 +137,7 @@ late() {
 copy() {
     copied=127
     for copy_path; do
-        if [ -f "$copy_path" ]; then cat -- "$copy_path" && copied=0 || copied=1; fi
+        if [ -f "$copy_path" ]; then read_file "$copy_path" cat && copied=0 || copied=1; fi
     done
     return $copied
 }
@@ -145,9 +146,22 @@ copy() {
 copy_all() {
     copied=127
     for copy_path; do
-        if [ -f "$copy_path" ]; then echo "==> $copy_path"; cat -- "$copy_path" && copied=0 || copied=1; echo; fi
+        if [ -f "$copy_path" ]; then show_file "$copy_path" cat && copied=0 || copied=1; fi
     done
     return $copied
+}
+
+# Prints the name of the file $1, and what the program $2... makes of it.
+show_file() {
+    (
+        reach "$1" && opened true || exit
+        printf '==> %s\n' "$1"
+        shift
+        opened "$@"
+        shown=$?
+        echo
+        exit $shown
+    )
 }
 
 have() { command -v "$1" >/dev/null 2>&1; }
@@ -205,62 +219,6 @@ on_dc() {
     exit 127
 }
 
-# ---- folders
-
-# Sends the files below the folder $2 that changed in the window, as out/$1/..., newest first, up to $3 of them.
-folder() {
-    stamp
-    began=$stamp rc=127
-    if [ -d "$2" ]; then
-        rc=0
-        make_box folder
-        ln -s "$2" "$box/out/$1"
-        changed_in_window "$2" | sort -rn >"$box/newest"
-        [ "$(wc -l <"$box/newest")" -le "$3" ] || rc=truncated
-        head -n "$3" "$box/newest" | while read -r folder_changed folder_file; do
-            : "$folder_changed"
-            printf '%s\n' "out/$1/$folder_file"
-        done >"$box/list"
-        [ ! -s "$box/list" ] || (cd "$box" && tar -cf - -T list 2>/dev/null)
-        rm -rf "$box"
-    fi
-    stamp
-    echo "$1/ $rc $began $stamp $2" >>"$work/folders"
-}
-
-# Sends the traces of agents from the folders that the CIB names (parameter trace_dir).
-traces_elsewhere() {
-    traces_seen=
-    for traces_cib; do
-        [ -r "$traces_cib" ] && while IFS= read -r traces_line; do
-            case $traces_line in *'name="trace_dir"'*'value="/'*) ;; *) continue ;; esac
-            traces_line=${traces_line##*value=\"} traces_line=${traces_line%%\"*}
-            case " $traces_seen " in *" $traces_line "*) continue ;; esac
-            traces_seen="$traces_seen $traces_line"
-            folder trace_ra "$traces_line" 500
-        done <"$traces_cib"
-    done
-}
-
-# Sends the status lines of the folders.
-send_folder_status() {
-    make_box folder-status
-    mv "$work/folders" "$box/status/"
-    (cd "$box" && tar -cf - status)
-    rm -rf "$box"
-}
-
-# Prints "CHANGED NAME" of the files in folder $1, and in the folders in it, that changed in the window.
-changed_in_window() {
-    (
-        cd "$1" || exit
-        stat -c '%f %Y %n' -- * */* */*/* | while read -r file_mode file_changed file; do
-            case $file_mode:$file in *.last) continue ;; 8*) ;; *) continue ;; esac  # 8: an ordinary file
-            [ "$file_changed" -lt "$from" ] || [ "$file_changed" -gt $((to + 60)) ] || echo "$file_changed $file"
-        done
-    ) 2>/dev/null
-}
-
 # ---- the whole
 
 # Makes the private folder, in memory if there is a place with 4 MB to spare.
@@ -299,6 +257,7 @@ main() {
     guard >/dev/null 2>&1 &
     watch >/dev/null 2>&1 3<&- &
     choose_compressor
+    choose_switcher
     now=$(date +%s) this_node=$(uname -n) rc=0
     # The window is given by the clock of the machine that collects.  If this node's clock differs by more than a minute,
     # the window is shifted.
@@ -308,5 +267,6 @@ main() {
     : "$home"
     printf 'ha-report-stream 1 %s %s %s %s\n' "$compressor" "$(date +%s.%N)" "$this_node" "$(id -u)"
     phases
+    send_left_out
     finish 0
 }

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shlex
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -11,7 +12,17 @@ from collectors.node import collected_items
 from collectors.node.collected_items import Folder, Item
 
 HERE = Path(__file__).parent
-SCRIPTS = ("window.sh", "logs.sh", "journal.sh", "read_only.sh", "service_logs.sh", "processes.sh", "node.sh")
+SCRIPTS = (
+    "rights.sh",
+    "window.sh",
+    "folders.sh",
+    "logs.sh",
+    "journal.sh",
+    "read_only.sh",
+    "service_logs.sh",
+    "processes.sh",
+    "node.sh",
+)
 # Phases that begin before all others: the line that begins them, and the one that sends them.
 EARLY = {"long": ("early long", "late long"), "journal": ("early_journal", "late_journal")}
 CAP_BYTES = 200 << 20
@@ -119,5 +130,5 @@ def _settings(window: Window) -> list[str]:
 
 
 def _text(name: str) -> str:
-    """Return the text of a .sh file without its first line, which names the shell."""
-    return (HERE / name).read_text("utf-8").partition("\n")[2].strip()
+    """Return the text of a .sh file without its lines of comment: the program has to fit into a pipe."""
+    return re.sub(r"(?m)^ *#(?! shellcheck ).*\n", "", (HERE / name).read_text("utf-8")).strip()

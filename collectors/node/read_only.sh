@@ -56,6 +56,33 @@ watchdogs() {
     done
 }
 
+# Prints the disks that the files $@ name as SBD_DEVICE, one a line.  The last assignment counts, as for systemd.
+sbd_devices() {
+    copy_all "$@" | {
+        while read -r sbd_line; do
+            case ${sbd_line#export } in SBD_DEVICE=*) sbd_value=${sbd_line#*=} ;; esac
+        done
+        printf '%s\n' "${sbd_value%%[ 	]#*}"
+    } | tr -d "\"'" | tr ';' '\n' | while read -r sbd_device; do
+        [ -z "$sbd_device" ] || printf '%s\n' "$sbd_device"
+    done
+}
+
+# Prints the packages of Debian that are installed; dpkg also lists removed ones whose configuration files are left.
+debian_packages() {
+    # shellcheck disable=SC2016  # fields of dpkg-query(1); before 1.16.2 binary:Package is empty, and Package is taken
+    dpkg-query -W -f '${Status} ${binary:Package} ${Package} ${Version}\n' | while read -r _ _ dpkg_state dpkg_name dpkg_rest; do
+        case $dpkg_state in not-installed | config-files) ;; *) printf '%s\t%s\n' "$dpkg_name" "${dpkg_rest##* }" ;; esac
+    done
+}
+
+# Lists the files $@, but none behind a link of another account: even names may be secret.
+list_files() {
+    for listed; do
+        [ ! -e "$listed" ] || (reach "${listed%/*}/." && [ -z "${link-}" ] && ls -ld -- "$listed")
+    done
+}
+
 # Ends the item unless root asks, for programs that send others to a service.
 as_root() {
     [ "$(id -u)" != 0 ] || return 0

@@ -20,6 +20,7 @@ STATUS_WORDS = (bundle.TIMED_OUT, bundle.TRUNCATED, bundle.SKIPPED)  # node.sh s
 COMMANDS = {item.file: item.command for rows in collected_items.PHASES.values() for item in rows}
 # Always collected: it names passwords that may also be in other files.
 TELLS_SECRETS = "cib.xml"
+LEFT_OUT = "left-out"  # rights.sh sends it like the errors of an item
 
 
 @dataclass
@@ -76,6 +77,11 @@ class NodeReceiver:
         if self.redactor:
             self.errors = {name: self.redactor.text(text) for name, text in self.errors.items()}
             self.record.problem = self.record.problem and self.redactor.text(self.record.problem)
+
+    def left_out(self) -> list[dict[str, str]]:
+        """Return the paths that the node did not read, each with the reason."""
+        lines = (line.partition("\t") for line in self.errors.get(LEFT_OUT, "").split("\n"))
+        return [{"path": harmless(path), "why": harmless(why)} for path, _, why in lines if why]
 
     def records(self, expected: Mapping[str, str], *, settled: bool) -> list[ItemRecord]:
         """Return a record for each item, and for those of `expected` that never came; empty files go."""

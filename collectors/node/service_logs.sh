@@ -1,12 +1,16 @@
 #!/bin/sh
 # Prints what the services that the cluster runs wrote last, and what they say of their configuration.  A part of the
-# program that runs on a cluster node; see node.sh, of which it uses have, lines_with (logs.sh) and run_installed.
+# program that runs on a cluster node; see node.sh, of which it uses have, run_installed and show_file;
+# also lines_with of logs.sh, and rights.sh.
 #
 # Configurations are only tested by programs that read alone then: haproxy -c, named-checkconf, dhcpd -t, httpd -t.
 # nginx -t creates logs and a PID file, postfix check creates folders, and squid -k parse opens its log.
 #
 # Sources: the parameters of heartbeat/* in resource-agents, and where Debian, Red Hat and SUSE have the logs;
 # management.txt of HAProxy, named-checkconf(8), dhcpd(8), httpd(8); src/core/ngx_cycle.c of nginx.
+# resource-agents has no agent for HAProxy; those of others name its file `conffile` or `config`.
+
+: "${account=}" "${account_groups=}" "${strict=}"
 
 # Prints the resources of the CIB $@, and those of their parameters that hold a path, one a line.
 managed_services() {
@@ -33,49 +37,87 @@ usual_logs() {
     esac
 }
 
-# Prints how the service of the type $1 tests its configuration without changing anything.
-configuration_test() {
+# Tests the configuration of a service of the type $1 without changing anything.  $2 is the file that its resource
+# names, if any, and $3 the folder that named takes for the root.
+test_configuration() {
     case $1 in
-    haproxy) echo 'haproxy -c -f /etc/haproxy/haproxy.cfg' ;;
-    named | bind9) echo 'named-checkconf' ;;
-    dhcpd | isc-dhcp-server) echo 'dhcpd -t' ;;
-    apache | httpd) echo 'httpd -t' ;;
+    haproxy) set -- "${2:-/etc/haproxy/haproxy.cfg}"; test_file "$1" haproxy -c -f "$1" ;;
+    named | bind9) test_file "$3${2:-/etc/named.conf}" named-checkconf ${3:+-t "$3"} ${2:+"$2"} ;;
+    dhcpd | isc-dhcp-server) test_file "${2:-/etc/dhcp/dhcpd.conf}" dhcpd -t ${2:+-cf "$2"} ;;
+    apache | httpd) test_file "${2:-/etc/httpd/conf/httpd.conf}" httpd -t ${2:+-f "$2"} ;;
     esac
+}
+
+# Runs the program $2..., which opens the path $1 by its name, and quotes from it.
+test_file() (
+    have "$2" || exit 0
+    if [ -d "$1" ]; then reach "$1/."; else reach "$1"; fi || exit
+    if [ -n "$strict" ] || { [ -z "$account" ] && replaceable "$1"; }; then
+        account=65534 account_groups=65534  # nobody, as it is not one account that can replace the file
+        [ -n "${switcher-}" ] || choose_switcher
+    fi
+    [ -z "$account" ] || { as_account true && { [ ! -e "$1" ] || as_account test -r "$1"; }; } ||
+        leave_out "$1" 'not tested, as other accounts can replace it' || exit
+    shift
+    printf '$ %s\n' "$*"
+    as_account "$@" </dev/null 2>&1
+    echo
+)
+
+# Succeeds if a group or everybody can rename a folder on the way to the path $1, or to the current folder.
+replaceable() {
+    for above in "${1%/*}" "$PWD"; do
+        while [ -n "$above" ]; do
+            [ ! -d "$above" ] || [ -k "$above" ] || ! shared "$above/." || return 0
+            above=${above%/*}
+        done
+    done
+    return 1
 }
 
 # Prints the last lines of the newest of the logs $@, each below its name.
 last_lines() {
     # shellcheck disable=SC2012  # names of logs
     ls -dt -- "$@" 2>/dev/null | head -n 3 | while IFS= read -r last_path; do
-        if [ -f "$last_path" ] && [ -r "$last_path" ]; then
-            printf '==> %s\n' "$last_path"
-            tail -n 200 -- "$last_path"
-            echo
-        fi
+        if [ -f "$last_path" ] && [ -r "$last_path" ]; then show_file "$last_path" tail -n 200; fi
     done
+}
+
+# Tests the configuration of the resource whose parameters were just read, unless another has the same.
+end_of_resource() {
+    case $service_tested in *"<$service_type $service_file $service_root>"*) ;; *)
+        service_tested="$service_tested<$service_type $service_file $service_root>"
+        test_configuration "$service_type" "$service_file" "$service_root" ;;
+    esac
+    service_type='' service_file='' service_root=''
 }
 
 # Prints all of it for the services in the CIB $@; exit status 127 means that there is nothing.
 service_logs() {
     managed_services "$@" | {
-        service_seen=' ' service_units=
+        service_seen=' ' service_units='' service_tested='' service_type='' service_file='' service_root=''
         while IFS= read -r service_line; do
             case $service_line in
             *'<primitive '*' type="'*)
+                end_of_resource
                 service_type=${service_line#* type=\"} service_type=${service_type%%\"*}
-                case $service_type in *[!A-Za-z0-9@._:-]*) continue ;; esac
+                case $service_type in *[!A-Za-z0-9@._:-]*) service_type=; continue ;; esac
                 case $service_seen in *" $service_type "*) continue ;; esac
                 service_seen="$service_seen$service_type "
                 case $service_line in *'class="systemd"'*) service_units="$service_units $service_type" ;; esac
                 # shellcheck disable=SC2046  # patterns of names
-                last_lines $(usual_logs "$service_type")
-                service_test=$(configuration_test "$service_type")
-                [ -z "$service_test" ] || run_installed "$service_test" ;;
+                last_lines $(usual_logs "$service_type") ;;
             *'<nvpair '*'value="/'*)
                 service_path=${service_line#*value=\"} service_path=${service_path%%\"*}
+                case $service_line in
+                *' name="conffile"'* | *' name="config"'* | *' name="configfile"'* | *' name="named_config"'*)
+                    service_file=$service_path ;;
+                *' name="named_rootdir"'*) service_root=${service_path%/} ;;
+                esac
                 case $service_path in *.log | *.err | *.out) last_lines "$service_path" ;; esac ;;
             esac
         done
+        end_of_resource
         [ -z "$service_units" ] || run_installed "systemctl --no-pager --full --lines=100 status$service_units"
     } | grep . || return 127
 }

@@ -2,7 +2,8 @@
 # Finds the part of a log that was written in a window of time, by seeking: a 5 GB log costs a few
 # dozen small reads.  A part of the program that runs on a cluster node; see node.sh.
 #
-# Given are from and to (the window, seconds since 1970) and cap (bytes that a log may have).
+# Given are from and to (the window, seconds since 1970) and cap (bytes that a log may have); of rights.sh: opened, which
+# reads the log.
 
 : "${from:=0}" "${to:=0}" "${cap:=0}"
 
@@ -42,13 +43,14 @@ offset_of() {
 
 # Sets at: when the line $1 was written, in seconds since 1970; fails if the line does not say.
 # Knows ISO 8601 anywhere in the line, 2011/11/23_01:23:20 (heartbeat), Nov 23 01:23:20 (syslog, Pacemaker).
+# Nothing but digits may get into $((...)), where bash would run commands.
 time_of() {
     case $1 in
     [A-Z][a-z][a-z]\ [\ 0-3][0-9]\ [0-2][0-9]:[0-5][0-9]:[0-6][0-9]*) time_of_syslog "$1"; return ;;
     *[12][0-9][0-9][0-9]-[01][0-9]-[0-3][0-9][T\ ][0-2][0-9]:[0-5][0-9]:[0-6][0-9]*)
-        time_rest=${1#"${1%%[12][0-9][0-9][0-9]-[01][0-9]-[0-3][0-9][T ][0-2][0-9]:*}"} ;;
+        time_rest=${1#"${1%%[12][0-9][0-9][0-9]-[01][0-9]-[0-3][0-9][T ][0-2][0-9]:[0-5][0-9]:[0-6][0-9]*}"} ;;
     *[12][0-9][0-9][0-9]/[01][0-9]/[0-3][0-9]_[0-2][0-9]:[0-5][0-9]:[0-6][0-9]*)
-        time_rest=${1#"${1%%[12][0-9][0-9][0-9]/[01][0-9]/[0-3][0-9]_[0-2][0-9]:*}"} ;;
+        time_rest=${1#"${1%%[12][0-9][0-9][0-9]/[01][0-9]/[0-3][0-9]_[0-2][0-9]:[0-5][0-9]:[0-6][0-9]*}"} ;;
     *) return 1 ;;
     esac
     time_year=${time_rest%"${time_rest#????}"} time_rest=${time_rest#?????}
@@ -94,12 +96,12 @@ time_of_syslog() {
 
 block=4096
 
-# Sets at: the time of the first dated line of the blocks from number $2 on of the file $1.
+# Sets at: the time of the first dated line of the blocks from number $1 on.
 time_at() {
     for time_count in 8 256; do
-        at=$(dd if="$1" bs=$block skip="$2" count=$time_count 2>/dev/null | {
+        at=$(opened dd bs=$block skip="$1" count=$time_count 2>/dev/null | {
             # The line that the block begins in belongs to what is before.
-            [ "$2" = 0 ] || read -r time_line
+            [ "$1" = 0 ] || read -r time_line
             first_time
         } 2>/dev/null)
         [ -z "$at" ] || return 0
@@ -114,24 +116,24 @@ first_time() {
     done
 }
 
-# Sets found: the byte of file $1 (of $2 bytes) at which its first line begins that was written at $3 or later.
-# Lines without a time are kept: $4 is the end of the window that is searched for, "from" or "to".
+# Sets found: the byte of the log (of $1 bytes) at which its first line begins that was written at $2 or later.
+# Lines without a time are kept: $3 is the end of the window that is searched for, "from" or "to".
 seek() {
-    seek_low=0 seek_high=$((($2 + block - 1) / block))
+    seek_low=0 seek_high=$((($1 + block - 1) / block))
     while [ $((seek_high - seek_low)) -gt 1 ]; do
         seek_middle=$(((seek_low + seek_high) / 2))
-        if time_at "$1" $seek_middle; then
-            if [ "$at" -lt "$3" ]; then seek_low=$seek_middle; else seek_high=$seek_middle; fi
-        elif [ "$4" = from ]; then seek_high=$seek_middle
+        if time_at $seek_middle; then
+            if [ "$at" -lt "$2" ]; then seek_low=$seek_middle; else seek_high=$seek_middle; fi
+        elif [ "$3" = from ]; then seek_high=$seek_middle
         else seek_low=$seek_middle
         fi
     done
     # It begins in one of the two blocks; the first line of a block may have begun before it.
     found=0
-    [ $seek_low = 0 ] || found=$(dd if="$1" bs=$block skip=$seek_low count=256 2>/dev/null | head -n 1 | wc -c)
-    seek_older=$(dd if="$1" bs=$block skip=$seek_low count=256 2>/dev/null | tail -c +$((found + 1)) | older_than "$3")
+    [ $seek_low = 0 ] || found=$(opened dd bs=$block skip=$seek_low count=256 2>/dev/null | head -n 1 | wc -c)
+    seek_older=$(opened dd bs=$block skip=$seek_low count=256 2>/dev/null | tail -c +$((found + 1)) | older_than "$2")
     found=$((seek_low * block + found + seek_older))
-    [ "$found" -le "$2" ] || found=$2
+    [ "$found" -le "$1" ] || found=$1
 }
 
 # Prints the number of bytes of standard input before the first line that was written at $1 or later.
@@ -144,12 +146,12 @@ older_than() {
     echo $older
 } 2>/dev/null
 
-# Prints "START LENGTH CUT" of the part of file $1 (of $2 bytes) that is in the window; CUT is 1 if it was too long.
+# Prints "START LENGTH CUT" of the part of the log (of $1 bytes) that is in the window; CUT is 1 if it was too long.
 part_of() {
-    part_start=0 part_end=$2 part_cut=0
-    if time_at "$1" 0; then
-        if [ "$at" -lt "$from" ]; then seek "$1" "$2" "$from" from; part_start=$found; fi
-        if [ "$changed" -gt "$to" ]; then seek "$1" "$2" $((to + 1)) to; part_end=$found; fi
+    part_start=0 part_end=$1 part_cut=0
+    if time_at 0; then
+        if [ "$at" -lt "$from" ]; then seek "$1" "$from" from; part_start=$found; fi
+        if [ "$changed" -gt "$to" ]; then seek "$1" $((to + 1)) to; part_end=$found; fi
     fi
     [ "$part_end" -gt "$part_start" ] || part_end=$part_start
     if [ $((part_end - part_start)) -gt "$cap" ]; then part_start=$((part_end - cap)) part_cut=1; fi

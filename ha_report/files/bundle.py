@@ -72,6 +72,7 @@ class NodeRecord:
     received_bytes: int = 0  # over the wire, compressed
     user_id: int | None = None  # of who read there; 0 is root
     items: list[ItemRecord] = field(default_factory=list)
+    left_out: list[dict[str, str]] = field(default_factory=list)  # each "path" on the node that was not read, and "why"
 
     def lacking(self) -> list[ItemRecord]:
         """Return the items that should be asked for again."""
@@ -146,7 +147,10 @@ def _missing_of(node: NodeRecord) -> list[str]:
         names = [item.name for item in node.items if item.status == status]
         if names:
             words.append(f"{node.name}: {', '.join(names)} {what}")
-    return words
+    paths: dict[str, list[str]] = {}
+    for file in node.left_out:
+        paths.setdefault(file["why"], []).append(file["path"])
+    return [*words, *(f"{node.name}: left out {_listed(paths[why])}: {why}" for why in paths)]
 
 
 def _listed(names: Sequence[str]) -> str:

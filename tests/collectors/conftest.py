@@ -46,7 +46,7 @@ esac
 
 # The nodes are read as root, also if a developer who is not runs the tests: what only root may read would be missing.
 FAKE_ID = """#!/bin/sh
-case $1 in -u) echo 0 ;; *) echo "uid=0(root) gid=0(root)" ;; esac
+case $1 in -u) echo 0 ;; -G) exec /usr/bin/id "$@" ;; *) echo "uid=0(root) gid=0(root)" ;; esac
 """
 
 # A real pcs takes a second for each call to say that no cluster runs.  tests/lab collects from real nodes.

@@ -1,5 +1,6 @@
 """The program that runs on a node changes nothing there: stand-ins on its path write down how they were called."""
 
+import shutil
 import subprocess
 import sys
 import time
@@ -148,3 +149,71 @@ def test_rpm_that_takes_too_long_may_close_its_database(shell, node):
     wait_for_rpm = 'while [ ! -s "$CALLS" ]; do sleep 0.1; done'
     _, calls = node(shell, f"(rpm -qa | cat) & {wait_for_rpm}; kill_family $!", {"rpm": RPM})
     assert calls == ["begun", "closed"]
+
+
+SERVICES = """<primitive id="lb" class="ocf" provider="acme" type="haproxy">
+<nvpair id="a" name="conffile" value="/srv/my lb/$(id).cfg"/>
+<primitive id="lb2" class="ocf" provider="acme" type="haproxy">
+<nvpair id="b" name="conffile" value="/srv/second.cfg"/>
+<primitive id="dns" class="ocf" provider="heartbeat" type="named">
+<nvpair id="c" name="named_config" value="/etc/dns.conf"/>
+<nvpair id="d" name="named_rootdir" value="/srv/jail"/>
+<primitive id="dhcp" class="ocf" provider="heartbeat" type="dhcpd">
+<nvpair id="e" name="config" value="/srv/dhcpd.conf"/>
+<primitive id="web" class="ocf" provider="heartbeat" type="apache">
+<nvpair id="f" name="configfile" value="/srv/httpd.conf"/>
+<primitive id="web2" class="systemd" type="httpd"/>
+"""
+
+
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+def test_the_configuration_that_is_tested_is_that_of_the_resource(shell, node, tmp_path):
+    (tmp_path / "cib.xml").write_text(SERVICES)
+    programs = dict.fromkeys(["haproxy", "named-checkconf", "dhcpd", "httpd"], RECORDS) | {"systemctl": "#!/bin/sh\n"}
+    _, calls = node(shell, f"service_logs {tmp_path}/cib.xml", programs)
+    assert [call.split(" PROC")[0] for call in calls] == [
+        "haproxy -c -f /srv/my lb/$(id).cfg",
+        "haproxy -c -f /srv/second.cfg",
+        "named-checkconf -t /srv/jail /etc/dns.conf",
+        "dhcpd -t -cf /srv/dhcpd.conf",
+        "httpd -t -f /srv/httpd.conf",
+        "httpd -t",
+    ]
+
+
+@pytest.mark.parametrize(
+    "setting",
+    [
+        'SBD_DEVICE="/dev/a;/dev/b"\n',
+        "SBD_DEVICE='/dev/a; /dev/b;'\n",
+        "SBD_DEVICE=/dev/a;/dev/b",
+        '#SBD_DEVICE=""\nSBD_DEVICE=/dev/old\n  SBD_DEVICE="/dev/a;/dev/b" # two\nSBD_OPTS=\n',
+    ],
+)
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+def test_all_sbd_disks_are_read_however_they_are_quoted(shell, setting, node, tmp_path):
+    (tmp_path / "sbd").write_text(setting)
+    command = COMMANDS["sbd.txt"].replace("/etc/default/sbd", f"{tmp_path}/sbd").replace("/etc/sysconfig", "/none")
+    _, calls = node(shell, f"as_root() {{ :; }}\n{command}", {"sbd": RECORDS})
+    assert [call.split(" PROC")[0] for call in calls] == [
+        f"sbd -d /dev/{disk} {what}" for disk in "ab" for what in ("dump", "list")
+    ]
+
+
+@pytest.mark.skipif(not shutil.which("dpkg-query"), reason="dpkg-query lists the packages of Debian")
+def test_a_removed_package_is_not_among_the_versions(node, tmp_path):
+    states = {"corosync": "install ok installed", "heartbeat": "deinstall ok config-files", "pcs": "hold ok installed"}
+    (tmp_path / "status").write_text(
+        "".join(
+            f"Package: {name}\nStatus: {state}\nArchitecture: all\nVersion: 1:3.0-1\nMaintainer: x\nDescription: x\n\n"
+            for name, state in states.items()
+        )
+    )
+    output, _ = node(["dash"], f"export DPKG_ADMINDIR={tmp_path}\n{COMMANDS['versions.txt']}", {})
+    assert output == "corosync\t1:3.0-1\npcs\t1:3.0-1\n"
+
+
+def test_qb_blackbox_is_listed_with_the_files_that_it_creates():
+    """qb_rb_create_from_file in libqb's lib/ringbuffer.c."""
+    [item] = [item for item in collected_items.SLOW if "qb-blackbox" in item.command]
+    assert "qb-create_from_file" in item.touches

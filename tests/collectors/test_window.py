@@ -33,8 +33,8 @@ def cut(tmp_path):
         log = tmp_path / "log"
         log.write_text("".join(line + "\n" for line in lines))
         script = (
-            f". {WINDOW_SH}; LC_ALL=C; from={int(begin.timestamp())} to={int(end.timestamp())} cap={cap}\n"
-            f"local_zone $to; last_changed {int(changed.timestamp())}; part_of {log} {log.stat().st_size}"
+            f". {WINDOW_SH.with_name('rights.sh')}; . {WINDOW_SH}; reach {log}; LC_ALL=C; from={int(begin.timestamp())} to={int(end.timestamp())} cap={cap}\n"
+            f"local_zone $to; last_changed {int(changed.timestamp())}; part_of {log.stat().st_size}"
         )
         done = subprocess.run(
             [*shell, "-c", script], check=True, capture_output=True, text=True, env=os.environ | {"TZ": zone}
@@ -134,3 +134,10 @@ def test_of_too_much_the_end_is_sent_and_that_is_said(cut, shell):
 @pytest.mark.parametrize("shell", ALL_SHELLS)
 def test_an_empty_log_is_no_error(cut, shell):
     assert cut(shell, [], END - timedelta(hours=1), END) == ([], False)
+
+
+def test_a_line_of_a_log_runs_no_command(cut, tmp_path):
+    """bash evaluates the index of an array in $((...))."""
+    line = f"2026-11-23T11:at[$(touch {tmp_path}/ran)]:00 2026-11-23T11:00:00 node01 x"
+    assert cut(["bash", "--posix"], [line], END - timedelta(hours=2), END) == ([line], False)
+    assert not (tmp_path / "ran").exists()

@@ -1,0 +1,102 @@
+#!/bin/sh
+# Sends the files below a folder that changed in the window.  A part of the program that runs on a cluster node; see
+# node.sh.
+#
+# Given are from and to; of node.sh: work, make_box, stamp; of logs.sh: lines_with, send; and all of rights.sh.
+
+: "${from:=0}" "${to:=0}" "${work=}" "${box=}" "${stamp=}" "${leaf=}" "${link=}" "${strict=}" "${longest_name=}"
+
+# Sends the files below the folder $2 that changed in the window, as out/$1/..., newest first, up to $3 of them.
+folder() {
+    stamp
+    began=$stamp rc=127
+    if [ -d "$2" ]; then
+        rc=0
+        make_box folder
+        changed_in_window "$2" | sort -rn >"$box/newest"
+        [ "$(wc -l <"$box/newest")" -le "$3" ] || rc=truncated
+        head -n "$3" "$box/newest" >"$box/chosen"
+        cut -d ' ' -f 3 "$box/chosen" | sort -u | while read -r folder_below; do
+            (send_files "$1${folder_below%/}" "$2$folder_below" "$folder_below") </dev/null
+        done
+        rm -rf "$box"
+    fi
+    stamp
+    echo "$1/ $rc $began $stamp $2" >>"$work/folders"
+}
+
+# Prints "CHANGED SIZE /BELOW/ NAME" of the files in folder $1, and in the folders in it, that changed in the window.
+changed_in_window() {
+    (
+        reach "$1/." || exit
+        [ -z "$link" ] || as_account test -r "$leaf" || not_permitted "$1" || exit
+        cd -P "$leaf" || exit
+        # shellcheck disable=SC2046  # plain names
+        stat -c '%Y %s %n' -- $(plain_files "$1" '') | while read -r file_changed file_size file; do
+            [ $((file_changed >= from && file_changed <= to + 60)) = 1 ] || continue
+            file=/$file
+            echo "$file_changed $file_size ${file%/*}/ ${file##*/}"
+        done
+    ) 2>/dev/null
+}
+
+# Prints the ordinary files whose names begin with $2, three folders deep; $1 is the path of the current folder.
+plain_files() {
+    for file in "$2"*; do
+        if [ -h "$file" ]; then leave_out "$1/$file" 'a link; in this folder none is followed'; continue; fi
+        case $file in
+        *.last) ;;
+        *[!A-Za-z0-9._@+=:,~/-]*) [ ! -e "$file" ] || leave_out "$1/$file" 'a bundle cannot have a file of this name' ;;
+        *) if [ -f "$file" ]; then echo "$file"; else case $file in */*/*) ;; *) plain_files "$1" "$file/" ;; esac; fi ;;
+        esac
+    done
+}
+
+# Sends those of the chosen files that are in the folder $2, which is $3 in the list, as out/$1/...
+send_files() {
+    reach "$2." || return
+    if [ -n "$strict" ]; then send_each "$@"; return; fi
+    # One tar for all, which gets the folder as descriptor 6: a process a file would be many.
+    exec 6<.
+    case $leaf in ./*) leaf=/proc/self/fd/6/$leaf ;; esac
+    files_box=$(mktemp -d "$box/XXXXXX") && cd "$files_box" || return
+    umask 022
+    chmod 755 . && mkdir -p "out/$1" && rmdir "out/$1" && ln -s "$leaf" "out/$1" || return
+    while read -r file_changed file_size file_below file; do
+        [ "$file_below" != "$3" ] || echo "out/$1/$file"
+    done <"$box/chosen" >list
+    as_account tar -cf - -T list 2>errors
+    while IFS= read -r files_error; do
+        file=${files_error#*"out/$1/"} file=${file%%: *}
+        case $files_error in *'Permission denied') not_permitted "$2${file%\'}" ;; esac
+    done <errors
+}
+
+send_each() {
+    mkdir -p "$box/out/$1"
+    while read -r file_changed file_size file_below file; do
+        [ "$file_below" = "$3" ] || continue
+        [ $((${#1} + ${#file})) -lt "$longest_name" ] || leave_out "$2$file" 'its name is too long' || continue
+        reach "$2$file" && opened true 2>/dev/null && send "$1/$file" "$file_changed" 0 "$file_size"
+    done <"$box/chosen"
+}
+
+# Sends the traces of agents from the folders that the CIB names (parameter trace_dir).
+traces_elsewhere() {
+    traces_seen=
+    lines_with trace_dir "$@" | while IFS= read -r traces_line; do
+        case $traces_line in *'name="trace_dir"'*'value="/'*) ;; *) continue ;; esac
+        traces_line=${traces_line##*value=\"} traces_line=${traces_line%%\"*}
+        case " $traces_seen " in *" $traces_line "*) continue ;; esac
+        traces_seen="$traces_seen $traces_line"
+        folder trace_ra "$traces_line" 500
+    done
+}
+
+# Sends the status lines of the folders.
+send_folder_status() {
+    make_box folder-status
+    mv "$work/folders" "$box/status/"
+    (cd "$box" && tar -cf - status)
+    rm -rf "$box"
+}

@@ -1,0 +1,157 @@
+#!/bin/sh
+# Reads files so that no account gets into a bundle what it could not read itself.  A part of the program that runs on a
+# cluster node; see node.sh.  Every file of the node is read through `reach` and then `opened` or `as_account`.
+#
+# Whoever can write a folder can put a link there, also between a check and the read.  So `reach` enters one folder
+# after the other and stays in the last, and `opened` checks the file that is open, not its name.
+#
+# Sources: setpriv(1), chroot(1), /proc/PID/fd of proc(5).
+
+: "${work=}" "${box=}"
+
+# Notes for the manifest that the path $1 was left out, and why ($2); fails.
+leave_out() {
+    [ -z "$work" ] || printf '%s\t%s\n' "$(printf %s "$1" | tr '\n\t' '??')" "$2" >>"$work/left-out"
+    return 1
+}
+
+# Notes that the path $1 could not be opened.  Behind a link, even the names may be secret.
+not_permitted() {
+    [ -n "$account" ] || leave_out "$1" 'Permission denied' || return
+    leave_out "${link:-$1}" "$account_name could have put it there, and may not read it"
+}
+
+send_left_out() {
+    [ -s "$work/left-out" ] || return 0
+    make_box notes
+    sort -u "$work/left-out" >"$box/err/left-out"
+    (cd "$box" && tar -cf - err) | compress
+}
+
+# Sets switcher: the program by which this user can take the rights of another, or "none".
+choose_switcher() {
+    for switcher in setpriv chroot none; do
+        can_switch && return
+    done
+}
+
+# shellcheck disable=SC2030  # for this trial alone
+can_switch() (
+    account=65534 account_groups=65534
+    as_account true >/dev/null 2>&1
+)
+
+# Runs a program with the rights of $account, if there is one, and without our environment, which that account could read.
+# shellcheck disable=SC2031  # see can_switch
+as_account() {
+    case ${account:+$switcher} in
+    '') "$@"; return ;;
+    setpriv) set -- setpriv --reuid "$account" --regid "${account_groups%%,*}" --groups "$account_groups" "$@" ;;
+    chroot) set -- chroot --skip-chdir --userspec="$account:${account_groups%%,*}" --groups="$account_groups" / "$@" ;;
+    *) return 1 ;;
+    esac
+    env -i PATH="$PATH" LC_ALL=C ${TZ:+"TZ=$TZ"} "$@" 3<&-
+}
+
+# Sets account to the user $1, of the name $2, unless that is root or this user.
+note_account() {
+    [ "$1" = 0 ] || [ "$1" = "${own_id:=$(id -u)}" ] || account=$1 account_name=$2
+}
+
+note_owner() {
+    # shellcheck disable=SC3067  # dash, bash and busybox have -O
+    [ ! -O "$1" ] || return 0
+    owner=$(stat -c '%u %U' -- "$1") && note_account "${owner%% *}" "${owner#* }"
+}
+
+# Succeeds if the group or everybody may write the folder $1.  An ACL shows in the bits of the group.
+shared() {
+    case $(stat -c %a -- "$1") in *[0145][0145]) return 1 ;; esac
+}
+
+# Changes to the folder of the path $1, or to the last one before a link of another account.  Sets:
+#   leaf     the rest of the path
+#   account  whose rights count there; empty for ours
+#   strict   if not empty, no account's rights are a sufficient limit, and the file must be no link of either kind
+reach() {
+    case $1 in /*) cd / || return ;; *) return 1 ;; esac
+    reached=$1 leaf=${1#/} account='' strict='' link='' link_count=0
+    while note_owner . || return; do
+        step=${leaf%%/*}
+        if [ -h "./$step" ]; then
+            [ -n "$account" ] || resolve_link || return
+            [ -z "$account" ] || { link=${PWD%/}/$step; break; }
+        elif [ "$step" != "$leaf" ] && [ -d "./$step" ]; then
+            enter_step || return
+        else
+            break
+        fi
+    done
+    case $leaf in /*) ;; *) leaf=./$leaf ;; esac
+    choose_rights
+} 2>/dev/null
+
+enter_step() {
+    case $step in '' | .) step_to=$PWD ;; ..) step_to=${PWD%/*} ;; *) step_to=${PWD%/}/$step ;; esac
+    leaf=${leaf#*/}
+    cd -P "./$step" || return
+    [ "$PWD" = "${step_to:-/}" ] || leave_out "$step_to" 'it was replaced while it was read'
+}
+
+# Puts the target of the link $step, which is in a folder of root's or ours, into leaf.
+resolve_link() {
+    [ $((link_count += 1)) -le 40 ] || return
+    link_time=$(date +%s)
+    leaf=$(readlink "./$step")${leaf#"$step"}
+    if shared .; then
+        # Its owner made it.  To rename a link sets the time of its last change, so an old one is the one that was read.
+        # shellcheck disable=SC2046  # five words
+        set -- $(stat -c '%f %h %Z %u %U' "./$step")
+        [ "${1-} ${2-}" = 'a1ff 1' ] && [ "$3" -lt $((link_time - 1)) ] ||
+            leave_out "${PWD%/}/$step" 'a new link in a folder that other accounts can write' || return
+        note_account "$4" "$5"
+    fi
+    case $account:$leaf in :/*) leaf=${leaf#/}; cd / || return ;; esac
+}
+
+choose_rights() {
+    if [ -z "$account" ] && shared .; then
+        strict=yes
+        [ ! -f "$leaf" ] || note_owner "$leaf"
+    fi
+    [ -n "$account" ] || return 0
+    [ -n "${switcher-}" ] || choose_switcher
+    if [ "$switcher" = none ]; then
+        account='' strict=yes
+        [ -z "$link" ] || leave_out "$link" "a link of $account_name, whose rights cannot be taken here"
+        return
+    fi
+    account_groups=$(id -G "$account_name" | tr ' ' ,)
+    case $account_groups in '' | *[!0-9,]*) account_groups=65534 ;; esac
+}
+
+# Opens $1 and runs the program $3...; $2 is empty, or the only name that the file may have.  A link that is removed after
+# the open lowers the count of names, but then the kernel adds " (deleted)" to the name.
+# shellcheck disable=SC2016  # for another shell
+open_and_run='{ command exec <"$1"; } 2>/dev/null && [ -f /proc/self/fd/0 ] || exit 77
+[ -z "$2" ] || [ "$(stat -L -c %h /proc/self/fd/0) $(readlink /proc/self/fd/0)" = "1 $2" ] || exit 78
+shift 2
+exec "$@"'
+
+# Runs a program with the file that was reached as its standard input.
+opened() {
+    if [ -z "$account$strict" ]; then "$@" <"$leaf"; return; fi
+    [ -n "$account" ] || [ -r "$leaf" ] || { echo "Permission denied: $reached" >&2; return 1; }
+    as_account /bin/sh -c "$open_and_run" sh "$leaf" "${strict:+${PWD%/}/${leaf#./}}" "$@"
+    opened_rc=$?
+    case $opened_rc:$account in
+    77:?*) not_permitted "$reached" ;;
+    77: | 78:*) leave_out "$reached" 'a link in a folder that other accounts can write' ;;
+    *) return $opened_rc ;;
+    esac
+}
+
+# Runs the program $2... with the file $1 as its standard input.
+read_file() {
+    (reach "$1" && shift && opened "$@")
+}
