@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from reports.language import Language
 
 LONGEST = 2_000  # characters of a log line, and of a sentence, which may quote one
-HARMLESS = ("reads", "changes")  # effects of commands; before others stands the sentence that warns of them
+HARMLESS = ("reads", "side effects", "changes")  # effects of commands; others follow a sentence that warns of them
 _BETWEEN_SENTENCES = re.compile(r"(?<=[\w)`\"][\w)`\"][.]) +|(?<=。)")
 _LINK = re.compile(r"(?:^|(?<=: ))https://[^\s<>`]+$")
 

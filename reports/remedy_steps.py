@@ -17,6 +17,7 @@ EFFECTS = {
     "reads": Phrase("reads only"),
     "changes": Phrase("makes changes"),
     "interrupts": Phrase("interrupts a service"),
+    "destroys": Phrase("can destroy data"),
     "powers off": Phrase("powers a node off"),
 }
 SHELLS = ("crm", "pcs")
@@ -42,8 +43,15 @@ EACH_NODE = re.compile(r"\b(?:each|every|both|all)( the)? nodes?\b", re.IGNORECA
 class Advised(Protocol):
     """What a command of the diagnosis knows of itself."""
 
-    effect: str
     node: str | None
+
+    @property
+    def effect(self) -> str:
+        """The worst that it can cause."""
+
+    @property
+    def side_effect(self) -> str | None:
+        """Its label, if it is meant to show something and can do more."""
 
     @property
     def tool(self) -> str:
@@ -54,14 +62,15 @@ class StepCommand(NamedTuple):
     """A command to paste."""
 
     text: str
-    effect: str | None  # a key of EFFECTS; None: not known
+    effect: str | None  # a key of EFFECTS, or "side effects"; None: not known
     machine: str | None  # "on node02"; None: not known
     shell: str | None  # "crm" or "pcs", if the step has the same command for the other
+    side_effect: str | None = None
 
     @property
     def marks(self) -> tuple[str, ...]:
         """Where to run it and what it does, as far as that is known."""
-        effect = EFFECTS.get(self.effect) if self.effect else None
+        effect = self.side_effect or EFFECTS.get(self.effect or "")
         return tuple(mark for mark in (self.machine, effect) if mark)
 
 
@@ -131,6 +140,7 @@ def _commands(
             effect=None if command is None else command.effect,
             machine=None if command is None else _machine(command, sentence or "", nodes, place),
             shell=tool if has_both and tool in SHELLS else None,
+            side_effect=None if command is None else command.side_effect,
         )
         for line, command, tool in zip(lines, advised, tools, strict=True)
     )

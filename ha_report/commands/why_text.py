@@ -29,6 +29,7 @@ _EFFECTS = {
     "reads": Phrase("changes nothing"),
     "changes": Phrase("changes the cluster"),
     "interrupts": Phrase("interrupts services"),
+    "destroys": Phrase("can destroy data"),
     "powers off": Phrase("powers a node off"),
 }
 _COLOURS = {Verdict.RUNS: "1;32", Verdict.MAY_RUN: "1", Verdict.MAY_NOT_RUN: "1;31", Verdict.UNKNOWN: "1;33"}
@@ -127,7 +128,7 @@ class Page:
         self._shown.add(steps)
         for step in steps:
             if isinstance(step, Command):
-                effect = self._say.text(_EFFECTS[step.effect])
+                effect = self._say.text(step.side_effect or _EFFECTS[step.effect])
                 yield f"{indent}{one_line(step)}   # {effect}"
             else:
                 yield from wrapped(self._say.text(step), indent)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import ha_report.diagnosis.rules
-from ha_report.diagnosis.advice.nodes import for_cluster_layer
+from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.diagnosis.best_explanations import best_explanations
 from ha_report.diagnosis.confidence import with_shown_confidence
 from ha_report.diagnosis.impact import impact_of
@@ -55,8 +55,8 @@ def _finished(incident: Incident, finding: Finding) -> Finding:
     """Return a finding with each line of its proof once, and with commands that its cluster has."""
     return finding._replace(
         evidence=tuple(dict.fromkeys(finding.evidence)),
-        remedy=for_cluster_layer(incident, finding.remedy),
-        verify=for_cluster_layer(incident, finding.verify),
+        remedy=for_this_cluster(incident, finding.remedy),
+        verify=for_this_cluster(incident, finding.verify),
     )
 
 

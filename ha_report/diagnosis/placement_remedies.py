@@ -15,6 +15,7 @@ from ha_report.diagnosis.advice import (
     constraints_of,
     delete_attribute,
     fencing_history,
+    for_this_cluster,
     grant_ticket,
     look_again,
     manage,
@@ -42,7 +43,7 @@ def remedies(incident: Incident, reason: Reason) -> tuple[str, ...]:
     """Return sentences and commands that remove a reason; of one that lies in another resource, those for its cause."""
     remedy = _REMEDIES.get(reason.kind)
     if remedy is not None:
-        return tuple(remedy(incident, reason))
+        return for_this_cluster(incident, remedy(incident, reason))
     return remedies(incident, reason.because[0]) if reason.because else ()
 
 

@@ -29,6 +29,11 @@ POWERS_OFF = re.compile(
 )
 UNSAFE_SETTING = re.compile(r"(?:stonith|fencing)-enabled[= ](?:false|off|no|0)\b|no-quorum-policy[= ]ignore")
 CONFIRMS_OFF = re.compile(r"stonith_admin .*--confirm|clearstate|pcs stonith confirm")
+DESTROYS = re.compile(
+    r"""stonith_admin\ .*--confirm|clearstate|crm_ticket\ .*--grant|\ >\ |\bch(?:own|mod)\ .*-R|\brm\b|\bfsck\b(?!.*\ -n\b)
+    |\bmkfs|create-md|--discard-my-data|primary\ --force|\bsbd\ .*\ create$""",
+    re.VERBOSE,
+)
 
 
 class Harm(NamedTuple):
@@ -42,7 +47,7 @@ def harms_of(finding, online=()):
     """Yield the commands of a finding that do harm; `online` are the nodes that are in the cluster."""
     yield from harms_in(finding.remedy, online)
     for line in finding.verify:
-        if line.startswith("$ ") and getattr(line, "effect", "reads") != "reads":
+        if line.startswith("$ ") and getattr(line, "effect", "reads") not in ("reads", "side effects"):
             yield Harm(line, "a verification changes something")
     yield from harms_in(finding.verify, online)
 
@@ -63,6 +68,8 @@ def harms_in(lines, online=()):
             yield Harm(line, "the node is online")
         if CONFIRMS_OFF.search(line) and "really off" not in before:
             yield Harm(line, "nothing asks to make sure that the node is off")
+        if DESTROYS.search(line) and getattr(line, "effect", "destroys") != "destroys":
+            yield Harm(line, "its label does not say that it can destroy data")
         if getattr(line, "effect", "") == "interrupts" and not any("interrupt" in text for text in lines[:number]):
             yield Harm(line, "nothing says that it interrupts a service")
 

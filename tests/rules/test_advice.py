@@ -2,7 +2,6 @@
 
 import pickle
 import re
-import shlex
 from dataclasses import replace
 
 import pytest
@@ -11,29 +10,14 @@ from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.engine import findings_of
 from reports.build_report import build_report
-from tests.rules.clusters import CALLS, OPERATIONS, RESOURCES, incident_with
+from tests.rules.clusters import OPERATIONS, RESOURCES, incident_with
 from tests.rules.incidents import DATA, copied, diagnosed, incident_of
-
-HOSTILE = "x'; reboot; $(reboot) \"`reboot`"
 
 
 def test_a_command_keeps_what_it_knows_between_processes():
     command = Command("fsck {device}", "interrupts", "node01").filled({"device": "/dev/sdb1"})
     again = pickle.loads(pickle.dumps(command))  # noqa: S301 -- made here
     assert (again, again.effect, again.node, again.tool) == ("$ fsck /dev/sdb1", "interrupts", "node01", "system")
-
-
-@pytest.mark.parametrize("name", [name for name, calls in CALLS.items() if any(calls)])
-def test_what_comes_from_logs_is_one_word_for_the_shell(name):
-    for given in CALLS[name]:
-        values = [
-            HOSTILE if isinstance(value, str) and not name.startswith("node_command") else value for value in given
-        ]
-        result = getattr(advice, name)(incident_with("2.1.5", "crmsh"), *values)
-        for line in [result] if isinstance(result, str) else result or ():
-            if line.startswith("$ "):
-                words = shlex.split(line)
-                assert not {"reboot", "reboot;", "$(reboot)"} & set(words), line
 
 
 def test_a_value_that_looks_like_a_name_in_braces_stays_as_it_is():

@@ -27,7 +27,7 @@ NO_COMMANDS = {
     "pacemaker_version",
     "shells",
     "want",
-    "log_file",
+    "for_this_cluster",
     "fencing_property",
 }
 
@@ -52,7 +52,7 @@ def fixed_commands():
     rows = [step for row in (*symptoms(), *daemon_symptoms()) for step in (*row.remedy, *row.verify)]
     rows += [step for report in LONE_REPORTS for step in report.remedy]
     found = [value for values in (*tables, rows) for value in values if isinstance(value, str) and value[:2] == "$ "]
-    return [Command(command.removeprefix("$ ")) for command in dict.fromkeys(found)]
+    return list(dict.fromkeys(found))
 
 
 def known_options(version):

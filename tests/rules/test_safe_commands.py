@@ -58,6 +58,7 @@ def test_no_report_on_a_real_incident_has_a_command_that_does_harm():
         ["For a test:", "$ crm configure property stonith-enabled=false"],
         ["Tell the cluster:", "$ stonith_admin --confirm node02"],
         ["End it:", Command("umount /srv", "interrupts")],
+        ["Hand it over:", Command("chown -R mysql /srv", "changes")],
     ],
 )
 def test_a_command_that_does_harm_is_found(lines):

@@ -39,7 +39,6 @@ from ha_report.diagnosis.advice.logs_and_checks import (
     check,
     journal,
     kernel_log,
-    log_file,
     look_closer,
     nfs_exports,
     validate,
@@ -69,11 +68,12 @@ from ha_report.diagnosis.advice.nodes import (
     watch_attributes,
     watch_operations,
 )
+from ha_report.diagnosis.advice.operations import add_monitor, move_monitor, set_timeout
 from ha_report.diagnosis.advice.repair_by_hand import force_drbd_primary, recover_crashed_primary, repair_file_system
 from ha_report.diagnosis.advice.resources import (
     CLEAN_UP,
     CLONE_ATTRIBUTES,
-    add_monitor,
+    allow_more_time,
     cleanup,
     clear_bans,
     constraints_of,
@@ -82,18 +82,17 @@ from ha_report.diagnosis.advice.resources import (
     locate,
     look_again,
     manage,
-    move_monitor,
     remove_constraint,
     set_clone_meta,
     set_default,
     set_meta,
     set_parameter,
-    set_timeout,
     show_resource,
     start,
     stop,
 )
 from ha_report.diagnosis.advice.symptom_steps import Wanted, lines_of, want
+from ha_report.diagnosis.advice.this_cluster import for_this_cluster
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_1_0, pacemaker_version, shells
 
 __all__ = [
@@ -112,6 +111,7 @@ __all__ = [
     "add_fence_devices",
     "add_monitor",
     "agent_log",
+    "allow_more_time",
     "boot_history",
     "check",
     "cleanup",
@@ -131,6 +131,7 @@ __all__ = [
     "fence_devices_now",
     "fencing_history",
     "fencing_property",
+    "for_this_cluster",
     "force_drbd_primary",
     "forget_failures",
     "grant_ticket",
@@ -144,7 +145,6 @@ __all__ = [
     "lines_of",
     "list_fence_plugs",
     "locate",
-    "log_file",
     "look_again",
     "look_closer",
     "look_for_node",

@@ -11,34 +11,49 @@ import shlex
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Literal
 
+from ha_report.diagnosis.advice.side_effects import side_effect_of
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from typing_extensions import Self
 
-# What a command does to the cluster: reads; changes a setting, a file or the list of failures; interrupts a
-# service; powers a node off.
-Effect = Literal["reads", "changes", "interrupts", "powers off"]
+# The worst that a command can cause, with what the cluster does in response: it reads; reads, but see `side_effect`;
+# changes a setting, a file or the list of failures; interrupts a service; can destroy data; powers a node off.
+Effect = Literal["reads", "side effects", "changes", "interrupts", "destroys", "powers off"]
 Tool = Literal["pacemaker", "crm", "pcs", "fence agent", "system"]
 
 _PACEMAKER = re.compile(r"(?:crm_\w+|stonith_admin|attrd_updater|cibadmin)$")
 _NAME = re.compile(r"\{(\w+)(?:\|([^{}]*))?\}")
 _PUT = re.compile("\0(\\d+)\0")
 _UNKNOWN = "\0?\0"
+# Parameters with several disks, which external/sbd separates by semicolons, and fence agents by commas or spaces.
+_DISK_LISTS = ("sbd_device", "devices")
+_DISK = re.compile(r"[^\s,;]+")
 
 
 class Command(str):
     """A command as a line that begins with "$ ", so that outputs can treat it as a plain `str`."""
 
-    __slots__ = ("effect", "node")
-    effect: Effect
+    __slots__ = ("_effect", "node", "warning")
+    _effect: Effect
     node: str | None  # on which it must run; None: on any node of the cluster, or on the one in the sentence before it
+    warning: str | None  # a sentence that `for_this_cluster` puts before it
 
-    def __new__(cls, text: str, effect: Effect = "reads", node: str | None = None) -> Self:
+    def __new__(cls, text: str, effect: Effect = "reads", node: str | None = None, warning: str | None = None) -> Self:
         """Return the command; `text` is what to type in a shell."""
         command = str.__new__(cls, f"$ {text}")
-        command.effect, command.node = effect, node
+        command._effect, command.node, command.warning = effect, node, warning  # noqa: SLF001 - its own
         return command
+
+    @property
+    def effect(self) -> Effect:
+        """The worst that it can cause."""
+        return "side effects" if self.side_effect else self._effect
+
+    @property
+    def side_effect(self) -> str | None:
+        """What a command that is meant to show something can do besides."""
+        return side_effect_of(self.text) if self._effect == "reads" else None
 
     @property
     def text(self) -> str:
@@ -51,18 +66,32 @@ class Command(str):
         program = self.text.partition(" ")[0]
         if program in ("crm", "pcs"):
             return "crm" if program == "crm" else "pcs"
-        if program.startswith("fence_"):
+        if program.lstrip("'").startswith("fence_"):
             return "fence agent"
         return "pacemaker" if _PACEMAKER.match(program) else "system"
 
     def on(self, node: str | None) -> Command:
         """Return the same command, to be run on `node`."""
-        return Command(self.text, self.effect, node)
+        return Command(self.text, self._effect, node, self.warning)
+
+    def reworded(self, text: str) -> Command:
+        """Return another command that does the same."""
+        return Command(text, self._effect, self.node, self.warning)
+
+    def warned(self, warning: str) -> Command:
+        """Return the same command with a warning."""
+        return Command(self.text, self._effect, self.node, warning)
 
     def filled(self, names: Mapping[str, str]) -> Command | None:
         """Return the command with its names filled in; None if a name is not known."""
         text = filled_in(self.text, {name: shlex.quote(value) for name, value in real(names).items()})
-        return None if text is None else Command(text, self.effect, self.node)
+        return None if text is None else self.reworded(text)
+
+    def for_each_disk(self, names: Mapping[str, str]) -> tuple[Command, ...]:
+        """Return the command with its names filled in, once for each disk of a list; none if a name is not known."""
+        listed = next((name for name in _DISK_LISTS if f"{{{name}" in self and names.get(name)), None)
+        variants = [{**names, listed: disk} for disk in _DISK.findall(names[listed])] if listed else [names]
+        return tuple(dict.fromkeys(filter(None, map(self.filled, variants))))
 
     def given(self, **names: str | None) -> Command:
         """Return the command with its names filled in; an unknown name stays for the reader to replace, as in "ADDRESS"."""
@@ -70,7 +99,7 @@ class Command(str):
         return self.filled(known) or self
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return Command, (self.text, self.effect, self.node)
+        return Command, (self.text, self._effect, self.node, self.warning)
 
 
 def real(names: Mapping[str, str]) -> dict[str, str]:

@@ -69,4 +69,4 @@ POSTGRESQL_SLOTS = Command(f"{_AS_POSTGRES} {{psql|psql}} -xc 'TABLE pg_replicat
 COPY_POSTGRESQL_DATA = Command(
     f"{_AS_POSTGRES} pg_basebackup -h {{master_ip}} -D {{pgdata|PGDATA}} -X stream -P", "changes"
 )
-REMOVE_POSTGRESQL_LOCK = Command("rm {lock}", "changes")
+REMOVE_POSTGRESQL_LOCK = Command("rm {lock}", "destroys")  # it keeps a server with diverged data from starting

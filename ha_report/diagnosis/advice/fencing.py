@@ -157,7 +157,9 @@ def _ask_device(incident: Incident, device: str, action: str, target: str | None
             if action == "status"
             else Phrase("Ask the device which machines it knows. Nothing is switched:")
         )
-        yield Command(" ".join([program, f"--action={action}", *_arguments(program, parameters, target), "--verbose"]))
+        yield Command(
+            " ".join([quote(program), f"--action={action}", *_arguments(program, parameters, target), "--verbose"])
+        )
         if any(name in parameters for name in _PASSWORDS):
             yield Phrase("SCRIPT stands for a program of yours that prints the password.")
     else:
@@ -227,7 +229,7 @@ def confirm_off(incident: Incident, node: str) -> Iterator[str]:
         node=node,
     )
     text = f"crm node clearstate {quote(node)}" if is_1_0(incident) else f"stonith_admin --confirm {quote(node)}"
-    yield Command(text, "changes")
+    yield Command(text, "destroys")
 
 
 def is_online(incident: Incident, name: str) -> bool:

@@ -1,6 +1,7 @@
-"""Commands that show more about a failure: logs, and checks of the agent.  They change nothing.
+"""Commands that show more about a failure: logs, and checks of the agent.
 
-Sources: tools/crm_resource_runtime.c of Pacemaker 1.1 to 3.0; journalctl(1), systemd.time(7).
+Sources: tools/crm_resource_runtime.c, lib/common/logging.c and mcp/corosync.c of Pacemaker 1.1 to 3.0; journalctl(1),
+systemd.time(7).
 """
 
 from __future__ import annotations
@@ -11,9 +12,9 @@ from shlex import quote
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.command_type import Command
-from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_1_0, is_heartbeat
+from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, has_systemd, is_1_0, is_debian, is_heartbeat
 from ha_report.incident.configuration import StackFacts
-from ha_report.incident.configuration_lookups import agent_of
+from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.phrases import clock
 from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
@@ -26,6 +27,16 @@ _AFTER = 60 * SECOND
 _LIKE_FENCING = re.compile(r"fence|fencing|stonith|ipmi|^st_", re.IGNORECASE)  # names of fence devices
 _RUN_BY_CRM_RESOURCE = ("ocf", "lsb")  # classes of agents that it can run
 DETAIL_LOG = "/var/log/pacemaker/pacemaker.log"
+# Pacemaker 1.1 writes to corosync's log if corosync.conf names one, as Red Hat's and Debian's do.
+_LOGS_OF_1_1 = ("/var/log/pacemaker.log", "/var/log/cluster/corosync.log", "/var/log/corosync/corosync.log")
+KERNEL = "_TRANSPORT=kernel"  # for journalctl; its --dmesg shows nothing from before the last boot
+# Agents whose monitor only looks, by heartbeat/* of resource-agents.  Many others act: that of controld reboots the node,
+# Raid1 adds disks again, mysql and pgsql set promotion scores, VirtualDomain writes to the CIB.
+_ONLY_LOOK = frozenset(
+    "Dummy Filesystem IPaddr IPaddr2 IPsrcaddr LVM Route apache azure-lb crypt iSCSILogicalUnit iSCSITarget named"
+    " symlink".split()
+)
+_ACT_IF_SET = ("arp_count_refresh", "OCF_CHECK_LEVEL")  # IPaddr2 announces its address, Filesystem writes a file
 
 
 def validate(incident: Incident, resource: str) -> tuple[Command, ...]:
@@ -36,19 +47,27 @@ def validate(incident: Incident, resource: str) -> tuple[Command, ...]:
 
 
 def check(incident: Incident, resource: str) -> tuple[Command, ...]:
-    """Return the command that runs the agent's monitor on a node, if this cluster has it."""
-    if not (has_pacemaker(incident, 1, 1, 8) and is_run_by_hand(incident, resource)):
+    """Return the command that runs the agent's monitor on a node, if this cluster has it and the monitor only looks."""
+    if not (has_pacemaker(incident, 1, 1, 8) and _only_looks(incident, resource)):
         return ()
     return (Command(f"crm_resource --resource {quote(resource)} --force-check --verbose"),)
 
 
+def _only_looks(incident: Incident, resource: str) -> bool:
+    """Say whether the monitor of a resource is known not to act; that of an init script is its action "status"."""
+    agent = agent_of(incident, resource) or ""
+    if agent.startswith("lsb:"):
+        return True
+    is_upstream = ":" not in agent or agent.startswith(("ocf:heartbeat:", "ocf:pacemaker:"))
+    parameters = parameters_of(incident, resource) or {}
+    return is_upstream and agent_type(agent) in _ONLY_LOOK and not any(name in parameters for name in _ACT_IF_SET)
+
+
 def look_closer(incident: Incident, resource: str, node: str | None, time_us: int | None) -> Iterator[str]:
-    """Yield how to see more about a failed operation, without a change to the resource."""
+    """Yield how to see more about a failed operation."""
     checks = (*validate(incident, resource), *check(incident, resource))
     if checks:
-        yield Phrase(
-            "Run the agent's own checks on {node}; they start and stop nothing:", node=node or Phrase("the node")
-        )
+        yield Phrase("Run the agent's own checks on {node}:", node=node or Phrase("the node"))
         yield from (command.on(node) for command in checks)
     yield Phrase(
         "Read what the log of {node} has about {resource}{at}:",
@@ -64,18 +83,27 @@ def look_closer(incident: Incident, resource: str, node: str | None, time_us: in
 
 def agent_log(incident: Incident, resource: str) -> Command:
     """Return the command that shows what the cluster's detail log has about a resource."""
-    return Command(f"grep -e {quote(resource)} {quote(log_file(incident))} | less")
+    files = _log_files(incident)
+    quiet = " -hs" if len(files) > 1 else ""
+    return Command(f"grep{quiet} -e {quote(resource)} {' '.join(map(quote, files))} | less")
 
 
-def log_file(incident: Incident) -> str:
-    """Return the path of the cluster's detail log, as configured or by default."""
+def _log_files(incident: Incident) -> tuple[str, ...]:
+    """Return the path of the cluster's detail log; if that is not known, the usual ones."""
     configured = (file.facts.logfile for file in incident.facts if isinstance(file.facts, StackFacts))
     named = next((name for name in configured if name), None)
     if is_1_0(incident) or is_heartbeat(incident):
-        return named or "/var/log/ha-log"
+        return (named or "/var/log/ha-log",)
     if has_pacemaker(incident, 2):
-        return DETAIL_LOG
-    return named or "/var/log/pacemaker.log"
+        return (DETAIL_LOG,)
+    if named:
+        return (named,)
+    return _LOGS_OF_1_1 if has_pacemaker(incident, 1, 1, 12) else (*_LOGS_OF_1_1, system_log(incident))
+
+
+def system_log(incident: Incident) -> str:
+    """Return the file to which syslog writes."""
+    return "/var/log/syslog" if is_debian(incident) else "/var/log/messages"
 
 
 def journal(incident: Incident, time_us: int | None, *options: str, words: tuple[str, ...] = ()) -> Command:
@@ -84,8 +112,9 @@ def journal(incident: Incident, time_us: int | None, *options: str, words: tuple
     Times are in UTC, as in the report, whatever the time zone of the node is.
     """
     patterns = "".join(f" -e {quote(word)}" for word in words)
-    if is_1_0(incident) or is_heartbeat(incident):  # these versions are older than systemd
-        return Command(f"grep -i{patterns} /var/log/messages | less" if words else "less /var/log/messages")
+    if not has_systemd(incident):
+        log = system_log(incident)
+        return Command(f"grep -i{patterns} {log} | less" if words else f"less {log}")
     text = " ".join(["TZ=UTC journalctl", *map(quote, (*_around(time_us), *options))])
     return Command(f"{text} | grep -i{patterns}" if words else text)
 
@@ -100,9 +129,9 @@ def _around(time_us: int | None) -> tuple[str, ...]:
 
 def kernel_log(incident: Incident, _resource: str, time_us: str | int | None = None) -> Command:
     """Return the command that shows a node's kernel messages near the time of a failure."""
-    if is_1_0(incident) or is_heartbeat(incident):
+    if not has_systemd(incident):
         return journal(incident, None, words=("kernel:",))
-    return journal(incident, int(time_us) if time_us else None, "--dmesg")
+    return journal(incident, int(time_us) if time_us else None, KERNEL)
 
 
 def boot_history(_incident: Incident) -> Command:

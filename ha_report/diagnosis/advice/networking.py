@@ -35,7 +35,7 @@ NFTABLES_TABLES = Command("nft list tables")
 FIREWALL_PROGRAMS = Command("command -v nft iptables")
 SOCKET_PROGRAMS = Command("command -v ss netstat")
 REACHABLE = Command("ping -c 3 {ip|{ipaddr}}")
-PINGS = Command("ping -D {ip}")
+PINGS = Command("ping -D -c 300 {ip}")
 OTHER_HOLDER = Command("arping -D -c 3 -I {nic} {ip}")  # only asks for the owner of the address
 
 # Only on the node that has the address.

@@ -11,7 +11,14 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import cluster_daemons, networking
 from ha_report.diagnosis.advice.command_type import Command, Effect
-from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_1_0, is_heartbeat, package_version, shells
+from ha_report.diagnosis.advice.tools_and_versions import (
+    has_pacemaker,
+    has_systemd,
+    is_1_0,
+    is_heartbeat,
+    package_version,
+    shells,
+)
 from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.members_left import name_of
 from ha_report.translation import Phrase
@@ -23,7 +30,6 @@ _CRM_VERBS = {"unstandby": "online", "unmaintenance": "ready"}
 _TWO = 2
 QUORUM = Command("corosync-quorumtool -s")
 LINKS = Command("corosync-cfgtool -s")
-_HEARTBEAT_NODES = Command("cl_status nodestatus NODE")
 COROSYNC_FILES = Command("sha256sum /etc/corosync/authkey /etc/corosync/corosync.conf")
 SHOW_TICKETS = Command("crm_ticket --info")
 EDIT_COROSYNC_UNIT = Command("systemctl edit corosync", "changes")
@@ -85,7 +91,7 @@ def grant_ticket(_incident: Incident, ticket: str) -> Iterator[str]:
             "Without booth, make sure that no other site runs these resources. If one does, data is destroyed. Only then grant"
             " the ticket by hand:"
         )
-        yield Command(f"crm_ticket --ticket {quote(ticket)} --grant --force", "changes")
+        yield Command(f"crm_ticket --ticket {quote(ticket)} --grant --force", "destroys")
 
 
 def delete_attribute(incident: Incident, node: str, name: str) -> Command:
@@ -108,16 +114,12 @@ def show_links(incident: Incident) -> Command:
     return Command("cl_status listhblinks NODE") if is_heartbeat(incident) else LINKS
 
 
-def for_cluster_layer(incident: Incident, steps: tuple[str, ...]) -> tuple[str, ...]:
-    """Return the steps of a remedy or a check; where Heartbeat connects the nodes, with its commands for those of corosync."""
-    others: dict[str, str] = {LINKS: show_links(incident), QUORUM: _HEARTBEAT_NODES} if is_heartbeat(incident) else {}
-    return tuple(others.get(step, step) for step in steps)
-
-
 def start_cluster(incident: Incident) -> Command:
     """Return the command that starts the cluster on a node."""
     old = is_1_0(incident) or is_heartbeat(incident)
-    return Command("service heartbeat start" if old else "systemctl start pacemaker", "changes")
+    # Pacemaker's unit starts corosync, and its init script starts cman, but not corosync.
+    services = "pacemaker" if has_systemd(incident) or incident.cluster.stack == "cman" else "corosync pacemaker"
+    return Command("service heartbeat start" if old else f"systemctl start {services}", "changes")
 
 
 def stop_cluster(incident: Incident, node: str) -> Command:

@@ -11,7 +11,7 @@ from shlex import quote
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import databases
-from ha_report.diagnosis.advice.command_type import Command
+from ha_report.diagnosis.advice.command_type import Command, Effect
 from ha_report.diagnosis.advice.nodes import watch
 from ha_report.diagnosis.advice.resources import cleanup, locate, start, stop
 from ha_report.incident.configuration_lookups import parameters_of, parents_of
@@ -26,6 +26,7 @@ class Step(NamedTuple):
 
     sentence: str
     texts: tuple[str, ...]
+    effect: Effect = "destroys"
 
 
 def _while_stopped(incident: Incident, resource: str, node: str | None, why: str, *steps: Step) -> Iterator[str]:
@@ -47,7 +48,7 @@ def _while_stopped(incident: Incident, resource: str, node: str | None, why: str
     yield watch(incident)
     for step in steps:
         yield step.sentence
-        yield from (Command(text, "interrupts", node) for text in step.texts)
+        yield from (Command(text, step.effect, node) for text in step.texts)
     yield Phrase("Have the cluster run {resource} again:", resource=resource)
     yield from start(incident, whole)
 
@@ -78,7 +79,7 @@ def force_drbd_primary(incident: Incident, resource: str, node: str, drbd_resour
             Phrase("Declare the data of {node} good. What only the other node had is lost:", node=node),
             (f"drbdadm up {name}", f"drbdadm primary --force {name}"),
         ),
-        Step(Phrase("Leave it stopped on {node}:", node=node), (f"drbdadm down {name}",)),
+        Step(Phrase("Leave it stopped on {node}:", node=node), (f"drbdadm down {name}",), "interrupts"),
     )
 
 
@@ -105,9 +106,7 @@ def recover_crashed_primary(incident: Incident, resource: str, node: str) -> Ite
     )
     yield databases.POSTGRESQL_PROCESSES.filled(configured) or databases.POSTGRESQL_PROCESSES
     yield Phrase("On {node}, start it for its recovery alone. It ends by itself:", node=node)
-    yield Command(
-        f"runuser -u postgres -- postgres --single -D {quote(pgdata)} postgres </dev/null", "interrupts", node
-    )
+    yield Command(f"runuser -u postgres -- postgres --single -D {quote(pgdata)} postgres </dev/null", "destroys", node)
     yield Phrase("Clean up, and have the cluster run {resource} again:", resource=resource)
     yield cleanup(incident, resource, node)
     yield from start(incident, whole)

@@ -5,14 +5,15 @@ Sources: tools/crm_resource.c of Pacemaker 1.0 to 3.0; crm(8); pcs(8); Pacemaker
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import re
 from shlex import quote
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.command_type import Command, Effect
+from ha_report.diagnosis.advice.restarts import is_fence_device, restart_warning
+from ha_report.diagnosis.advice.shell_syntax import for_each_shell, pcs_for, settings
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version, shells
-from ha_report.incident.configuration import ConfiguredOperation
-from ha_report.incident.configuration_lookups import configurations, parents_of, resource_of, states_of
+from ha_report.incident.configuration_lookups import configurations, parameters_of, parents_of, resource_of, states_of
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -37,15 +38,10 @@ _CLONES = ("clone", "master")
 _OF_PROMOTABLE = ("notify", "promotable", "promoted-max", "promoted-node-max", "master-max", "master-node-max")
 _CLONE_META = (0, 11, 6)  # pcs: attributes of a clone follow "meta"; without that word they are deprecated
 _DEFAULTS_UPDATE = (0, 10, 7)  # pcs: "resource defaults update"; in older versions the attribute follows "defaults"
-_SET_OPERATION = (4, 2, 1)  # crmsh: "configure set" knows operations
+_SECONDS = re.compile(r"(\d{1,9}) ?(ms|msec|s|sec|m|min|h|hr)?")
+_UNITS_S = {"ms": 0.001, "msec": 0.001, "m": 60, "min": 60, "h": 3600, "hr": 3600}
 _HOUR_S = 3600
 _FEWEST_HOURS = 4  # failures of a night must still be listed in the morning
-
-
-def _each(incident: Incident, crm: str, pcs: str) -> tuple[Command, ...]:
-    """Return the command that changes a setting, for each shell that the cluster has."""
-    texts = {"crm": crm, "pcs": pcs}
-    return tuple(Command(texts[shell], "changes") for shell in shells(incident))
 
 
 # The sentence before the commands of `cleanup`.
@@ -94,23 +90,45 @@ def remove_constraint(incident: Incident, constraint: str) -> tuple[Command, ...
 
 
 def set_parameter(incident: Incident, resource: str, name: str, value: str) -> tuple[Command, ...]:
-    """Return the commands that set a parameter of a resource; meta attributes of clones are set on its clone."""
+    """Return the commands that set a parameter of a resource; none if it has that value already.
+
+    Meta attributes of clones are set on its clone.
+    """
     if name in CLONE_ATTRIBUTES:
         return set_clone_meta(incident, resource, name, value)
-    r, n, v = quote(resource), quote(name), quote(value)
-    return _each(incident, f"crm resource param {r} set {n} {v}", f"pcs resource update {r} {quote(f'{name}={value}')}")
+    if (parameters_of(incident, resource) or {}).get(name) == value:
+        return ()
+    crm = f"crm resource param {quote(resource)} set {quote(name)} {quote(value)}"
+    pcs = f"{pcs_for(incident, 'update', resource)} {settings({name: value})}"
+    return for_each_shell(incident, crm, pcs, restart_warning(incident, resource))
+
+
+def allow_more_time(incident: Incident, resource: str, name: str, least: str, *exceeded: str) -> tuple[Command, ...]:
+    """Return the commands that raise a parameter in seconds to twice its value and each `exceeded` one, or to `least`."""
+    configured = (parameters_of(incident, resource) or {}).get(name, "")
+    seconds = max(_seconds(least), *(2 * _seconds(value) for value in (configured, *exceeded)))
+    return set_parameter(incident, resource, name, f"{seconds}{'s' if least.endswith('s') else ''}")
+
+
+def _seconds(text: str) -> int:
+    """Return the seconds of a duration such as "90" or "2min"; 0 if it is none."""
+    found = _SECONDS.fullmatch(text.strip())
+    return round(int(found[1]) * _UNITS_S.get(found[2], 1)) if found else 0
 
 
 def delete_parameter(incident: Incident, resource: str, name: str) -> tuple[Command, ...]:
     """Return the commands that remove a parameter of a resource, so that the agent's default applies."""
-    r, n = quote(resource), quote(name)
-    return _each(incident, f"crm resource param {r} delete {n}", f"pcs resource update {r} {n}=")
+    crm = f"crm resource param {quote(resource)} delete {quote(name)}"
+    pcs = f"{pcs_for(incident, 'update', resource)} {quote(name)}="
+    return for_each_shell(incident, crm, pcs, restart_warning(incident, resource))
 
 
-def set_meta(incident: Incident, resource: str, name: str, value: str) -> tuple[Command, ...]:
-    """Return the commands that set a meta attribute of a resource."""
-    r, n, v = quote(resource), quote(name), quote(value)
-    return _each(incident, f"crm resource meta {r} set {n} {v}", f"pcs resource meta {r} {quote(f'{name}={value}')}")
+def set_meta(
+    incident: Incident, resource: str, name: str, value: str, warning: str | None = None
+) -> tuple[Command, ...]:
+    """Return the commands that set a meta attribute of a resource; `warning` says what that interrupts."""
+    crm = f"crm resource meta {quote(resource)} set {quote(name)} {quote(value)}"
+    return for_each_shell(incident, crm, f"{pcs_for(incident, 'meta', resource)} {settings({name: value})}", warning)
 
 
 def set_clone_meta(incident: Incident, resource: str, name: str, value: str) -> tuple[Command, ...]:
@@ -124,9 +142,12 @@ def set_clone_meta(incident: Incident, resource: str, name: str, value: str) -> 
         for holder in (*([configured] if configured else []), *parents_of(incident, resource))
         if holder.kind in _CLONES
     ]
+    warning = Phrase(
+        "This can stop or restart instances of {resource}, and interrupt what depends on them.", resource=resource
+    )
     if not holders and name in _OF_PROMOTABLE and _stands_alone(incident, resource):
-        return _make_promotable(incident, resource, name, value)
-    return set_meta(incident, holders[0] if holders else "CLONE", name, value)
+        return _make_promotable(incident, resource, name, value, warning)
+    return set_meta(incident, holders[0] if holders else "CLONE", name, value, warning)
 
 
 def _stands_alone(incident: Incident, resource: str) -> bool:
@@ -137,18 +158,21 @@ def _stands_alone(incident: Incident, resource: str) -> bool:
     return bool(states) and all(state.parent is None and state.id == resource for state in states)
 
 
-def _make_promotable(incident: Incident, resource: str, name: str, value: str) -> tuple[Command, ...]:
+def _make_promotable(incident: Incident, resource: str, name: str, value: str, warning: str) -> tuple[Command, ...]:
     """Return the commands that put a resource into a promotable clone, which has the agent's attributes."""
     r, clone = quote(resource), quote(f"{resource}-clone")
-    options = _words({"notify": "true"} | ({} if name == "promotable" else {name: value}))
+    options = settings({"notify": "true"} | ({} if name == "promotable" else {name: value}))
     if not has_pacemaker(incident, 2):  # which replaced master/slave resources by promotable clones, as did pcs 0.10
-        return _each(incident, f"crm configure ms {clone} {r} meta {options}", f"pcs resource master {r} {options}")
+        return for_each_shell(
+            incident, f"crm configure ms {clone} {r} meta {options}", f"pcs resource master {r} {options}", warning
+        )
     version = package_version(incident, "pcs")
     meta = "meta " if not version or version >= _CLONE_META else ""
-    return _each(
+    return for_each_shell(
         incident,
         f"crm configure clone {clone} {r} meta promotable=true {options}",
         f"pcs resource promotable {r} {meta}{options}",
+        warning,
     )
 
 
@@ -157,21 +181,27 @@ def set_default(incident: Incident, name: str, value: str) -> tuple[Command, ...
     setting = quote(f"{name}={value}")
     version = package_version(incident, "pcs")
     update = "update " if not version or version >= _DEFAULTS_UPDATE else ""
-    return _each(incident, f"crm configure rsc_defaults {setting}", f"pcs resource defaults {update}{setting}")
+    return for_each_shell(incident, f"crm configure rsc_defaults {setting}", f"pcs resource defaults {update}{setting}")
 
 
 def start(incident: Incident, resource: str) -> tuple[Command, ...]:
     """Return the command that lets the cluster run a disabled resource again."""
     r = quote(resource)
     crm_resource = f"crm_resource --resource {r} --meta --delete-parameter target-role"
-    return (_for_shell(incident, f"crm resource start {r}", f"pcs resource enable {r}", crm_resource, "changes"),)
+    return (
+        _for_shell(incident, f"crm resource start {r}", pcs_for(incident, "enable", resource), crm_resource, "changes"),
+    )
 
 
 def stop(incident: Incident, resource: str) -> tuple[Command, ...]:
     """Return the command with which the cluster stops a resource on all nodes."""
     r = quote(resource)
     crm_resource = f"crm_resource --resource {r} --meta --set-parameter target-role --parameter-value Stopped"
-    return (_for_shell(incident, f"crm resource stop {r}", f"pcs resource disable {r}", crm_resource, "interrupts"),)
+    return (
+        _for_shell(
+            incident, f"crm resource stop {r}", pcs_for(incident, "disable", resource), crm_resource, "interrupts"
+        ),
+    )
 
 
 def _for_shell(incident: Incident, crm: str, pcs: str, crm_resource: str, effect: Effect) -> Command:
@@ -182,7 +212,9 @@ def _for_shell(incident: Incident, crm: str, pcs: str, crm_resource: str, effect
 
 def manage(incident: Incident, resource: str) -> tuple[Command, ...]:
     """Return the commands with which the cluster manages a resource again."""
-    return _each(incident, f"crm resource manage {quote(resource)}", f"pcs resource manage {quote(resource)}")
+    if is_fence_device(incident, resource):  # there is no "pcs stonith manage"
+        return set_meta(incident, resource, "is-managed", "true")
+    return for_each_shell(incident, f"crm resource manage {quote(resource)}", f"pcs resource manage {quote(resource)}")
 
 
 def forget_failures(incident: Incident, resource: str | None = None) -> tuple[Command, ...]:
@@ -207,116 +239,3 @@ def _longest_timeout_s(incident: Incident, resource: str | None) -> int:
         ),
         default=0,
     )
-
-
-def add_monitor(incident: Incident, resource: str) -> tuple[Command, ...]:
-    """Return the commands that add a recurring monitor to a resource."""
-    r = quote(resource)
-    return _each(
-        incident,
-        f"crm configure monitor {r} 10s:30s",
-        f"pcs resource op add {r} monitor interval=10s timeout=30s",
-    )
-
-
-def set_timeout(
-    incident: Incident, resource: str, operation: str, interval_s: int | None, seconds: int
-) -> Iterator[str]:
-    """Yield how to set a longer timeout for an operation; `interval_s` is None if it is not known."""
-    configured = _operation(incident, resource, operation, interval_s)
-    pcs = _pcs_timeout(incident, resource, operation, interval_s, seconds) if "pcs" in shells(incident) else None
-    if pcs and configured is None:
-        yield Phrase("pcs replaces the whole operation. Read which other options it has, and repeat them:")
-        yield show_resource(incident, resource)
-    yield Phrase(
-        "If the {operation} of {resource} is only slow, give it a timeout of at least {seconds} s:",
-        operation=operation,
-        resource=resource,
-        seconds=seconds,
-    )
-    if "crm" in shells(incident):
-        yield Command(_crm_timeout(incident, resource, configured, seconds), "changes")
-    if pcs:
-        yield Command(pcs, "changes")
-    elif "pcs" in shells(incident):
-        yield Phrase("With pcs, remove this operation by its id, and add it again with all its options. Read them:")
-        yield show_resource(incident, resource)
-
-
-def _pcs_timeout(incident: Incident, resource: str, operation: str, interval_s: int | None, seconds: int) -> str | None:
-    """Return the command of pcs that sets a timeout; None if it would change or add another operation.
-
-    `pcs resource update` replaces the first operation with the same name and role, and resets options that are not given:
-    `resource_update()` in pcs/resource.py.
-    """
-    configured = _operation(incident, resource, operation, interval_s)
-    if configured is None and operation == "monitor" and not interval_s:
-        return None
-    if configured is not None and configured is not _first_of_role(incident, resource, configured):
-        return None
-    options = _options(configured) if configured else {"interval": f"{interval_s}s"} if interval_s else {}
-    words = _words(options | {"timeout": f"{seconds}s"})
-    return f"pcs resource update {quote(resource)} op {quote(operation)} {words}"
-
-
-def _first_of_role(incident: Incident, resource: str, operation: ConfiguredOperation) -> ConfiguredOperation:
-    same = [other for other in _operations(incident, resource, operation.name) if other.role == operation.role]
-    return same[0]
-
-
-def _crm_timeout(incident: Incident, resource: str, operation: ConfiguredOperation | None, seconds: int) -> str:
-    """Return the command of crmsh that sets a timeout; if it cannot name the operation, the editor."""
-    configured = resource_of(incident, resource)
-    named = [operation.name for operation in configured.operations] if configured else []
-    if operation and named.count(operation.name) == 1 and package_version(incident, "crmsh") >= _SET_OPERATION:
-        return f"crm configure set {quote(f'{resource}.{operation.name}.timeout')} {seconds}s"
-    return f"crm configure edit {quote(resource)}"
-
-
-def move_monitor(incident: Incident, resource: str, monitor: ConfiguredOperation) -> Iterator[str]:
-    """Yield how to make the interval of a monitor one second longer."""
-    r = quote(resource)
-    if "crm" in shells(incident):
-        yield Phrase("Give one of the monitors another interval:")
-        yield Command(f"crm configure edit {r}", "changes")
-    if "pcs" in shells(incident):
-        # pcs finds an operation by its id, or by all its options as in the CIB.
-        yield Phrase("Read the id of that monitor:")
-        yield show_resource(incident, resource)
-        yield Phrase("Replace it by one with another interval:")
-        yield Command("pcs resource op remove ID", "changes")
-        later = _options(monitor) | {"interval": f"{(monitor.interval_ms or 0) // 1000 + 1}s"}
-        yield Command(f"pcs resource op add {r} monitor {_words(later)}", "changes")
-
-
-def _operation(incident: Incident, resource: str, name: str, interval_s: int | None) -> ConfiguredOperation | None:
-    """Return the configured operation; for a probe, the monitor whose timeout it has."""
-    same = _operations(incident, resource, name)
-    if interval_s is None:
-        return same[0] if len(same) == 1 else None
-    exact = next((operation for operation in same if (operation.interval_ms or 0) // 1000 == interval_s), None)
-    if exact is None and name == "monitor" and interval_s == 0:
-        # The most frequent monitor: most_frequent_monitor() in lib/pengine/pe_actions.c of Pacemaker.
-        return min(same, key=lambda operation: operation.interval_ms or 0, default=None)
-    return exact
-
-
-def _operations(incident: Incident, resource: str, name: str) -> list[ConfiguredOperation]:
-    configured = resource_of(incident, resource)
-    return [operation for operation in configured.operations if operation.name == name] if configured else []
-
-
-def _options(operation: ConfiguredOperation) -> dict[str, str]:
-    """Return all options of an operation, as pcs needs them to find it."""
-    milliseconds = {"interval": operation.interval_ms, "timeout": operation.timeout_ms}
-    times = {
-        name: f"{value // 1000}s" if value % 1000 == 0 else f"{value}ms"
-        for name, value in milliseconds.items()
-        if value is not None
-    }
-    named = {"role": operation.role, "on-fail": operation.on_fail}
-    return times | {name: value for name, value in named.items() if value} | operation.more
-
-
-def _words(options: dict[str, str]) -> str:
-    return " ".join(quote(f"{name}={value}") for name, value in options.items())

@@ -40,9 +40,9 @@ DRBD_USERS = Command("fuser -vm /dev/drbd/by-res/{drbd_resource}/0")
 CONNECT_DRBD = Command("drbdadm connect {drbd_resource}", "changes")
 DISCONNECT_DRBD = Command("drbdadm disconnect {drbd_resource}", "changes")
 CREATE_DRBD_METADATA = Command(
-    "drbdadm create-md {drbd_resource}", "changes"
+    "drbdadm create-md {drbd_resource}", "destroys"
 )  # refuses a disk that DRBD uses, and asks
-DISCARD_DRBD_CHANGES = Command("drbdadm connect --discard-my-data {drbd_resource}", "changes")  # refused by a primary
+DISCARD_DRBD_CHANGES = Command("drbdadm connect --discard-my-data {drbd_resource}", "destroys")  # refused by a primary
 
 NFS_SERVICES = Command("systemctl status nfs-server rpcbind rpc-statd nfs-mountd nfs-idmapd")
 NFS_LOG = Command("journalctl -u nfs-server -u rpcbind -u rpc-statd -u nfs-mountd -u nfs-idmapd -n 50")

@@ -55,7 +55,6 @@ def _lines(incident: Incident, step: str | Wanted, names: Mapping[str, str]) -> 
         yield from step.lines(incident, names)
     elif is_command(step):
         template = step if isinstance(step, Command) else Command(step.removeprefix("$ "))
-        if (command := template.filled(names)) is not None:
-            yield command
+        yield from template.for_each_disk(names)
     else:
         yield Phrase(step, **{name: value for name, value in names.items() if value})

@@ -23,7 +23,7 @@ EXECUTOR = Command("ps -o user,pid,args -C pacemaker-execd,lrmd,pacemaker-remote
 CLUSTER_PROCESSES = Command("ps -o pid,stat,wchan:30,args -C pacemaker-based,pacemaker-fenced,cib,stonith-ng,corosync")
 CLUSTER_VERSIONS = Command("pacemakerd --version")
 NODE_NAME = Command("crm_node --name")
-KILLED_FOR_MEMORY = Command("dmesg -T | grep -iE 'out of memory|oom-kill'")
+KILLED_FOR_MEMORY = Command("journalctl _TRANSPORT=kernel | grep -i -e 'out of memory' -e oom-kill")
 POSTGRESQL_PROGRAMS = Command("ls -d /usr/pgsql-*/bin /usr/lib/postgresql/*/bin /usr/bin/pg_ctl")
 PROCESS = Command("ps -o pid,stat,wchan:30,args -p {pid}")
 PROCESS_STACK = Command("cat /proc/{pid}/stack")

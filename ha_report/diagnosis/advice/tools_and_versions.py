@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 from typing import TYPE_CHECKING, Literal
 
 from ha_report.incident.configuration import VersionFacts
 from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.event_lookups import IncidentKey
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
@@ -15,6 +17,16 @@ Shell = Literal["crm", "pcs"]
 # Red Hat's family dropped crmsh with release 6.4, and its packages end in ".el7" and the like.
 _RED_HAT = re.compile(r"\.(?:el[7-9]|el\d\d|fc\d)|Red Hat|CentOS|AlmaLinux|Rocky|Fedora|Oracle Linux", re.IGNORECASE)
 _SUSE = re.compile(r"SUSE|SLES", re.IGNORECASE)
+_DEBIAN = re.compile(r"Debian|Ubuntu|[+~]deb\d", re.IGNORECASE)
+# Releases before Red Hat's 7, SUSE's 12, Debian 8 and Ubuntu 15.04.
+_BEFORE_SYSTEMD = re.compile(
+    r"\.el[56]|(?:Red Hat|CentOS|Oracle Linux|Scientific)\D*[56]\b|(?:SUSE Linux Enterprise|SLES)\D*1[01]\b"
+    r"|Debian\D*[5-7]\b|Ubuntu 1[0-4]\."
+)
+# Pacemaker 2.0 renamed its daemons.
+_DAEMONS_OF_1 = ("crmd", "pengine", "lrmd", "stonith-ng", "stonithd", "attrd", "cib")
+_DAEMONS_OF_2 = "pacemaker-"
+_BESIDE_COROSYNC = ("corosync", "kernel", "systemd", "pmxcfs")
 _STATUS = "crm_mon-text"
 _PACKAGES: tuple[tuple[str, Shell], ...] = (("crmsh", "crm"), ("pcs", "pcs"))
 
@@ -33,12 +45,60 @@ def shells(incident: Incident) -> tuple[Shell, ...]:
 
 def _shells_of_distribution(incident: Incident) -> tuple[Shell, ...]:
     """Return the shell that the distribution uses, by its name or the version of a package."""
-    files = [file.facts for file in incident.facts if isinstance(file.facts, VersionFacts)]
-    texts = [facts.distribution.version for facts in files if facts.distribution is not None]
-    text = " ".join([*texts, incident.cluster.versions.get("pacemaker") or ""])
+    text = _releases(incident)
     if _RED_HAT.search(text):
         return ("pcs",)
     return ("crm",) if _SUSE.search(text) else ("crm", "pcs")
+
+
+def _releases(incident: Incident) -> str:
+    """Return the texts that can name the distribution: its own name, and the versions of the cluster's packages."""
+    files = [file.facts for file in incident.facts if isinstance(file.facts, VersionFacts)]
+    found = [
+        version
+        for facts in files
+        for version in (facts.distribution, facts.packages.get("pacemaker"), facts.packages.get("corosync"))
+    ]
+    return "; ".join(
+        [*(version.version for version in found if version), incident.cluster.versions.get("pacemaker") or ""]
+    )
+
+
+def is_debian(incident: Incident) -> bool:
+    """Say whether the nodes are known to run Debian or Ubuntu."""
+    return _DEBIAN.search(_releases(incident)) is not None
+
+
+def has_systemd(incident: Incident) -> bool:
+    """Say whether the nodes run systemd; True unless the distribution or the cluster's software is older than that."""
+    corosync = _numbers(incident.cluster.versions.get("corosync") or "") or package_version(incident, "corosync")
+    stack = (incident.cluster.stack or "").lower()
+    return not (
+        is_heartbeat(incident)
+        or not has_pacemaker(incident, 1, 1, 8)
+        or corosync[:1] == (1,)
+        or "cman" in stack
+        or "openais" in stack
+        or _BEFORE_SYSTEMD.search(_releases(incident))
+    )
+
+
+def runs_pacemaker(incident: Incident) -> bool | None:
+    """Say whether the cluster runs Pacemaker; None if the files show corosync alone, which is also part of other clusters."""
+    if pacemaker_version(incident) or incident.snapshots or incident.failed_operations or any(configurations(incident)):
+        return True
+    programs = _programs(IncidentKey(incident))
+    if not all((program or "").startswith(_BESIDE_COROSYNC) for program in programs):
+        return True
+    if package_version(incident, "corosync") or "pmxcfs" in programs:  # a list of packages without it, or Proxmox VE
+        return False
+    return None if any((program or "").startswith("corosync") for program in programs) else True
+
+
+@lru_cache(maxsize=2)
+def _programs(key: IncidentKey) -> tuple[str | None, ...]:
+    """Return the programs that logged events, the latest first."""
+    return tuple(dict.fromkeys(event.program for event in reversed(key.incident.event_rows)))
 
 
 def package_version(incident: Incident, package: str) -> tuple[int, ...]:
@@ -53,9 +113,14 @@ def pacemaker_version(incident: Incident) -> tuple[int, ...]:
 
 
 def has_pacemaker(incident: Incident, *version: int) -> bool:
-    """Say whether Pacemaker is of `version` or later; True if it is not known, as most clusters are newer."""
-    known = pacemaker_version(incident)
-    return not known or known >= version
+    """Say whether Pacemaker is of `version` or later; if it is not known, the latest that has daemons of these names."""
+    if known := pacemaker_version(incident):
+        return known >= version
+    programs = _programs(IncidentKey(incident))
+    daemon = next(
+        (name for name in programs if name and (name in _DAEMONS_OF_1 or name.startswith(_DAEMONS_OF_2))), None
+    )
+    return daemon not in _DAEMONS_OF_1 or version < (2,)
 
 
 def is_1_0(incident: Incident) -> bool:

@@ -126,7 +126,7 @@ def _look_at_disks(incident: Incident, failure: Failure) -> Iterator[str]:
     """Yield how to find the disk of SBD that does not answer."""
     yield Phrase("See on {node} whether each disk of SBD answers at once:", node=failure.node or Phrase("the node"))
     parameters = parameters_of(incident, failure.resource) or {}
-    yield fence_devices.SBD_SLOTS.given(devices=parameters.get("sbd_device") or parameters.get("devices"))
+    yield from fence_devices.SBD_SLOTS.for_each_disk({"devices": "DEVICES", **parameters})
     yield Phrase("Look at the paths to the disks:")
     yield system.ISCSI_SESSIONS
     yield system.DISK_PATHS

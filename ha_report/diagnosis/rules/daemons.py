@@ -10,7 +10,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import journal, system, watch
+from ha_report.diagnosis.advice import kernel_log, system, watch
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.rule import Rule
@@ -94,7 +94,7 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
                 daemon=daemon,
             ),
             system.CORE_FILES,
-            journal(incident, events[0].time_us, "--dmesg"),
+            kernel_log(incident, "", events[0].time_us),
         ),
         verify=(watch(incident),),
     )

@@ -10,11 +10,11 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import (
     add_fence_devices,
+    allow_more_time,
     confirm_off,
     fence_again,
     fence_devices_now,
     fencing_history,
-    set_parameter,
     watch,
 )
 from ha_report.diagnosis.build_finding import joined
@@ -31,6 +31,7 @@ from ha_report.diagnosis.evidence.fencing_by_others import (
 from ha_report.diagnosis.evidence.fencing_of_strangers import is_stranger, no_such_node
 from ha_report.diagnosis.evidence.start_refused import named
 from ha_report.diagnosis.rule import Rule
+from ha_report.incident.configuration_lookups import fencing_option
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
 from ha_report.incident.failures import Failure, failures, result_lines
 from ha_report.incident.fence_devices import agent_statements, device_for, has_worked, statements_of, waiting_resources
@@ -365,7 +366,8 @@ def _remedy(incident: Incident, attempt: _Attempt) -> Iterator[str]:
         yield from attempt.explanation.remedy(incident, fencing.node)
     if device and fencing.timed_out:
         yield Phrase("If it is only slow, give it more time, and set stonith-timeout to more than that:")
-        yield from set_parameter(incident, device, "pcmk_reboot_timeout", "120s")
+        waited = fencing_option(incident, "timeout")[1] or ""
+        yield from allow_more_time(incident, device, "pcmk_reboot_timeout", "120s", waited)
     if _is_open(fencing) and broken_handlers(incident):
         yield from repair_handler()
     if not fencing.done:

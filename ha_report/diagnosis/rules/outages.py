@@ -72,7 +72,10 @@ def _outage(incident: Incident, node: str | None, ping: Ping) -> Finding:
                 "If such an outage is acceptable, there is nothing to do. Sessions may break when MAC and ARP tables change."
             ),
         ),
-        verify=(Phrase("Run this during the next move:"), networking.PINGS.given(ip=ping.target)),
+        verify=(
+            Phrase("Run this during the next move; it ends after five minutes:"),
+            networking.PINGS.given(ip=ping.target),
+        ),
     )
 
 

@@ -97,7 +97,8 @@ def _remedy(incident: Incident, node: str, sender: str | None, *, refuses: bool 
     yield Phrase(
         "Then clear its slot on each of the disks that SBD_DEVICE names, and start the cluster on {node}:", node=node
     )
-    yield fence_devices.CLEAR_SBD_SLOT.given(target=node)
+    disks = sbd_settings(incident, node).get("SBD_DEVICE")
+    yield from fence_devices.CLEAR_SBD_SLOT.for_each_disk({"target": node, "devices": disks.value if disks else ""})
 
 
 RULES = (

@@ -6,6 +6,7 @@ agents/scsi, agents/aws of the same.
 
 from ha_report.diagnosis.advice import (
     Wanted,
+    allow_more_time,
     fence_devices,
     fence_devices_now,
     fencing_history,
@@ -59,8 +60,8 @@ SYMPTOMS = (
             "See whether {node} reaches the device:",
             networking.REACHABLE,
             "If it is only slow, give it more time:",
-            want(set_parameter, "login_timeout", "15"),
-            want(set_parameter, "shell_timeout", "15"),
+            want(allow_more_time, "login_timeout", "15"),
+            want(allow_more_time, "shell_timeout", "15"),
         ),
         verify=(_TRY, *_LIST),
         versions=_FAMILY,
@@ -80,7 +81,7 @@ SYMPTOMS = (
             "See that the plug is the right one.",
             _TRY,
             "Give the device more time:",
-            want(set_parameter, "power_timeout", "40"),
+            want(allow_more_time, "power_timeout", "40"),
         ),
         verify=(
             "power_timeout must be longer than the device needs, and stonith-timeout longer than the whole fencing takes:",

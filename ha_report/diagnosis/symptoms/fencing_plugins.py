@@ -84,7 +84,7 @@ SYMPTOMS = (
         remedy=(
             "See whether the disk is there, and what it holds:",
             *_DUMP,
-            "Initialise the disk only if it is new and nothing else uses it. This overwrites the beginning of the disk:",
+            "Initialise only a disk that is new and that nothing else uses. This overwrites the beginning of the disk:",
             fence_devices.CREATE_SBD_HEADER,
         ),
         verify=_DUMP,

@@ -6,6 +6,7 @@ Sources: heartbeat/mysql, heartbeat/mariadb and heartbeat/mysql-common.sh of res
 from ha_report.diagnosis.advice import (
     Wanted,
     agent_log,
+    allow_more_time,
     constraints_of,
     databases,
     set_parameter,
@@ -139,7 +140,7 @@ SYMPTOMS = (
             "See what slows it (the disk, a long statement):",
             system.DISK_LOAD,
             "Or allow more seconds:",
-            want(set_parameter, "max_slave_lag", "3600"),
+            want(allow_more_time, "max_slave_lag", "0", "{lag}"),
         ),
         verify=(databases.MYSQL_REPLICATION,),
         versions="resource-agents 1.0.4 and later",

@@ -34,7 +34,15 @@ SYMPTOMS = (
         title="the database server cannot write to its data ({file|wrong owner or mode})",
         cause="Files below the data directory do not belong to the server's account. This often happens after a"
         " copy, a restore, or a start by hand as root. SELinux has the same effect.",
-        remedy=("Find the files that belong to another account, and change their owner:", databases.MYSQL_FILES, *_LOG),
+        remedy=(
+            "Find the files that belong to another account:",
+            databases.MYSQL_FILES,
+            *_LOG,
+            (
+                "On shared storage, first give the account the same user ID on all nodes: a new owner locks the others out."
+                " Change the owner of these files only, and only while the server is stopped everywhere."
+            ),
+        ),
         verify=("All must belong to the account of the server:", databases.MYSQL_FILES),
         versions="all; words of MariaDB and MySQL",
         example=f"{_HEAD}2026-11-23  2:01:35 0 [ERROR] InnoDB: The innodb_system data file 'ibdata1' must be writable ]",

@@ -7,6 +7,7 @@ What sapcontrol answers them is in `sap_control`.
 from ha_report.diagnosis.advice import (
     CHECK_CONFIGURATION,
     Wanted,
+    allow_more_time,
     sap,
     set_parameter,
     show_resource,
@@ -38,7 +39,7 @@ SYMPTOMS = (
             "Ask HANA the same, and see how long it takes:",
             sap.HANA_STATE,
             "If it is only slow at times, give the agent more time, and the operation at least twice as much:",
-            want(set_parameter, "HANA_CALL_TIMEOUT", "120"),
+            want(allow_more_time, "HANA_CALL_TIMEOUT", "180", "{seconds|}"),
         ),
         verify=("It must answer within seconds:", sap.HANA_STATE),
         versions="all",

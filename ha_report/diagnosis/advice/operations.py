@@ -1,0 +1,132 @@
+"""Commands that add or change the operations of a resource.
+
+Sources: crm(8); pcs(8).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from shlex import quote
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice.command_type import Command
+from ha_report.diagnosis.advice.resources import show_resource
+from ha_report.diagnosis.advice.shell_syntax import for_each_shell, pcs_for, settings
+from ha_report.diagnosis.advice.tools_and_versions import package_version, shells
+from ha_report.incident.configuration import ConfiguredOperation
+from ha_report.incident.configuration_lookups import resource_of
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_SET_OPERATION = (4, 2, 1)  # crmsh: "configure set" knows operations
+
+
+def add_monitor(incident: Incident, resource: str) -> tuple[Command, ...]:
+    """Return the commands that add a recurring monitor to a resource."""
+    r = quote(resource)
+    return for_each_shell(
+        incident,
+        f"crm configure monitor {r} 10s:30s",
+        f"{pcs_for(incident, 'op add', resource)} monitor interval=10s timeout=30s",
+    )
+
+
+def set_timeout(
+    incident: Incident, resource: str, operation: str, interval_s: int | None, seconds: int
+) -> Iterator[str]:
+    """Yield how to set a longer timeout for an operation; `interval_s` is None if it is not known."""
+    configured = _operation(incident, resource, operation, interval_s)
+    pcs = _pcs_timeout(incident, resource, operation, interval_s, seconds) if "pcs" in shells(incident) else None
+    if pcs and configured is None:
+        yield Phrase("pcs replaces the whole operation. Read which other options it has, and repeat them:")
+        yield show_resource(incident, resource)
+    yield Phrase(
+        "If the {operation} of {resource} is only slow, give it a timeout of at least {seconds} s:",
+        operation=operation,
+        resource=resource,
+        seconds=seconds,
+    )
+    if "crm" in shells(incident):
+        yield Command(_crm_timeout(incident, resource, configured, seconds), "changes")
+    if pcs:
+        yield Command(pcs, "changes")
+    elif "pcs" in shells(incident):
+        yield Phrase("With pcs, remove this operation by its id, and add it again with all its options. Read them:")
+        yield show_resource(incident, resource)
+
+
+def _pcs_timeout(incident: Incident, resource: str, operation: str, interval_s: int | None, seconds: int) -> str | None:
+    """Return the command of pcs that sets a timeout; None if it would change or add another operation.
+
+    `pcs resource update` replaces the first operation with the same name and role, and resets options that are not given:
+    `resource_update()` in pcs/resource.py.
+    """
+    configured = _operation(incident, resource, operation, interval_s)
+    if configured is None and operation == "monitor" and not interval_s:
+        return None
+    if configured is not None and configured is not _first_of_role(incident, resource, configured):
+        return None
+    options = _options(configured) if configured else {"interval": f"{interval_s}s"} if interval_s else {}
+    words = settings(options | {"timeout": f"{seconds}s"})
+    return f"{pcs_for(incident, 'update', resource)} op {quote(operation)} {words}"
+
+
+def _first_of_role(incident: Incident, resource: str, operation: ConfiguredOperation) -> ConfiguredOperation:
+    same = [other for other in _operations(incident, resource, operation.name) if other.role == operation.role]
+    return same[0]
+
+
+def _crm_timeout(incident: Incident, resource: str, operation: ConfiguredOperation | None, seconds: int) -> str:
+    """Return the command of crmsh that sets a timeout; if it cannot name the operation, the editor."""
+    configured = resource_of(incident, resource)
+    named = [operation.name for operation in configured.operations] if configured else []
+    if operation and named.count(operation.name) == 1 and package_version(incident, "crmsh") >= _SET_OPERATION:
+        return f"crm configure set {quote(f'{resource}.{operation.name}.timeout')} {seconds}s"
+    return f"crm configure edit {quote(resource)}"
+
+
+def move_monitor(incident: Incident, resource: str, monitor: ConfiguredOperation) -> Iterator[str]:
+    """Yield how to make the interval of a monitor one second longer."""
+    r = quote(resource)
+    if "crm" in shells(incident):
+        yield Phrase("Give one of the monitors another interval:")
+        yield Command(f"crm configure edit {r}", "changes")
+    if "pcs" in shells(incident):
+        # pcs finds an operation by its id, or by all its options as in the CIB.
+        yield Phrase("Read the id of that monitor:")
+        yield show_resource(incident, resource)
+        yield Phrase("Replace it by one with another interval:")
+        yield Command(pcs_for(incident, "op remove", resource, "ID"), "changes")
+        later = _options(monitor) | {"interval": f"{(monitor.interval_ms or 0) // 1000 + 1}s"}
+        yield Command(f"{pcs_for(incident, 'op add', resource)} monitor {settings(later)}", "changes")
+
+
+def _operation(incident: Incident, resource: str, name: str, interval_s: int | None) -> ConfiguredOperation | None:
+    """Return the configured operation; for a probe, the monitor whose timeout it has."""
+    same = _operations(incident, resource, name)
+    if interval_s is None:
+        return same[0] if len(same) == 1 else None
+    exact = next((operation for operation in same if (operation.interval_ms or 0) // 1000 == interval_s), None)
+    if exact is None and name == "monitor" and interval_s == 0:
+        # The most frequent monitor: most_frequent_monitor() in lib/pengine/pe_actions.c of Pacemaker.
+        return min(same, key=lambda operation: operation.interval_ms or 0, default=None)
+    return exact
+
+
+def _operations(incident: Incident, resource: str, name: str) -> list[ConfiguredOperation]:
+    configured = resource_of(incident, resource)
+    return [operation for operation in configured.operations if operation.name == name] if configured else []
+
+
+def _options(operation: ConfiguredOperation) -> dict[str, str]:
+    """Return all options of an operation, as pcs needs them to find it."""
+    milliseconds = {"interval": operation.interval_ms, "timeout": operation.timeout_ms}
+    times = {
+        name: f"{value // 1000}s" if value % 1000 == 0 else f"{value}ms"
+        for name, value in milliseconds.items()
+        if value is not None
+    }
+    named = {"role": operation.role, "on-fail": operation.on_fail}
+    return times | {name: value for name, value in named.items() if value} | operation.more

@@ -1,0 +1,155 @@
+"""Finds what the cluster restarts after a parameter of a resource is changed.
+
+The tests compare it with crm_simulate.  Source on unfencing: lib/pacemaker/pcmk_sched_fencing.c of Pacemaker.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict, deque
+from collections.abc import Iterator
+from functools import lru_cache
+from itertools import islice, pairwise
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.configuration_lookups import agent_of, agent_type, parents_of, resource_of
+from ha_report.incident.event_lookups import IncidentKey
+from ha_report.incident.fence_devices import STORAGE_AGENTS
+from ha_report.incident.fencing import fencings
+from ha_report.incident.phrases import listed
+from ha_report.incident.resource_names import base_name, looks_like_fence_device
+from ha_report.placement.model import Kind
+from ha_report.placement.moments import StateFile, evaluated, latest
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+    from ha_report.placement.model import Moment
+
+_MOST_NAMED = 8
+_UP = ("start", "promote")
+
+
+class _Restart(NamedTuple):
+    """The restart of a resource; of a group, clone or bundle that of all in it, or of a part."""
+
+    resource: str
+    whole: bool = True
+
+
+class _Cluster(NamedTuple):
+    """What a CIB says about restarts."""
+
+    follows: dict[_Restart, list[_Restart]]
+    primitives: frozenset[str]
+    stopped: frozenset[str]  # when the files were gathered
+
+
+def is_fence_device(incident: Incident, resource: str) -> bool:
+    """Say whether a resource is a fence device: by its agent, else by its use in a fencing or its name."""
+    if agent := agent_of(incident, resource):
+        return agent.startswith("stonith:")
+    return (
+        resource == "DEVICE" or looks_like_fence_device(resource) or resource in _used_to_fence(IncidentKey(incident))
+    )
+
+
+@lru_cache(maxsize=2)
+def _used_to_fence(key: IncidentKey) -> frozenset[str]:
+    return frozenset(device for fencing in fencings(key.incident) for device in fencing.devices)
+
+
+def restart_warning(incident: Incident, resource: str) -> Phrase | None:
+    """Return the sentence on what a change of a resource's parameters interrupts; None if it interrupts nothing."""
+    name = base_name(resource)
+    if is_fence_device(incident, name):
+        return _of_fence_device(incident, name)
+    cluster = _cluster(IncidentKey(incident))
+    if cluster is not None and name in cluster.stopped:
+        return None
+    is_known = cluster is not None and name in cluster.primitives
+    found = _dependents(cluster, name) if cluster and is_known else _later_in_group(incident, name)
+    others = list(islice(found, _MOST_NAMED + 1))
+    if not is_known or len(others) > _MOST_NAMED:
+        names: str = Phrase(
+            "{resources}, with all dependent resources", resources=listed([name, *others[:_MOST_NAMED]])
+        )
+    else:
+        names = listed([name, *others])
+    return Phrase(
+        "A changed parameter normally restarts the resource wherever it runs. This interrupts {resources}.",
+        resources=names,
+    )
+
+
+def _of_fence_device(incident: Incident, device: str) -> Phrase | None:
+    """Return the warning for a device that unfences; the restart of any other device interrupts no service."""
+    configured = resource_of(incident, device)
+    provides = configured.meta.get("provides") if configured else None
+    if provides != "unfencing" and agent_type(agent_of(incident, device)) not in STORAGE_AGENTS:
+        return None
+    return Phrase(
+        "After a change of {device}, the cluster unfences the nodes again. This interrupts all resources.",
+        device=device,
+    )
+
+
+def _later_in_group(incident: Incident, name: str) -> Iterator[str]:
+    for group in parents_of(incident, name)[:1]:
+        if group.kind == "group":
+            yield from group.children[group.children.index(name) + 1 :]
+
+
+def _dependents(cluster: _Cluster, name: str) -> Iterator[str]:
+    """Yield the running resources that restart with one, the nearest first."""
+    seen, waiting = {_Restart(name)}, deque([_Restart(name)])
+    while waiting:
+        for restart in cluster.follows.get(waiting.popleft(), ()):
+            if restart not in seen and restart.resource not in cluster.stopped:
+                seen.add(restart)
+                waiting.append(restart)
+                if restart.whole and restart.resource in cluster.primitives:
+                    yield restart.resource
+
+
+@lru_cache(maxsize=2)
+def _cluster(key: IncidentKey) -> _Cluster | None:
+    """Return what the newest CIB says, or else one without the state of nodes; None if there is none."""
+    incident = key.incident
+    state = latest(incident)
+    is_current = state is not None and state.time_us is None
+    if state is None:
+        files = (StateFile(file, None, root) for file, read in incident.cibs.items() if (root := read()) is not None)
+        state = next((evaluated(incident, file) for file in files), None)
+    if state is None:
+        return None
+    moment = state.situation.moment
+    follows = defaultdict(list)
+    for first, then in (*_by_structure(moment), *_by_order(moment)):
+        follows[first].append(then)
+    instances = [part for top in moment.resources for part in top.walk() if part.kind == Kind.PRIMITIVE]
+    names = frozenset(base_name(part.id) for part in instances)
+    active = {base_name(part.id) for part in instances if part.active_on}
+    return _Cluster(dict(follows), names, names - active if is_current else frozenset())
+
+
+def _by_structure(moment: Moment) -> Iterator[tuple[_Restart, _Restart]]:
+    """Yield each restart with one that follows from it, by groups, clones, bundles, and remote or guest nodes."""
+    for resource in (part for top in moment.resources for part in top.walk()):
+        name = base_name(resource.id)
+        yield _Restart(name), _Restart(name, whole=False)
+        members = [base_name(member.id) for member in resource.children]
+        for member in members:
+            yield _Restart(name), _Restart(member)
+            yield _Restart(member, whole=False), _Restart(name, whole=False)
+        if resource.kind == Kind.GROUP and resource.ordered:
+            yield from ((_Restart(first), _Restart(then)) for first, then in pairwise(members))
+        for host in (resource.launcher, *(node.connection for node in resource.active_on)):
+            if host is not None:
+                yield _Restart(base_name(host.id)), _Restart(name)
+
+
+def _by_order(moment: Moment) -> Iterator[tuple[_Restart, _Restart]]:
+    """Yield the same by mandatory orders; a colocation alone restarts nothing."""
+    for order in moment.orders:
+        if order.symmetrical and len(order.first) == 1 and order.first_action in _UP and order.then_action in _UP:
+            yield _Restart(base_name(order.first[0].id), whole=False), _Restart(base_name(order.then.id))

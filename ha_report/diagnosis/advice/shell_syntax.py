@@ -1,0 +1,38 @@
+"""Parts that the commands of crm and pcs share.
+
+Sources: pcs/cli/routing/stonith.py and check_is_not_stonith() of pcs 0.9 to 0.12.
+"""
+
+from __future__ import annotations
+
+from shlex import quote
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice.command_type import Command, Effect
+from ha_report.diagnosis.advice.restarts import is_fence_device
+from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version, shells
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_STONITH_META = (0, 11, 3)  # pcs: "stonith meta" and "stonith op"; from 0.12 on, "resource" refuses fence devices
+
+
+def for_each_shell(incident: Incident, crm: str, pcs: str, warning: str | None = None) -> tuple[Command, ...]:
+    """Return the command that changes a setting, for each shell that the cluster has; `warning` says what it interrupts."""
+    texts = {"crm": crm, "pcs": pcs}
+    effect: Effect = "interrupts" if warning else "changes"
+    return tuple(Command(texts[shell], effect, warning=warning) for shell in shells(incident))
+
+
+def pcs_for(incident: Incident, verb: str, resource: str, subject: str | None = None) -> str:
+    """Return the beginning of a command of pcs for a resource, which can be a fence device; `subject` replaces its id."""
+    version = package_version(incident, "pcs")
+    has_verb = verb == "update" or (version >= _STONITH_META if version else has_pacemaker(incident, 3))
+    noun = "stonith" if has_verb and is_fence_device(incident, resource) else "resource"
+    return f"pcs {noun} {verb} {quote(subject or resource)}"
+
+
+def settings(options: dict[str, str]) -> str:
+    """Return options as words "name=value"."""
+    return " ".join(quote(f"{name}={value}") for name, value in options.items())

@@ -1,0 +1,89 @@
+"""Fits the steps of a remedy to the programs that a cluster has, and adds the warnings of their commands.
+
+Rows and rules are written for Pacemaker on corosync under systemd.
+"""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Iterable
+from itertools import groupby, pairwise
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice.command_type import Command
+from ha_report.diagnosis.advice.logs_and_checks import KERNEL, system_log
+from ha_report.diagnosis.advice.nodes import LINKS, QUORUM, show_links
+from ha_report.diagnosis.advice.tools_and_versions import has_systemd, is_debian, is_heartbeat, runs_pacemaker
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_HEARTBEAT_NODES = Command("cl_status nodestatus NODE")
+_OF_SYSTEMD = ("systemctl", "journalctl", "coredumpctl")
+_BEFORE_SEARCHED = ("-u", "--unit", "-t", "-e")  # options of journalctl, and of a grep after it
+_MEMBERS = ("crm_mon ", "crm_node -l")
+_PACEMAKERS_UNIT = re.compile(r"systemctl (?:start|stop|status) (?:pacemaker|pacemaker corosync|corosync pacemaker)")
+_PACEMAKERS_PROGRAMS = ("pacemakerd ", "journalctl -u pacemaker ")
+
+
+def for_this_cluster(incident: Incident, steps: Iterable[str]) -> tuple[str, ...]:
+    """Return the steps with commands that this cluster has; a sentence that leads only to others is left out."""
+    lines: list[str] = []
+    for are_commands, run in groupby(steps, key=lambda step: isinstance(step, Command)):
+        if not are_commands:
+            lines += run
+            continue
+        fitted = (_fitted(incident, step) for step in run if isinstance(step, Command))
+        commands = list({(command, command.node): command for command in fitted if command}.values())
+        introduction = [lines.pop()] if lines and lines[-1].endswith(":") else []
+        distinct = dict.fromkeys(command.warning for command in commands)
+        warnings = [warning for warning in distinct if warning and warning not in "".join(introduction)]
+        if commands:
+            lines += [Phrase.joined([*warnings, *introduction])] if warnings else introduction
+            lines += commands
+    return tuple(lines)
+
+
+def _fitted(incident: Incident, command: Command) -> Command | None:
+    if is_heartbeat(incident):
+        command = {LINKS: show_links(incident), QUORUM: _HEARTBEAT_NODES}.get(command, command)
+    fitted = command if runs_pacemaker(incident) else _without_pacemaker(incident, command)
+    if fitted and fitted.text.startswith(_OF_SYSTEMD) and not has_systemd(incident):
+        text = _without_systemd(incident, shlex.split(fitted.text))
+        return fitted.reworded(text) if text else None
+    return fitted
+
+
+def _without_pacemaker(incident: Incident, command: Command) -> Command | None:
+    """Return corosync's command for the same; one that needs Pacemaker stays, with a warning, if the cluster may have it."""
+    is_absent = runs_pacemaker(incident) is False
+    if command.text.startswith(_MEMBERS):
+        return QUORUM.on(command.node)
+    if _PACEMAKERS_UNIT.fullmatch(command.text):
+        if is_absent:
+            return command.reworded(" ".join([*command.text.split()[:2], "corosync"]))
+        return command.warned(Phrase("Without Pacemaker, name only corosync in the next command."))
+    if command.tool in ("pacemaker", "crm", "pcs") or command.text.startswith(_PACEMAKERS_PROGRAMS):
+        return None if is_absent else command.warned(Phrase("Without Pacemaker, skip its tools in this step."))
+    return command
+
+
+def _without_systemd(incident: Incident, words: list[str]) -> str | None:
+    """Return the command that does the same with syslog and init scripts; None if there is none."""
+    program, verb, *units = words
+    if program == "journalctl":
+        searched = [word for option, word in pairwise(words) if option in _BEFORE_SEARCHED]
+        searched = searched or (["kernel:"] if KERNEL in words else [])
+        if not any(word.startswith("systemd") for word in searched):
+            patterns = "".join(f" -e {shlex.quote(word)}" for word in searched)
+            return f"grep -i{patterns} {system_log(incident)} | less" if searched else f"less {system_log(incident)}"
+    elif verb in ("status", "start", "stop", "restart") and not any(
+        unit.startswith("systemd") or "*" in unit for unit in units
+    ):
+        return ("; " if verb == "status" else " && ").join(f"service {shlex.quote(unit)} {verb}" for unit in units)
+    elif verb == "disable":
+        unit = shlex.join(units)
+        return f"update-rc.d {unit} disable" if is_debian(incident) else f"chkconfig {unit} off"
+    return None
