@@ -18,7 +18,7 @@ leave_out() {
 # Notes that the path $1 could not be opened.  Behind a link, even the names may be secret.
 not_permitted() {
     [ -n "$account" ] || leave_out "$1" 'Permission denied' || return
-    leave_out "${link:-$1}" "$account_name could have put it there, and may not read it"
+    leave_out "${link:-$1}" "the user $account_name could have put it there, and may not read it"
 }
 
 send_left_out() {
@@ -123,7 +123,7 @@ choose_rights() {
     [ -n "${switcher-}" ] || choose_switcher
     if [ "$switcher" = none ]; then
         account='' strict=yes
-        [ -z "$link" ] || leave_out "$link" "a link of $account_name, whose rights cannot be taken here"
+        [ -z "$link" ] || leave_out "$link" "a link of the user $account_name, whose rights cannot be taken here"
         return
     fi
     account_groups=$(id -G "$account_name" | tr ' ' ,)

@@ -60,6 +60,12 @@ test_file() (
         leave_out "$1" 'not tested, as other accounts can replace it' || exit
     shift
     printf '$ %s\n' "$*"
+    test_program=$(command -v "$1")
+    if [ -n "$account" ] && ! as_account test -x "$test_program"; then  # it is in a folder of root's own
+        exec 7<"$test_program"
+        shift
+        set -- /proc/self/fd/7 "$@"
+    fi
     as_account "$@" </dev/null 2>&1
     echo
 )

@@ -177,11 +177,20 @@ def test_a_configuration_is_not_tested_with_roots_rights(run, node, service, pri
     assert came["err", "left-out"].startswith(f"{service}/haproxy.cfg\t")
 
 
+@pytest.mark.parametrize("node", [NODES["own folder"], NODES["folder of the group"]])
+def test_a_configuration_that_others_can_replace_is_tested_without_privileges(run, service, private):
+    (private / "checker").write_text("#!/bin/sh\nid -u\n")
+    (private / "checker").chmod(0o755)
+    now, row = int(time.time()), Item("a.txt", f"PATH={private}:$PATH; test_file {service}/absent.cfg checker")
+    came, _ = run(["dash"], assembled(Window(0, now, now), {"test": (row,)}, ["phase test"]))
+    assert came["out", "a.txt"].split() == [b"$", b"checker", b"%d" % ACCOUNT.pw_uid]
+
+
 @pytest.mark.parametrize("node", [NODES["own folder"]])
 def test_the_manifest_and_the_command_name_what_was_left_out(collect, service, private):
     link(service / "x.log", private / "hidden.log")
     done = collect("-n", "node01", "-E", service / "x.log", "-d", "--no-report", "x")
-    why = "nobody could have put it there, and may not read it"
+    why = "the user nobody could have put it there, and may not read it"
     assert done.returncode == PARTIAL
     assert f"node01: left out {service}/x.log: {why}" in done.stderr
     assert nodes_of(collect.here / "x")["node01"]["left_out"] == [{"path": f"{service}/x.log", "why": why}]
