@@ -17,7 +17,8 @@ from ha_report.errors import UserError
 
 HOME = Path("/var/lib/ha-report")
 HERE = Path(__file__).parent
-NODE_LIMIT_S = 30
+NODE_LIMIT_S = 60
+REFUSED = 69  # the exit status of node.sh when its last line says what the node lacks
 ADD = f"""cibadmin --modify --allow-create -o configuration \
 -X '<alerts><alert id="ha-report" path="{HOME}/alert" description="ha-report watch"/></alerts>'"""
 REMOVE = (
@@ -55,7 +56,9 @@ def _on_all(access: ssh.Access, nodes: Iterable[str], program: str) -> dict[str,
         session = ssh.start_here(access) if local else ssh.start(access, node)
         session.feed(program)
         status, errors = session.end(NODE_LIMIT_S)
-        if status:
+        if status == REFUSED:
+            problems[node] = harmless(errors.strip().rpartition("\n")[2])
+        elif status:
             problems[node] = harmless(ssh.meaning(errors, status, node, None if local else access))
     return problems
 

@@ -4,12 +4,13 @@
 
 : "${program=}" "${keep=}" "${alert=}"
 
+PATH=$PATH:/usr/sbin:/sbin
 home=/var/lib/ha-report
 sudoers=/etc/sudoers.d/ha-report
 
 fail() {
     echo "$1" >&2
-    exit 1
+    exit 69  # REFUSED of installation.py
 }
 
 install_watch() {
@@ -24,11 +25,29 @@ install_watch() {
     # Nothing of the caller gets here but one line of standard input; sudo sets the environment.
     printf '#!/bin/sh\nexec "%s" watch gather --keep %s\n' "$program" "$keep" >"$home/gather" || exit
     chmod 755 "$home/alert" "$home/gather"
+    allow_gathering
+}
+
+# Lets hacluster start the gathering, and tries that.  The alert agent has no terminal; sudo-rs does not know requiretty,
+# so that is only mentioned where the call fails without.
+allow_gathering() {
     umask 227
-    {
-        echo "Defaults!$home/gather !requiretty"
-        echo "hacluster ALL=(root) NOPASSWD: $home/gather \"\""
-    } >"$sudoers.new" && mv -f "$sudoers.new" "$sudoers" || exit
+    rule="hacluster ALL=(root) NOPASSWD: $home/gather \"\""
+    allow "$rule" && refusal=$(try_gathering) && return
+    allow "Defaults!$home/gather !requiretty" "$rule" 2>/dev/null && refusal=$(try_gathering) && return
+    rm -f "$sudoers" "$sudoers.new"
+    fail "sudo does not let hacluster start the gathering: $(printf %s "${refusal-}" | tr '\n' ' ')"
+}
+
+# Makes the lines $@ our file of sudoers, unless visudo rejects them.  sudo passes over a name with a dot.
+allow() {
+    printf '%s\n' "$@" >"$sudoers.new" &&
+        { ! command -v visudo >/dev/null || visudo -c -f "$sudoers.new" >/dev/null; } &&
+        mv -f "$sudoers.new" "$sudoers"
+}
+
+try_gathering() {
+    (cd / && setsid su -s /bin/sh -c "$home/alert try" hacluster) </dev/null 2>&1
 }
 
 remove_watch() {

@@ -1,8 +1,6 @@
 """Which events of Pacemaker are failures, and which failures begin an incident."""
 
-import os
 import subprocess
-import time
 from pathlib import Path
 
 import pytest
@@ -27,6 +25,9 @@ PROBE = MONITOR | {"CRM_alert_interval": "0", "CRM_alert_target_rc": "7"}
         (MONITOR | {"CRM_alert_task": "start", "CRM_alert_rc": "1", "CRM_alert_interval": "0"}, "r_ip start on node01"),
         (PROBE | {"CRM_alert_rc": "0"}, None),
         (PROBE | {"CRM_alert_rc": "5"}, None),
+        (PROBE | {"CRM_alert_rc": "2", "CRM_alert_version": "2.1.10"}, None),
+        (PROBE | {"CRM_alert_rc": "2", "CRM_alert_version": "2.1.2-4.el8"}, "r_ip monitor on node01"),
+        (PROBE | {"CRM_alert_rc": "1", "CRM_alert_status": "7"}, None),
         (PROBE | {"CRM_alert_rc": "1"}, "r_ip monitor on node01"),
         ({"CRM_alert_kind": "node", "CRM_alert_node": "node02", "CRM_alert_desc": "lost"}, "node02 lost"),
         ({"CRM_alert_kind": "node", "CRM_alert_node": "node02", "CRM_alert_desc": "member"}, None),
@@ -35,21 +36,39 @@ PROBE = MONITOR | {"CRM_alert_interval": "0", "CRM_alert_target_rc": "7"}
         ({}, None),
     ],
 )
-def test_root_hears_of_failures_alone(event, failure, tmp_path):
-    """A script in sudo's place writes what it gets."""
-    (tmp_path / "sudo").write_text(
-        f'#!/bin/sh\n{{ echo "$*"; cat; }} >{tmp_path}/part; mv {tmp_path}/part {tmp_path}/heard\n'
-    )
-    (tmp_path / "sudo").chmod(0o755)
-    environment = {"PATH": f"{tmp_path}:{os.environ['PATH']}"} | event
-    subprocess.run(["sh", ALERT], check=True, env=environment)
-    heard = tmp_path / "heard"
-    deadline = time.monotonic() + 30
-    while failure and not heard.exists():  # the agent does not wait for it
-        assert time.monotonic() < deadline
-        time.sleep(0.02)
-    lines = heard.read_text().splitlines() if heard.exists() else None
-    assert lines == (["-n /var/lib/ha-report/gather", failure] if failure else None)
+def test_root_hears_of_failures_alone(event, failure, alert):
+    assert alert(event) == (["-n /var/lib/ha-report/gather", failure] if failure else [])
+
+
+@pytest.fixture
+def alert(tmp_path, env):
+    """Return a function that runs the agent to its end, and gives what the scripts in place of sudo and logger got."""
+
+    def run(event, **programs):
+        heard = tmp_path / "heard"
+        heard.touch()
+        usual = {"sudo": f'{{ echo "$*"; cat; }} >>{heard}', "logger": f'echo "$*" >>{heard}', "cibadmin": "exit 105"}
+        for name, text in (usual | {"sleep": ":"} | programs).items():
+            (tmp_path / name).write_text(f"#!/bin/sh\n{text}\n")
+            (tmp_path / name).chmod(0o755)
+        # The agent does not wait for what it starts; that keeps the pipe open.
+        command = ["sh", "-c", 'exec sh "$0" 4>&1', ALERT]
+        subprocess.run(
+            command, check=True, capture_output=True, env=env | {"PATH": f"{tmp_path}:{env['PATH']}"} | event
+        )
+        return heard.read_text().splitlines()
+
+    return run
+
+
+def test_a_node_that_was_shut_down_is_no_failure(alert):
+    lost = {"CRM_alert_kind": "node", "CRM_alert_node": "node02", "CRM_alert_desc": "lost"}
+    assert alert(lost, cibadmin="""case $* in *"'node02'][@expected='down'"*) ;; *) exit 105 ;; esac""") == []
+
+
+def test_the_syslog_says_why_sudo_refused(alert):
+    [line] = alert(MONITOR, sudo="echo 'sudo: a password is required' >&2; exit 1")
+    assert line.endswith("r_ip monitor on node01: no bundle was gathered: sudo: a password is required")
 
 
 def test_an_incident_begins_with_what_has_not_failed_before(tmp_path):

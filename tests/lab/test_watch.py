@@ -12,6 +12,8 @@ HOME = "/var/lib/ha-report"
 RESOURCE = ("primitive", "r_watched", "ocf:pacemaker:Dummy", "op", "monitor", "interval=2s", "timeout=10s")
 # The agent's state file is gone, as if the service had died.
 KILL = "rm -f /run/*r_watched* /run/resource-agents/*r_watched*"
+PLANT_LINK = """umask 077; echo 'kept from others' >/run/private
+runuser -u hacluster -- ln -s /run/private /var/log/pacemaker/x.log"""
 
 
 @pytest.fixture
@@ -52,12 +54,16 @@ def wait_for_bundle(lab, node, within_s=600):
 def test_a_failure_gives_one_bundle_and_off_leaves_nothing(watching):
     lab, before = watching
     assert bundles(lab, "node01") == ["Nothing has failed since it was switched on."]
+    lab("exec", "node01", "sh", "-c", PLANT_LINK)
     for _ in range(3):
         lab("exec", "node01", "sh", "-c", KILL)
         time.sleep(5)
     [bundle] = wait_for_bundle(lab, "node01")
     assert "r_watched" in lab("exec", "node01", "cat", f"{bundle}/index.html")
     assert f"the report is in {bundle}/index.html" in lab("exec", "node01", "cat", "/var/log/syslog")
+    assert lab("exec", "node01", "grep", "-rl", "kept from others", bundle, check=False) == ""
+    assert "/var/log/pacemaker/x.log" in lab("exec", "node01", "cat", f"{bundle}/manifest.json")
+    lab("exec", "node01", "rm", "/var/log/pacemaker/x.log", "/run/private")
     assert not bundles(lab, "node02")[0].startswith(HOME)
     lab("exec", "node01", "sh", "-c", KILL)
     time.sleep(5)
@@ -79,6 +85,47 @@ def test_it_is_not_switched_on_where_a_node_lacks_the_program(pair):
     assert "node02: ha-report is not installed" in done.stderr
     assert "alert" not in pair("exec", "node01", "cibadmin", "--query", "--scope", "configuration")
     assert pair.run_on("node01", "watch", "off").returncode == 0
+
+
+def test_sudo_is_tried_and_requiretty_is_named_only_where_it_is_set(pair):
+    """sudo-rs does not know that setting."""
+    ours, other = "/etc/sudoers.d/ha-report", "/etc/sudoers.d/other"
+    for node in NODES:
+        pair.install_on(node)
+    try:
+        pair("exec", "node02", "sh", "-c", f"echo 'Defaults requiretty' >{other}")
+        assert pair.run_on("node01", "watch", "on").returncode == 0
+        assert ["requiretty" in pair("exec", node, "cat", ours) for node in NODES] == [False, True]
+        pair("exec", "node02", "sh", "-c", f"echo 'hacluster ALL=(root) PASSWD: ALL' >{other}")
+        done = pair.run_on("node01", "watch", "on")
+        assert done.returncode == 1
+        assert "node02: sudo does not let hacluster start the gathering" in done.stderr
+    finally:
+        pair("exec", "node02", "rm", other)
+        pair.run_on("node01", "watch", "off")
+
+
+def test_a_shutdown_is_no_failure(pair, request):
+    lab = pair
+    for node in NODES:
+        lab.install_on(node)
+    assert lab.run_on("node01", "watch", "on").returncode == 0
+    request.addfinalizer(lambda: lab.run_on("node01", "watch", "off"))
+    stopped = lab("exec", "node01", "crmadmin", "--dc_lookup").split()[-1]  # nobody is DC when the others hear of it
+    [other] = set(NODES) - {stopped}
+    lab("cluster", stopped, "stop")
+    deadline = time.monotonic() + 120
+    while f"Node {stopped} state is now lost" not in lab("exec", other, "tail", "-n", "300", "/var/log/syslog"):
+        assert time.monotonic() < deadline
+        time.sleep(1)
+    time.sleep(2)
+    while lab("exec", other, "pgrep", "-f", f"{HOME}/alert", check=False):
+        assert time.monotonic() < deadline
+        time.sleep(1)
+    files = [lab("exec", node, "ls", HOME).split() for node in NODES]
+    lab("cluster", stopped, "start")
+    lab("wait", 60)
+    assert files == [["alert", "bundles", "gather"]] * 2
 
 
 def test_an_ordinary_user_is_refused(pair):
