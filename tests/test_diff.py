@@ -195,13 +195,30 @@ def test_the_worst_change_is_the_headline_and_in_the_other_direction_the_best(be
     assert directions["Versions"] == [None]
 
 
-def test_a_name_without_an_ending_gets_one_and_a_folder_gets_diff_html(tmp_path):
+def test_a_name_without_an_ending_is_written_with_and_without_and_a_folder_gets_diff_html(tmp_path):
     assert diff(DEMO, DEMO, "-o", tmp_path / "diff").exit_code == 0
-    assert [path.name for path in tmp_path.iterdir()] == ["diff.html"]
+    plain, page = sorted(tmp_path.iterdir())
+    assert (plain.name, page.name, plain.read_text()) == ("diff", "diff.html", page.read_text())
+    assert [(path.is_symlink(), path.stat().st_nlink) for path in (plain, page)] == [(False, 1)] * 2
     assert diff(DEMO, DEMO, "-o", tmp_path / "diff").exit_code == 1
     (tmp_path / "v1.2").mkdir()
     assert diff(DEMO, DEMO, "-o", tmp_path / "v1.2").exit_code == 0
     assert (tmp_path / "v1.2/diff.html").is_file()
+
+
+@pytest.mark.parametrize("known", ["changes", "changes.html"])
+def test_a_script_that_moves_away_the_name_that_it_knows_can_run_again(known, tmp_path):
+    for number in range(2):
+        done = diff(DEMO, DEMO, "-o", tmp_path / "changes")
+        assert done.exit_code == 0
+        (tmp_path / known).rename(tmp_path / f"run-{number}")
+    assert "is still the earlier page" in done.output
+
+
+def test_another_file_under_the_second_name_is_in_the_way(tmp_path):
+    (tmp_path / "changes.html").write_text("mine")
+    assert diff(DEMO, DEMO, "-o", tmp_path / "changes").exit_code == 1
+    assert [path.read_text() for path in tmp_path.iterdir()] == ["mine"]
 
 
 def test_a_file_without_an_ending_is_still_replaced(tmp_path):

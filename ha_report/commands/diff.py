@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import os
 import sys
+from contextlib import suppress
 from datetime import tzinfo
 from pathlib import Path
 
@@ -20,6 +22,8 @@ from reports.difference import text as difference_text
 from reports.difference.compare import Difference, compare
 from reports.difference.html import render
 
+TWIN = "<!-- This page was written under two names. -->\n"
+
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
 @click.argument("before")
@@ -27,7 +31,7 @@ from reports.difference.html import render
 @click.option("--format", "form", type=click.Choice(["text", "markdown", "json"]), default="text", show_default=True,
               help="Format of the output.")  # fmt: skip
 @click.option("-o", "--output", "dest", type=click.Path(path_type=Path), metavar="DEST",
-              help="Write an HTML page instead.  A name without an ending gets .html; in a folder the page is diff.html.")  # fmt: skip
+              help="Write an HTML page instead.  A name without an ending is also written with .html; in a folder the page is diff.html.")  # fmt: skip
 @options.timezone("as the files say, else yours")
 @options.redact
 @click.option("-Z", "--force", is_flag=True, help="Replace a page that is already there.")
@@ -40,17 +44,21 @@ def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | N
     \b
     ha-report diff monday.tar.xz tuesday.tar.xz
     ha-report diff monday.tar.xz tuesday.tar.xz --format markdown
-    ha-report diff monday.tar.xz tuesday.tar.xz -o changes          writes changes.html
+    ha-report diff monday.tar.xz tuesday.tar.xz -o changes          writes changes and changes.html
     """  # noqa: D301 - click wants the backspace itself
-    page = _page_at(dest) if dest else None
-    refuse_links(dest, page)
-    _refuse_what_is_in_the_way(page, force)
+    names = _names_of_page(dest) if dest else []
+    refuse_links(dest, *names)
+    pages = names if force else _free(names)
     difference, problems = _compared(before, after, zone, redact=redact)
-    if page is None:
-        click.echo(_told(difference, form), nl=False)
+    if pages:
+        text = render(difference) + (TWIN if len(names) > 1 else "")
+        for page in pages:
+            _write(page, text)
+        click.echo(f"Wrote {' and '.join(map(str, pages))}: {difference.headline}")
     else:
-        _write(page, difference)
-        click.echo(f"Wrote {page}: {difference.headline}")
+        click.echo(_told(difference, form), nl=False)
+    for kept in set(names) - set(pages):
+        click.echo(f"ha-report: {kept} is still the earlier page; -Z/--force replaces it.", err=True)
     exit_with_problems(problems)
 
 
@@ -77,23 +85,37 @@ def _told(difference: Difference, form: str) -> str:
     return "".join(f"{line}\n" for line in difference_text.lines(difference, colour=sys.stdout.isatty()))
 
 
-def _page_at(dest: Path) -> Path:
-    """Return the file of the page: diff.html in a folder, else DEST, with an ending that browsers know."""
+def _names_of_page(dest: Path) -> list[Path]:
+    """Return the files of the page: diff.html in a folder, else DEST, and also with an ending that browsers know."""
     if dest.is_dir():
-        return dest / "diff.html"
-    return dest if dest.is_file() or dest.suffix else dest.with_suffix(".html")
+        return [dest / "diff.html"]
+    return [dest] if dest.suffix else [dest, dest.with_suffix(".html")]
 
 
-def _refuse_what_is_in_the_way(page: Path | None, force: bool) -> None:
-    if page is not None and page.exists() and not force:
-        raise DestinationInTheWay(
-            f"{page} already exists.\nChoose another name with -o, or replace it with -Z/--force."
-        )
+def _free(names: list[Path]) -> list[Path]:
+    """Return the names that no file has; raises DestinationInTheWay.
+
+    A script that knows one of two names, and moves that file away, must not stumble over the other in its next run.
+    """
+    free = [name for name in names if not name.exists()]
+    for name in names:
+        if name not in free and not (free and _is_twin(name)):
+            raise DestinationInTheWay(
+                f"{name} already exists.\nChoose another name with -o, or replace it with -Z/--force."
+            )
+    return free
 
 
-def _write(page: Path, difference: Difference) -> None:
+def _is_twin(page: Path) -> bool:
+    with suppress(OSError):
+        if page.is_file():
+            with page.open("rb") as file:
+                file.seek(-len(TWIN), os.SEEK_END)
+                return file.read() == TWIN.encode()
+    return False
 
-    text = render(difference)
+
+def _write(page: Path, text: str) -> None:
     try:
         page.parent.mkdir(parents=True, exist_ok=True)
         write_whole(page, text)
