@@ -8,9 +8,6 @@ import os
 import signal
 import sys
 
-from ha_report.commands.main import main as commands
-from ha_report.commands.output_characters import replace_unknown_characters
-
 ROWS_BETWEEN_COLLECTIONS = (
     100_000  # with Python's 700, the garbage collector looks through a million rows again and again
 )
@@ -21,9 +18,21 @@ os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 
 def main() -> None:
     """Run the command that the user gave."""
+    try:
+        _run()
+    except KeyboardInterrupt:  # before click is there to say so, or after it
+        print("\nAborted!", file=sys.stderr)  # noqa: T201
+        sys.exit(1)
+
+
+def _run() -> None:
     gc.set_threshold(ROWS_BETWEEN_COLLECTIONS)
     atexit.register(gc.freeze)  # Python would look through them once more before it ends
     _end_on_signals_as_on_ctrl_c()
+    # Here, as Ctrl-C may come during the imports.
+    from ha_report.commands.main import main as commands  # noqa: PLC0415
+    from ha_report.commands.output_characters import replace_unknown_characters  # noqa: PLC0415
+
     if sys.stdout is None:  # closed by the caller; the next file to be opened would become standard output
         sys.stdout = open(os.devnull, "w", encoding="utf-8")  # noqa: PTH123, SIM115 - open to the end
     replace_unknown_characters()

@@ -23,3 +23,26 @@ def test_what_was_unpacked_goes_with_the_program(tmp_path, number):
         assert running.wait(300) == 1
         assert running.stderr.read().split() == ["Aborted!"]
     assert list(tmp_path.iterdir()) == []
+
+
+PRESSES_CTRL_C = """
+import signal, sys
+
+class Interrupts:
+    def find_spec(self, name, *_):
+        if name == MODULE:
+            signal.raise_signal(signal.SIGINT)
+
+sys.meta_path.insert(0, Interrupts())
+from ha_report.__main__ import main
+main()
+"""
+
+
+@pytest.mark.parametrize("module", ["click", "ha_report.commands.main", "ha_report.reading"])
+def test_ctrl_c_during_the_imports_gives_no_traceback(module):
+    program = PRESSES_CTRL_C.replace("MODULE", repr(module))
+    done = subprocess.run(
+        [sys.executable, "-c", program, "show", "-"], input="", capture_output=True, text=True, check=False
+    )
+    assert (done.returncode, done.stderr.split()) == (1, ["Aborted!"])
