@@ -19,9 +19,9 @@ from selenium.webdriver.common.by import By
 
 from tests.browser.conftest import found, media, opened, screen, seen
 from tests.browser.timelines import settled
+from tests.reports.schema import CLOSED
 
 pytestmark = pytest.mark.browser
-SCHEMA = json.loads((Path(__file__).parents[2] / "docs" / "report.schema.json").read_text())
 CATCH = "window.copied = []; navigator.clipboard.writeText = async (text) => window.copied.push(text)"
 PAPER = {"A4": (8.27, 11.69), "Letter": (8.5, 11)}
 
@@ -92,7 +92,7 @@ def test_the_json_that_the_page_gives_is_report_json(browser, pages, downloads, 
     opened(browser, pages[name])
     given = json.loads(downloaded(browser, downloads, "json", "report.json"))
     assert given == json.loads(file_next_to(pages[name], "report.json"))
-    jsonschema.Draft202012Validator(SCHEMA).validate(given)
+    jsonschema.Draft202012Validator(CLOSED).validate(given)
     assert [entry for entry in browser.get_log("browser") if "favicon" not in entry["message"]] == []
 
 

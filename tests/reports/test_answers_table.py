@@ -1,7 +1,6 @@
 """The page has a table of resources by nodes, each cell with its reasons."""
 
 import json
-from pathlib import Path
 
 import jsonschema
 import pytest
@@ -14,8 +13,8 @@ from reports.html.answers_table import FEW_RESOURCES
 from reports.html.page import render
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none
 from tests.reports.parsed_page import Page
+from tests.reports.schema import CLOSED
 
-SCHEMA = json.loads((Path(__file__).parents[2] / "docs" / "report.schema.json").read_text())
 CIB = Source("node01/cib.xml", 54)
 REASON = AnswerReason(
     "colocation",
@@ -83,7 +82,7 @@ def test_without_a_state_there_is_no_such_section():
 
 def test_json_has_an_entry_for_each_resource_and_node():
     document = json.loads(json_report.render(report(BANNED, RUNS)))
-    jsonschema.Draft202012Validator(SCHEMA).validate(document)
+    jsonschema.Draft202012Validator(CLOSED).validate(document)
     assert [(answer["resource"], answer["node"], answer["verdict"]) for answer in document["why"]] == [
         ("r_ip", "node01", "may not run"),
         ("r_ip", "node02", "may not run"),

@@ -1,5 +1,4 @@
 import json
-from pathlib import Path
 
 import jsonschema
 import pytest
@@ -7,8 +6,7 @@ import pytest
 from reports.build_report import build_report
 from reports.json_report import render
 from tests.reports.incidents import HOSTILE, NO_ROUTE, START, VERSION, hostile, incident, nic_none
-
-SCHEMA = json.loads((Path(__file__).parents[2] / "docs" / "report.schema.json").read_text())
+from tests.reports.schema import CLOSED, PUBLISHED
 
 
 @pytest.fixture
@@ -18,24 +16,30 @@ def document():
 
 
 def test_the_schema_is_one():
-    jsonschema.Draft202012Validator.check_schema(SCHEMA)
+    jsonschema.Draft202012Validator.check_schema(PUBLISHED)
 
 
 def test_every_report_is_as_the_schema_says(report):
-    jsonschema.Draft202012Validator(SCHEMA).validate(json.loads(render(report)))
+    jsonschema.Draft202012Validator(CLOSED).validate(json.loads(render(report)))
 
 
 @pytest.mark.parametrize(
     "broken",
     [
         {"schema": "ha-report/2"},
-        {"verdict": "one key more"},
         {"window": {"from": "yesterday", "to": None}},
         {"findings": [{"rule": "x"}]},
     ],
 )
 def test_the_schema_refuses_what_is_no_report(document, broken):
-    assert not jsonschema.Draft202012Validator(SCHEMA).is_valid(document | broken)
+    assert not jsonschema.Draft202012Validator(PUBLISHED).is_valid(document | broken)
+
+
+def test_the_schema_allows_the_fields_of_later_versions_everywhere(document):
+    later = document | {"new": 1, "findings": [finding | {"new": 1} for finding in document["findings"]]}
+    jsonschema.Draft202012Validator(PUBLISHED).validate(later)
+    assert not jsonschema.Draft202012Validator(CLOSED).is_valid(later)
+    assert '"additionalProperties": false' not in json.dumps(PUBLISHED)
 
 
 def test_the_keys_are_those_of_the_contract_in_its_order(document):
