@@ -118,7 +118,6 @@ locked:
 
 lock: $(TOOLS)
 	@echo '# All that development and CI use, with hashes, for Python 3.10 to 3.14.  Made anew by `make lock`.' >requirements-dev.txt
-	$(PIP) uv
 	$(BIN)/uv pip compile --universal --python-version 3.10 --extra dev --generate-hashes --no-emit-index-url --no-annotate \
 	    --no-header --quiet pyproject.toml >>requirements-dev.txt
 

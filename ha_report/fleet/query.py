@@ -90,7 +90,9 @@ def open_index(folder: Path, filters: Filters = NO_FILTERS, sql: str = "") -> It
     try:
         connection.execute("SET TimeZone = 'UTC'")
         for name, value in filters._asdict().items():
-            connection.execute(f"SET VARIABLE {name} = ?", [_naive(value)])
+            # DuckDB 1 takes a NULL without a type for a number.
+            kind = SQL_TYPES[datetime if name in ("since", "until") else str]
+            connection.execute(f"SET VARIABLE {name} = ?::{kind}", [_naive(value)])
         for table in tables_in(sql):
             _create_views(connection, folder, table)
         # DuckDB compares these paths with the patterns of `_select` as text.
@@ -110,8 +112,10 @@ def _create_views(connection: Any, folder: Path, table: str) -> None:
             view, condition = FILTERED[table]
             connection.execute(f"CREATE VIEW {view} AS SELECT * FROM {table} WHERE {condition}")  # noqa: S608 - of constants of this module
     except extra("duckdb").Error as problem:
+        said = str(problem).partition("\n")[0]
         raise UserError(
-            f"{folder / table} cannot be read: a file in it is damaged.\nMake the index anew, into another folder."
+            f"{folder / table} cannot be read. DuckDB {extra('duckdb').__version__} says: {said}\n"
+            "If a file in it is damaged, make the index anew, into another folder."
         ) from problem
 
 
