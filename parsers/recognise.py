@@ -68,7 +68,7 @@ _STATUS_ERROR = 2000  # characters; an output that consists of this error is sho
 
 TEXTS = (
     ContentRow("ip-addr", r"^\d+: [^\s:]+: <[A-Z][A-Z0-9_,-]*>", "2: eth0: <BROADCAST,UP,LOWER_UP> mtu 1500", (": <",)),
-    ContentRow("ifconfig", rf"^\S+ +(?:{'|'.join(OLD_HEADS)}):|^\S+: flags=\d+<", "eth0      Link encap:Ethernet  HWaddr 00:16:3E:39:91:00", (*(f" {head}:" for head in OLD_HEADS), ": flags=")),
+    ContentRow("ifconfig", rf"^\S+ +(?:{'|'.join(OLD_HEADS)}):|^\S+: flags=\d+<", "eth0      Link encap:Ethernet  HWaddr 52:54:00:1A:2B:00", (*(f" {head}:" for head in OLD_HEADS), ": flags=")),
     ContentRow("ip-neigh", r"^[0-9a-f.:]+ dev \S+ (?:lladdr \S+ )?(?:[A-Z]+|router [A-Z]+) *$", "192.168.100.102 dev eth0 lladdr 9a:0c:31:5b:1a:02 REACHABLE", (" dev ",)),
     ContentRow("ip-route", r"^(?:default|\d+\.\d+\.\d+\.\d+(?:/\d+)?) (?:via \S+ )?dev \S+", "192.168.100.0/24 dev eth0 proto kernel", ("dev ",)),
     ContentRow("ping", r"^PING \S+ .*bytes of data|icmp_(?:seq|req)=\d+ ttl=", "PING 192.168.0.1 (192.168.0.1) 56(84) bytes of data.", ("PING ", "icmp_")),

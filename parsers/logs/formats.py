@@ -147,9 +147,9 @@ FORMATS = (
         before="",
         stamp=_BSD,
         after=rf" \[(?P<pid>\d+)\] (?P<host>\S+) (?P<program>corosync) ?{_LEVEL} +(?P<message>\[.*)",
-        example="Mar 22 10:34:47 [1681] 15sp1-1 corosync notice  [TOTEM ] Initializing transport (UDP/IP Multicast).",
+        example="Nov 23 02:05:03 [840] node01 corosync notice  [TOTEM ] Initializing transport (UDP/IP Multicast).",
         expect={
-            "host": "15sp1-1",
+            "host": "node01",
             "program": "corosync",
             "level": "notice",
             "message": "[TOTEM ] Initializing transport (UDP/IP Multicast).",
@@ -161,9 +161,9 @@ FORMATS = (
         before="",
         stamp="",
         after=rf"\s*\[(?P<pid>\d+)\] (?P<host>\S+) (?P<program>corosync) ?{_LEVEL} +(?P<message>\[.*)",
-        example="[1681] 15sp1-1 corosyncwarning [MAIN  ] Totem is unable to form a cluster",
+        example="[840] node01 corosyncwarning [MAIN  ] Totem is unable to form a cluster",
         expect={
-            "host": "15sp1-1",
+            "host": "node01",
             "program": "corosync",
             "level": "warning",
             "message": "[MAIN  ] Totem is unable to form a cluster",
@@ -175,7 +175,7 @@ FORMATS = (
         before="",
         stamp=_BSD,
         after=r" (?P<program>corosync|openais) (?P<message>\[.*)",
-        example="Jan 21 04:36:02 corosync [TOTEM ] Invalid packet data",
+        example="Nov 23 02:05:03 corosync [TOTEM ] Invalid packet data",
         expect={"host": None, "program": "corosync", "message": "[TOTEM ] Invalid packet data"},
     ),
     LineFormat(
@@ -249,20 +249,20 @@ FORMATS = (
         before=r"<\d{1,3}>1 ",
         stamp=_ISO,
         after=rf"{_ZONE} (?P<host>\S+) (?P<program>\S+) (?P<pid>\S+) \S+ (?:-|\[.*?\]) ?(?:\s*{_LEVEL}\s*:)?(?P<message>.*)",
-        example="<29>1 2019-03-22T10:34:49.316884+08:00 15sp1-1 pacemaker-controld 1773 - -  warning: Quorum lost",
-        expect={"host": "15sp1-1", "program": "pacemaker-controld", "level": "warning", "message": "Quorum lost"},
+        example="<29>1 2026-11-23T02:05:04.250118+08:00 node01 pacemaker-controld 912 - -  warning: Quorum lost",
+        expect={"host": "node01", "program": "pacemaker-controld", "level": "warning", "message": "Quorum lost"},
     ),
     LineFormat(
         name="syslog-iso",
         before="",
         stamp=_ISO,
         after=rf"{_ZONE} (?P<host>[^\s:]+) {_TAG}",
-        example="2019-03-22T10:57:27.930481+08:00 15sp1-1 pacemaker-controld[1740]:  notice: Peer 15sp1-2 was terminated",
+        example="2026-11-23T02:07:12.604217+08:00 node01 pacemaker-controld[912]:  notice: Peer node02 was terminated",
         expect={
-            "host": "15sp1-1",
+            "host": "node01",
             "program": "pacemaker-controld",
             "level": "notice",
-            "message": "Peer 15sp1-2 was terminated",
+            "message": "Peer node02 was terminated",
         },
     ),
     LineFormat(
@@ -270,8 +270,8 @@ FORMATS = (
         before=r"[^\W\d_]{1,4}\.? ",  # the day of the week, in the locale of who asked
         stamp=_ISO,
         after=rf" (?P<zone>[A-Z]{{3,5}}|[+-]\d\d(?:\d\d)?) (?P<host>[^\s:]+) {_TAG}",
-        example="Fri 2019-03-22 10:34:47 UTC 15sp1-1 corosync[1681]:   [QUORUM] Members[1]: 168430097",
-        expect={"host": "15sp1-1", "program": "corosync", "level": None, "message": "[QUORUM] Members[1]: 168430097"},
+        example="Mon 2026-11-23 02:05:03 UTC node01 corosync[840]:   [QUORUM] Members[1]: 1",
+        expect={"host": "node01", "program": "corosync", "level": None, "message": "[QUORUM] Members[1]: 1"},
     ),
     LineFormat(
         name="qdevice",  # what corosync-qdevice and corosync-qnetd print when they run in the foreground

@@ -252,7 +252,7 @@ def name_format(log: ParsedLog) -> None:
 
 
 def _split_at_host(event: EventFields, host: str) -> EventFields:
-    """Split "15sp1-2-mysql" after the host's name: the dashes do not show where a node's name ends."""
+    """Split "db-2-mysql" after the host's name: the dashes do not show where a node's name ends."""
     name = f"{event.node}-{event.resource}"
     if name.startswith(f"{host}-"):
         return event._replace(node=host, resource=name[len(host) + 1 :])

@@ -49,8 +49,8 @@ PACKAGES = (
     Row(
         # crmsh cuts a Debian version at its colon ("resource-agents 1 - amd64"), so a single digit is not a version.
         rf"{_NAME} (?!\d+ - ){_VERSION} - .*",
-        "cluster-glue 1.0.12+v1.git.1534346580.be86a9f2-178.7 - network x86_64",
-        ("cluster-glue", "1.0.12+v1.git.1534346580.be86a9f2-178.7"),
+        "cluster-glue 1.0.12+v1.git.1600000000.0a1b2c3d-3.1 - network x86_64",
+        ("cluster-glue", "1.0.12+v1.git.1600000000.0a1b2c3d-3.1"),
     ),
     Row(
         rf"{_NAME} {_VERSION} (?:{_ARCHITECTURES})",

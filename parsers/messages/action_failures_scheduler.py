@@ -35,8 +35,8 @@ PATTERNS = (
         era="1.1.18 - 2.0.2",
         anchor="Processing failed ",
         regex=rf"Processing failed (?!op )(?P<operation>[a-z_]+) of (?P<resource>{NAME}) on (?P<node>\S+): (?P<rc_text>[^|]*[^|\s])\s*(?:\| rc=(?P<rc>-?\d+)|\]|$)",
-        example="unpack_rsc_op_failure: Processing failed start of mysql on 15sp1-2: not installed | rc=5",
-        expect={"operation": "start", "resource": "mysql", "node": "15sp1-2", "rc_text": "not installed", "rc": "5"},
+        example="unpack_rsc_op_failure: Processing failed start of mysql on node02: not installed | rc=5",
+        expect={"operation": "start", "resource": "mysql", "node": "node02", "rc_text": "not installed", "rc": "5"},
     ),
     Pattern(
         kind="operation-failed",

@@ -28,8 +28,8 @@ PATTERNS = (
         era="1.1.8 - 3.0",
         anchor="rsc:",
         regex=rf"^\W*(?:\w+:\s+)?executing - rsc: ?(?P<resource>{NAME}) action:(?P<operation>[a-z_]+) call_id:(?P<call>\d+)",
-        example="executing - rsc:mysql action:start call_id:46",
-        expect={"resource": "mysql", "operation": "start", "call": "46"},
+        example="executing - rsc:mysql action:start call_id:18",
+        expect={"resource": "mysql", "operation": "start", "call": "18"},
     ),
     Pattern(
         kind="operation-ended",
@@ -46,8 +46,8 @@ PATTERNS = (
         anchor="rsc:",
         regex=rf"finished - rsc: ?(?P<resource>{NAME}) action:(?P<operation>[a-z_]+) call_id:(?P<call>\d+)\s+(?:pid:(?P<value>\w+) )?"
         r"exit-code:(?P<rc>\d+)(?: exec-time:(?P<exec_ms>\d+)ms)?",
-        example="finished - rsc:mysql action:start call_id:46 pid:2224 exit-code:5 exec-time:35ms queue-time:0ms",
-        expect={"resource": "mysql", "operation": "start", "call": "46", "value": "2224", "rc": "5", "exec_ms": "35"},
+        example="finished - rsc:mysql action:start call_id:18 pid:3107 exit-code:5 exec-time:35ms queue-time:0ms",
+        expect={"resource": "mysql", "operation": "start", "call": "18", "value": "3107", "rc": "5", "exec_ms": "35"},
     ),
     Pattern(
         kind="operation-ended",
@@ -55,12 +55,12 @@ PATTERNS = (
         anchor=" exited with status",
         regex=rf"(?P<resource>{NAME}) (?P<operation>[a-z_]+) \(call (?P<call>\d+)(?:, PID (?P<value>\d+))?\) exited with status (?P<rc>\d+)"
         r"(?: \((?P<reason>(?!execution time).*?)\))? \(execution time (?P<exec>[\d.]+(?:ms|s|m|h)?)",
-        example="RSC_SAP_ASCS00 start (call 78, PID 16393) exited with status 7 (execution time 23.488s)",
+        example="r_sap start (call 21, PID 4120) exited with status 7 (execution time 23.488s)",
         expect={
-            "resource": "RSC_SAP_ASCS00",
+            "resource": "r_sap",
             "operation": "start",
-            "call": "78",
-            "value": "16393",
+            "call": "21",
+            "value": "4120",
             "rc": "7",
             "exec": "23.488s",
         },

@@ -256,8 +256,8 @@ PATTERNS = (
         era="corosync 1.4 - 2 (udpu)",
         anchor="[TOTEM",
         regex=r"adding new UDPU member \{(?P<value>[^}]+)\}",
-        example="[TOTEM ] adding new UDPU member {192.168.122.189}",
-        expect={"value": "192.168.122.189"},
+        example="[TOTEM ] adding new UDPU member {192.168.100.102}",
+        expect={"value": "192.168.100.102"},
     ),
     Pattern(
         kind="setup-limit",

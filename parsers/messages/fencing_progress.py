@@ -22,8 +22,8 @@ PATTERNS = (
         era="1.1.8 - 1.1.14, fencer",
         anchor="Initiating ",
         regex=r"Initiating remote operation (?P<operation>\w+) for (?P<node>[^\s:]+):",
-        example="initiate_remote_stonith_op: Initiating remote operation reboot for sl01: 9b1fe415-c935-4acf-bb43-6ffd9183e5f8 (0)",
-        expect={"operation": "reboot", "node": "sl01"},
+        example="initiate_remote_stonith_op: Initiating remote operation reboot for node02: 5c07e1ab-2f64-4d19-8a30-b7e4c1d09f52 (0)",
+        expect={"operation": "reboot", "node": "node02"},
     ),
     Pattern(
         kind="fencing-requested",

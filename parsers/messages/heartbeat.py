@@ -22,8 +22,8 @@ PATTERNS = (
         era="Heartbeat",
         anchor="is dead",
         regex=r"node (?P<reason>\d+\.\d+\.\d+\.\d+): is (?P<value>dead)",
-        example="node 192.168.3.254: is dead",
-        expect={"reason": "192.168.3.254", "value": "dead"},
+        example="node 192.168.100.254: is dead",
+        expect={"reason": "192.168.100.254", "value": "dead"},
     ),
     Pattern(
         kind="node-state",
@@ -38,8 +38,8 @@ PATTERNS = (
         era="Heartbeat, status",
         anchor="Status update",
         regex=r"Status update for node (?P<reason>[^\s:]+): status (?P<value>ping)",
-        example="Status update for node 192.168.3.254: status ping",
-        expect={"reason": "192.168.3.254", "value": "ping"},
+        example="Status update for node 192.168.100.254: status ping",
+        expect={"reason": "192.168.100.254", "value": "ping"},
     ),
     Pattern(
         kind="node-state",
@@ -110,8 +110,8 @@ PATTERNS = (
         era="Heartbeat, cluster-glue",
         anchor="Dispatch function",
         regex=r"Dispatch function for (?P<reason>.+?) (?:was delayed|took too long to execute:) (?P<value>\d+) ms",
-        example="Gmain_timeout_dispatch: Dispatch function for send local status was delayed 1410 ms (> 1010 ms) before being called (GSource: 0x8411430)",
-        expect={"reason": "send local status", "value": "1410"},
+        example="Gmain_timeout_dispatch: Dispatch function for send local status was delayed 1730 ms (> 1010 ms) before being called (GSource: 0x9a2c010)",
+        expect={"reason": "send local status", "value": "1730"},
     ),
     Pattern(
         kind="process-paused",
@@ -142,7 +142,7 @@ PATTERNS = (
         era="Heartbeat",
         anchor="hutdown",
         regex=r"Heartbeat shutdown in progress",
-        example="Heartbeat shutdown in progress. (14341)",
+        example="Heartbeat shutdown in progress. (2210)",
     ),
     Pattern(
         kind="stack-stopped",

@@ -134,7 +134,7 @@ PATTERNS = (
         era="Linux, mii",
         anchor=": link ",
         regex=r"(?P<reason>[\w.@-]+): link (?P<value>up|down)\b",
-        example="8139cp 0000:00:03.0 eth0: link up, 100Mbps, full-duplex, lpa 0x05E1",
+        example="8139cp 0000:00:07.0 eth0: link up, 100Mbps, full-duplex, lpa 0x05E1",
         expect={"reason": "eth0", "value": "up"},
     ),
     Pattern(
@@ -174,8 +174,8 @@ PATTERNS = (
         era="Linux, e1000e",
         anchor="Detected Hardware Unit Hang",
         regex=r"(?P<reason>[\w.@-]+): (?P<value>Detected Hardware Unit Hang)",
-        example="e1000e 0000:00:1f.6 nic0: Detected Hardware Unit Hang:",
-        expect={"reason": "nic0", "value": "Detected Hardware Unit Hang"},
+        example="e1000e 0000:00:19.0 eth1: Detected Hardware Unit Hang:",
+        expect={"reason": "eth1", "value": "Detected Hardware Unit Hang"},
     ),
     Pattern(
         kind="nic-link",
@@ -246,8 +246,8 @@ PATTERNS = (
         era="sbd",
         anchor="Received command",
         regex=r"Received command (?P<operation>\w+) from (?P<value>\S+)",
-        example="servant: Received command reset from 15sp1-1 on disk /dev/sdb1",
-        expect={"operation": "reset", "value": "15sp1-1"},
+        example="servant: Received command reset from node01 on disk /dev/sdb1",
+        expect={"operation": "reset", "value": "node01"},
     ),
     Pattern(
         kind="sbd-health",
@@ -262,8 +262,8 @@ PATTERNS = (
         era="dlm_controld",
         anchor="fence request ",
         regex=r"fence request (?P<value>\d+) pid (?P<pid>\d+)",
-        example="82908 fence request 1 pid 6631 nodedown time 1501820524 fence_all dlm_stonith",
-        expect={"value": "1", "pid": "6631"},
+        example="412 fence request 1 pid 3310 nodedown time 1795399503 fence_all dlm_stonith",
+        expect={"value": "1", "pid": "3310"},
     ),
     Pattern(
         kind="log-lost",

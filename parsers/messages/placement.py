@@ -85,8 +85,8 @@ PATTERNS = (
         era="1.0 - 2.0.2",
         anchor="active on ",
         regex=rf"Operation (?P<reason>\S+) found resource (?P<resource>{NAME}) active (?P<status>in master mode )?on (?P<node>\S+)",
-        example="Operation monitor found resource d1 active on 15sp1-1",
-        expect={"reason": "monitor", "resource": "d1", "node": "15sp1-1"},
+        example="Operation monitor found resource r_ip active on node01",
+        expect={"reason": "monitor", "resource": "r_ip", "node": "node01"},
     ),
     Pattern(
         kind="probe-found",

@@ -21,8 +21,8 @@ PATTERNS = (
         era="1.1.18 - 2.1.1",
         anchor=" * ",
         regex=rf"^\W*(?:\w+:\s+)?\* (?P<operation>Start|Stop|Restart|Recover|Move|Migrate|Promote|Demote|Reload)\s+(?P<resource>{NAME})\s+\(\s{{0,80}}(?!\s)(?P<value>.*?)\s{{0,80}}\)(?:\s+(?:due to )?(?P<reason>\S.*\S))?\s*$",
-        example=" * Stop       stonith-sbd     ( 15sp1-2 )   due to node availability",
-        expect={"operation": "Stop", "resource": "stonith-sbd", "value": "15sp1-2", "reason": "node availability"},
+        example=" * Stop       st_sbd     ( node02 )   due to node availability",
+        expect={"operation": "Stop", "resource": "st_sbd", "value": "node02", "reason": "node availability"},
     ),
     Pattern(
         kind="action-planned",

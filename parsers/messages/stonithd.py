@@ -59,8 +59,8 @@ PATTERNS = (
         era="1.1.14 - 2.0.5, external plugins",
         anchor="[ failed: ",
         regex=r"^\W*(?:\w+:\s+)?(?P<value>[\w.-]+)(?::|\[)(?P<pid>\d+)\]?(?::| stderr:| error output)? \[ failed: (?P<node>\S+) (?P<rc>\d+) \]",
-        example="prmStonith1-1:19904 [ failed: pm01 5 ]",
-        expect={"value": "prmStonith1-1", "pid": "19904", "node": "pm01", "rc": "5"},
+        example="st_ipmi:3310 [ failed: node01 5 ]",
+        expect={"value": "st_ipmi", "pid": "3310", "node": "node01", "rc": "5"},
     ),
     Pattern(
         kind="setup-no-fencing",

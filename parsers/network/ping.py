@@ -1,8 +1,8 @@
 """Reads ping's output or parts of it: which replies arrived, which are missing, and which were late.
 
     PING 192.168.200.200 (192.168.200.200) 56(84) bytes of data.
-    64 bytes from 192.168.200.200: icmp_seq=15 ttl=64 time=0.169 ms
-    64 bytes from 192.168.200.200: icmp_seq=17 ttl=64 time=3.22 ms
+    64 bytes from 192.168.200.200: icmp_seq=15 ttl=64 time=0.163 ms
+    64 bytes from 192.168.200.200: icmp_seq=17 ttl=64 time=2.87 ms
     20 packets transmitted, 19 received, 5% packet loss, time 19022ms
 
 If a number is missing between two adjacent lines, that ping got no reply.  If other text stands between them, lines may

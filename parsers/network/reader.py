@@ -5,9 +5,9 @@ So files with several outputs (sysstats.txt of hb_report) can be read, too.
 
     2: eth0@if6: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue state UP      ip addr
         inet 192.168.200.50/24 brd 192.168.200.255 scope global secondary eth1:vip
-    2: eth0    inet 192.168.28.121/24 scope global eth0\       valid_lft forever        ip -o addr
-    eth0      Link encap:Ethernet  HWaddr 00:16:3E:39:91:00                             ifconfig until 2012
-     inet addr:192.168.28.121  Bcast:192.168.28.255  Mask:255.255.255.0
+    2: eth0    inet 192.168.28.101/24 scope global eth0\       valid_lft forever        ip -o addr
+    eth0      Link encap:Ethernet  HWaddr 52:54:00:1A:2B:00                             ifconfig until 2012
+     inet addr:192.168.28.101  Bcast:192.168.28.255  Mask:255.255.255.0
     eth0: flags=4163<UP,BROADCAST,RUNNING,MULTICAST>  mtu 1500                          ifconfig since then
 
 Facts of several programs about the same interface or address are merged.  Sources: iproute2's ip/ipaddress.c, iproute.c,

@@ -5,10 +5,10 @@ import pytest
 from tests.rules.incidents import diagnosed
 
 AT = "2026-11-23T02:45:01+00:00 alpha"
-LEFT = f"{AT} corosync[1866]:   [TOTEM ] A new membership (2.2ca) was formed. Members left: 1 3"
-FAILED = f"{AT} corosync[1866]:   [TOTEM ] Failed to receive the leave message. failed: 1 3"
+LEFT = f"{AT} corosync[840]:   [TOTEM ] A new membership (2.1f) was formed. Members left: 1 3"
+FAILED = f"{AT} corosync[840]:   [TOTEM ] Failed to receive the leave message. failed: 1 3"
 NO_QUORUM = (
-    f"{AT} corosync[1866]:   [QUORUM] This node is within the non-primary component and will NOT provide any services."
+    f"{AT} corosync[840]:   [QUORUM] This node is within the non-primary component and will NOT provide any services."
 )
 HUNG = "2026-11-23T02:44:51+00:00 alpha kernel: e1000e 0000:00:1f.6 nic0: Detected Hardware Unit Hang:"
 

@@ -46,7 +46,7 @@ DAEMON_SYMPTOMS = (
         ),
         verify=_MEMBERS,
         versions="corosync 2 to 3",
-        example="Jan 21 04:36:02 corosync [TOTEM ] Incoming packet has different crypto type. Rejecting",
+        example="Nov 23 02:05:03 corosync [TOTEM ] Incoming packet has different crypto type. Rejecting",
         lasting=True,
         down=NODE_DOWN,
     ),

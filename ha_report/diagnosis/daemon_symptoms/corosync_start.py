@@ -46,7 +46,7 @@ DAEMON_SYMPTOMS = (
         ),
         verify=_MEMBERS,
         versions="corosync 1 to 3",
-        example="Mar 22 10:34:47 node01 corosync[1681]:   [MAIN  ] parse error in config: No interfaces defined",
+        example="Nov 23 02:05:03 node01 corosync[840]:   [MAIN  ] parse error in config: No interfaces defined",
     ),
     DaemonSymptom(
         id="corosync-name-not-resolved",
@@ -66,7 +66,7 @@ DAEMON_SYMPTOMS = (
         ),
         verify=_MEMBERS,
         versions="corosync 2 to 3",
-        example="Mar 22 10:34:47 node01 corosync[1681]:   [TOTEM ] totemip_parse: IPv4 address of node02 not resolvable",
+        example="Nov 23 02:05:03 node01 corosync[840]:   [TOTEM ] totemip_parse: IPv4 address of node02 not resolvable",
     ),
     DaemonSymptom(
         id="corosync-loopback",

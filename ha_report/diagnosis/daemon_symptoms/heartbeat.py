@@ -30,7 +30,7 @@ DAEMON_SYMPTOMS = (
         ),
         verify=_RUNS,
         versions="Heartbeat 2.1 to 3.0",
-        example="heartbeat[3264]: 2008/12/01_16:55:21 EMERG: Rebooting system.  Reason: /usr/lib/heartbeat/crmd",
+        example="heartbeat[2210]: 2011/11/23_02:05:03 EMERG: Rebooting system.  Reason: /usr/lib/heartbeat/crmd",
         down=NODE_DOWN,
         confidence=OPEN_CAUSE,
     ),

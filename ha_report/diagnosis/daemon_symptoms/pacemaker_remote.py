@@ -25,7 +25,7 @@ DAEMON_SYMPTOMS = (
         ),
         verify=_ONLINE,
         versions="Pacemaker 1.1.9 to 3.0",
-        example="Feb 26 19:16:12 compute-0 pacemaker-remoted[2412]:  warning: Could not read Pacemaker Remote key from default location"
+        example="Nov 23 02:05:03 remote01 pacemaker-remoted[731]:  warning: Could not read Pacemaker Remote key from default location"
         " /etc/pacemaker/authkey: No such file or directory",
         down=NODE_DOWN,
     ),
@@ -44,7 +44,7 @@ DAEMON_SYMPTOMS = (
         ),
         verify=_ONLINE,
         versions="Pacemaker 1.1.9 to 3.0",
-        example="Feb 26 19:16:12 compute-0 pacemaker-remoted[2412]:    error: Failed to create TLS server on port 3121: shutting down and inhibiting respawn",
+        example="Nov 23 02:05:03 remote01 pacemaker-remoted[731]:    error: Failed to create TLS server on port 3121: shutting down and inhibiting respawn",
         confidence=OPEN_CAUSE,
         follows=("remote-key-unreadable",),
     ),
@@ -66,7 +66,7 @@ DAEMON_SYMPTOMS = (
         ),
         verify=_ONLINE,
         versions="Pacemaker 1.1.9 to 3.0",
-        example="Feb 26 19:16:12 compute-0 pacemaker-remoted[2412]:  error: TLS handshake with remote client failed: An illegal parameter has been received.",
+        example="Nov 23 02:05:03 remote01 pacemaker-remoted[731]:  error: TLS handshake with remote client failed: An illegal parameter has been received.",
         down=NODE_DOWN,
         confidence="likely",
         follows=("remote-key-unreadable",),

@@ -140,6 +140,6 @@ RULES = (
             "messages of corosync, Pacemaker's daemons, sbd, the quorum device, booth and Heartbeat that name the reason",
             "whether the cluster started again on that node afterwards",
         ),
-        example="Mar 22 10:34:47 node01 corosync[1681]:   [MAIN  ] parse error in config: No interfaces defined",
+        example="Nov 23 02:05:03 node01 corosync[840]:   [MAIN  ] parse error in config: No interfaces defined",
     ),
 )

@@ -194,7 +194,7 @@ RULES = (
             "whether it was started again",
             "that no partition of the cluster had just ended",
         ),
-        example="Mar 22 11:02:21 15sp1-1 pacemakerd          [1742] (pcmk_child_exit) \twarning: pacemaker-controld[1749] terminated"
+        example="Nov 23 02:09:40 node01 pacemakerd          [905] (pcmk_child_exit) \twarning: pacemaker-controld[912] terminated"
         " with signal 9 (core=0)",
         repeats=True,
     ),

@@ -284,6 +284,6 @@ RULES = (
             "that the cluster started it there and did not stop it before",
             "lines of the OOM killer, of systemd, or of a crash in the same half minute",
         ),
-        example="Apr 24 06:19:55 pm01 crmd[16352]:  notice: Result of monitor operation for prmPg on pm01: 7 (not running)",
+        example="Nov 23 02:01:35 node01 crmd[912]:  notice: Result of monitor operation for r_db on node01: 7 (not running)",
     ),
 )

@@ -95,7 +95,7 @@ RULES = (
         id="unexplained",
         find=unexplained,
         looks_at=("every failed operation that no other rule explains",),
-        example="res_IPaddr2_1_start_0 (node=minky0, call=93, rc=1, status=complete): unknown error",
+        example="res_IPaddr2_web_start_0 (node=node01, call=14, rc=1, status=complete): unknown error",
         last_resort=True,
     ),
 )

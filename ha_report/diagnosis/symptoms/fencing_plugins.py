@@ -125,7 +125,7 @@ SYMPTOMS = (
         ),
         verify=(fence_devices.SBD_HEADER,),
         versions="sbd, all",
-        example="Nov 23 02:07:18 node02 sbd[1681]: warning: inquisitor_child: Servant /dev/disk/by-id/sbd is outdated (age: 6)",
+        example="Nov 23 02:07:18 node02 sbd[840]: warning: inquisitor_child: Servant /dev/disk/by-id/sbd is outdated (age: 6)",
         proof="likely",
     ),
 )

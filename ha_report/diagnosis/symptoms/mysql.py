@@ -32,7 +32,7 @@ SYMPTOMS = (
         remedy=("Install it on {nodes}, or set the path that it has:", want(set_parameter, "binary", "PATH")),
         verify=("This must print a path:", system.PROGRAM),
         versions="all; as an exit reason from resource-agents 3.9.6 on",
-        example="Mar  4 18:49:12 15sp1-1 mysql(mysql)[2224]: ERROR: Setup problem: couldn't find command: /usr/bin/safe_mysqld",
+        example="Nov 23 02:01:35 node01 mysql(r_db)[3107]: ERROR: Setup problem: couldn't find command: /usr/bin/safe_mysqld",
     ),
     Symptom(
         id="mysql-no-config",

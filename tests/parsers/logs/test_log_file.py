@@ -68,10 +68,10 @@ def test_an_agents_error_names_its_resource(read):
 
 def test_a_node_name_with_dashes_is_told_from_the_resource_by_the_host(read):
     reading = read(
-        "Mar 22 10:56:19 15sp1-2 pacemaker-controld  [1740] (process_lrm_event) \tnotice: "
-        r"15sp1-2-mysql_start_0:46 [ ocf-exit-reason:Setup problem\n ]" + "\n"
+        "Nov 23 02:01:35 db-2 pacemaker-controld  [912] (process_lrm_event) \tnotice: "
+        r"db-2-mysql_start_0:18 [ ocf-exit-reason:Setup problem\n ]" + "\n"
     )
-    assert [(event.node, event.resource, event.call) for event in reading.events] == [("15sp1-2", "mysql", 46)]
+    assert [(event.node, event.resource, event.call) for event in reading.events] == [("db-2", "mysql", 18)]
 
 
 def test_a_monitor_that_answers_as_asked_is_no_failure(read):

@@ -124,7 +124,7 @@ WORDINGS = [
     ("Result of start operation for r_app on node02: pending | CIB update 20; call=13 key=r_app_start_0", "start", None),
     ("LRM operation p_state:1_notify_0 (call=7, rc=0, cib-update=14, confirmed=true) ok", "notify", None),
     ("Operation r_vm_migrate_to_0: unknown error (node=node01, call=9, rc=1, cib-update=30, confirmed=true)", "migrate_to", 1),
-    ("Operation p_drbd_r0_notify_0: ok (node=sl02, call=103, rc=0, cib-update=0, confirmed=true)", "notify", None),
+    ("Operation r_drbd_notify_0: ok (node=node02, call=31, rc=0, cib-update=0, confirmed=true)", "notify", None),
     ("Result of monitor operation for r_ip on node01: 7 (not running) | call=11 key=r_ip_monitor_5000 confirmed=false cib-update=43", "monitor", 7),
     ("Result of migrate_to operation for r_vm on node01: Error occurred (cannot connect to destination host) | graph action confirmed; call=9 key=r_vm_migrate_to_0 rc=1", "migrate_to", 1),
 ]  # fmt: skip
@@ -140,7 +140,7 @@ def test_every_wording_of_a_result_is_one(message, operation, rc):
 
 
 OTHER_WORDINGS = [
-    ("remote_op_done: Operation reboot of sl01 by sl02 for crmd.1232@sl02.9b1fe415: OK", "fencing-result"),
+    ("remote_op_done: Operation reboot of node01 by node02 for crmd.912@node02.5c07e1ab: OK", "fencing-result"),
     ("Operation 'reboot' targeting node02 on <no-one> for crmd.95@node01.4208a48e: No route to host", "fencing-result"),
     ("Peer node02 was not terminated (reboot) by <anyone> for node01: No route to host (ref=4f8c) by client crmd.97", "fencing-result"),
     ("Operation 'reboot' [263] (call 3 from crmd.95) for host 'node02' with device 'st_halab' returned: -201 (Generic Pacemaker error)", "fencing-device-result"),
@@ -152,12 +152,12 @@ OTHER_WORDINGS = [
     ("st_halab is not eligible to fence (reboot) node02: static-list", "fence-eligible"),
     ("Too many failures (10) to fence node02, giving up", "fencing-given-up"),
     ("Actions: Promote    p_state:0     ( Unpromoted -> Promoted node02 )", "action-planned"),
-    (" * Start      d1      ( 15sp1-1 )   due to unrunnable mysql start (blocked)", "action-planned"),
+    (" * Start      r_ip      ( node01 )   due to unrunnable mysql start (blocked)", "action-planned"),
     ("LogActions: Recover r_ip#011(Started node01)", "action-planned"),
-    ("Leave   d1\t(Started 15sp1-1)", "action-left"),
+    ("Leave   r_ip\t(Started node01)", "action-left"),
     ("Transition -1 aborted: Peer Cancelled | source=do_te_invoke:129 complete=true", "transition-aborted"),
     ("abort_transition_graph: Transition aborted by status-176250126-ib0_up, ib0_up=0: Transient attribute change (modify cib=0.202.840, source=te_update_diff:389)", "transition-aborted"),
-    ("Setting fail-count-mysql#start_0[15sp1-2]: INFINITY -> (null) from 15sp1-2", "fail-count"),
+    ("Setting fail-count-mysql#start_0[node02]: INFINITY -> (null) from node02", "fail-count"),
     ("Setting pingd[node01] in instance_attributes: 100 -> 0 | from node01 with 5s write delay", "attribute-changed"),
     ("FSA: Input I_ERROR from lrm_connection_destroy() received in state S_NOT_DC", "controller-input"),
     ("Connecting to cluster infrastructure: classic openais (with plugin)", "stack-detected"),

@@ -14,11 +14,11 @@ def at(line):
 
 SEED = """\
 <省略>
-64 bytes from 192.168.200.200: icmp_seq=14 ttl=64 time=0.159 ms
-64 bytes from 192.168.200.200: icmp_seq=15 ttl=64 time=0.169 ms
-64 bytes from 192.168.200.200: icmp_seq=17 ttl=64 time=3.22 ms
-64 bytes from 192.168.200.200: icmp_seq=18 ttl=64 time=0.226 ms
-64 bytes from 192.168.200.200: icmp_seq=19 ttl=64 time=0.177 ms
+64 bytes from 192.168.200.200: icmp_seq=14 ttl=64 time=0.151 ms
+64 bytes from 192.168.200.200: icmp_seq=15 ttl=64 time=0.163 ms
+64 bytes from 192.168.200.200: icmp_seq=17 ttl=64 time=2.87 ms
+64 bytes from 192.168.200.200: icmp_seq=18 ttl=64 time=0.214 ms
+64 bytes from 192.168.200.200: icmp_seq=19 ttl=64 time=0.171 ms
 <省略>
 """
 
@@ -31,7 +31,7 @@ def the_ping(text):
 def test_a_lost_ping_and_a_late_one_are_told_of_a_part_of_the_output():
     ping = the_ping(SEED)
     assert (ping.target, ping.lost_sequence) == ("192.168.200.200", (16,))
-    assert [(reply.sequence, reply.time_ms, reply.source) for reply in ping.late] == [(17, 3.22, at(4))]
+    assert [(reply.sequence, reply.time_ms, reply.source) for reply in ping.late] == [(17, 2.87, at(4))]
     assert (ping.sent, ping.received, ping.interval_s) == (None, None, None)
 
 

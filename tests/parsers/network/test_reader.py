@@ -105,19 +105,19 @@ def test_the_brief_output_is_read():
 
 
 OLD_IFCONFIG = """\
-eth0      Link encap:Ethernet  HWaddr 00:16:3E:39:91:00
- inet addr:192.168.28.121  Bcast:192.168.28.255  Mask:255.255.255.0
+eth0      Link encap:Ethernet  HWaddr 52:54:00:1A:2B:00
+ inet addr:192.168.28.101  Bcast:192.168.28.255  Mask:255.255.255.0
  inet6 addr: fe80::216:3eff:fe39:9100/64 Scope:Link
  UP BROADCAST RUNNING MULTICAST  MTU:1500  Metric:1
- RX packets:851 errors:0 dropped:0 overruns:0 frame:0
- TX packets:431 errors:0 dropped:0 overruns:0 carrier:0
+ RX packets:900 errors:0 dropped:0 overruns:0 frame:0
+ TX packets:450 errors:0 dropped:0 overruns:0 carrier:0
  collisions:0 txqueuelen:1000
- RX bytes:179548 (175.3 KiB)  TX bytes:96557 (94.2 KiB)
+ RX bytes:204800 (200.0 KiB)  TX bytes:102400 (100.0 KiB)
 
-eth0:0    Link encap:Ethernet  HWaddr 00:16:3E:39:91:00
+eth0:0    Link encap:Ethernet  HWaddr 52:54:00:1A:2B:00
  inet addr:192.168.28.50  Bcast:192.168.28.255  Mask:255.255.255.0
 
-eth1      Link encap:Ethernet  HWaddr 00:16:3E:39:91:01
+eth1      Link encap:Ethernet  HWaddr 52:54:00:1A:2B:01
  BROADCAST MULTICAST  MTU:1500  Metric:1
 """
 
@@ -125,11 +125,11 @@ eth1      Link encap:Ethernet  HWaddr 00:16:3E:39:91:01
 def test_ifconfig_until_2012_is_read_without_its_indentation():
     facts = read(OLD_IFCONFIG)
     assert facts.interfaces == (
-        Interface("eth0", up=True, mac="00:16:3e:39:91:00", mtu=1500, source=at(1), carrier=True),
-        Interface("eth1", up=False, mac="00:16:3e:39:91:01", mtu=1500, source=at(13), carrier=None),
+        Interface("eth0", up=True, mac="52:54:00:1a:2b:00", mtu=1500, source=at(1), carrier=True),
+        Interface("eth1", up=False, mac="52:54:00:1a:2b:01", mtu=1500, source=at(13), carrier=None),
     )
     assert facts.addresses == (
-        Address("eth0", "192.168.28.121", 24, 4, None, None, None, at(2)),
+        Address("eth0", "192.168.28.101", 24, 4, None, None, None, at(2)),
         Address("eth0", "fe80::216:3eff:fe39:9100", 64, 6, None, "link", None, at(3)),
         Address("eth0", "192.168.28.50", 24, 4, None, None, "eth0:0", at(11)),
     )
@@ -138,39 +138,39 @@ def test_ifconfig_until_2012_is_read_without_its_indentation():
 
 def test_ifconfig_in_japanese_tells_the_same():
     text = (
-        "eth0      Link encap:イーサネット  ハードウェアアドレス 00:16:3E:39:91:00\n"
-        "          inetアドレス:192.168.28.121  ブロードキャスト:192.168.28.255  マスク:255.255.255.0\n"
+        "eth0      Link encap:イーサネット  ハードウェアアドレス 52:54:00:1A:2B:00\n"
+        "          inetアドレス:192.168.28.101  ブロードキャスト:192.168.28.255  マスク:255.255.255.0\n"
         "          inet6アドレス: fe80::216:3eff:fe39:9100/64 範囲:リンク\n"
         "          UP BROADCAST RUNNING MULTICAST  MTU:1500  メトリック:1\n"
         "          RXパケット:851 エラー:0 損失:0 オーバラン:0 フレーム:0\n"
         "          衝突(Collisions):0 TXキュー長:1000\n"
     )
     [interface] = read(text).interfaces
-    assert (interface.up, interface.mac, interface.mtu) == (True, "00:16:3e:39:91:00", 1500)
+    assert (interface.up, interface.mac, interface.mtu) == (True, "52:54:00:1a:2b:00", 1500)
     assert [(address.address, address.prefix, address.scope) for address in read(text).addresses] == [
-        ("192.168.28.121", 24, None),
+        ("192.168.28.101", 24, None),
         ("fe80::216:3eff:fe39:9100", 64, "link"),
     ]
 
 
 TRANSLATED = {  # by po/ of net-tools
     "German, until 2012": """\
-eth0      Protokoll:Ethernet  Hardware Adresse 00:16:3E:39:91:00
-          inet Adresse:192.168.28.121  Bcast:192.168.28.255  Maske:255.255.255.0
+eth0      Protokoll:Ethernet  Hardware Adresse 52:54:00:1A:2B:00
+          inet Adresse:192.168.28.101  Bcast:192.168.28.255  Maske:255.255.255.0
           inet6 Adresse: fe80::216:3eff:fe39:9100/64 Gültigkeitsbereich:Verbindung
           UP BROADCAST RUNNING MULTICAST  MTU:1500  Metrik:1
 """,
     "French, until 2012": """\
-eth0      Lien encap:Ethernet  HWaddr 00:16:3E:39:91:00
-          inet adr:192.168.28.121  Bcast:192.168.28.255  Masque:255.255.255.0
+eth0      Lien encap:Ethernet  HWaddr 52:54:00:1A:2B:00
+          inet adr:192.168.28.101  Bcast:192.168.28.255  Masque:255.255.255.0
           adr inet6: fe80::216:3eff:fe39:9100/64 Scope:Lien
           UP BROADCAST RUNNING MULTICAST  MTU:1500  Metric:1
 """,
     "Czech, since 2012": """\
 eth0: flags=4163<UP,BROADCAST,RUNNING,MULTICAST>  mtu 1500
-        inet 192.168.28.121  síťová_maska 255.255.255.0  všesměr 192.168.28.255
+        inet 192.168.28.101  síťová_maska 255.255.255.0  všesměr 192.168.28.255
         inet6 fe80::216:3eff:fe39:9100  délka_prefixu 64  scopeid 0x20<link>
-        ether 00:16:3e:39:91:00  txqueuelen 1000  (Ethernet)
+        ether 52:54:00:1a:2b:00  txqueuelen 1000  (Ethernet)
 """,
 }
 
@@ -179,10 +179,10 @@ eth0: flags=4163<UP,BROADCAST,RUNNING,MULTICAST>  mtu 1500
 def test_ifconfig_tells_the_same_in_other_languages(text):
     facts = read(text)
     assert [(card.name, card.up, card.mac, card.mtu) for card in facts.interfaces] == [
-        ("eth0", True, "00:16:3e:39:91:00", 1500)
+        ("eth0", True, "52:54:00:1a:2b:00", 1500)
     ]
     assert [(address.address, address.prefix, address.scope) for address in facts.addresses] == [
-        ("192.168.28.121", 24, None),
+        ("192.168.28.101", 24, None),
         ("fe80::216:3eff:fe39:9100", 64, "link"),
     ]
     assert facts.undecoded == ()

@@ -9,11 +9,11 @@ from hypothesis import strategies as st
 from parsers.status.failed_actions import ENTRY_START, read_failure
 from parsers.status.operation_results import is_failure, rc_of, split_key
 
-OLD = "    drbd_nfs:1_demote_0 (node=ha-node01, call=68, rc=5, status=complete): not installed"
-OLD_TIMED = "    pgsql_start_0 (node=52-fe19, call=95, rc=1, status=complete, last-rc-change=Mon Jul  8 11:36:13 2013 , queued=399ms, exec=0ms ): unknown error"
-DETAILED = "* db1-fence_start_0 on quorum1 'unknown error' (1): call=25, status=Error, exitreason='', last-rc-change='Wed Aug 29 18:17:48 2018', queued=0ms, exec=2117ms"
-QUOTED = "  * IP_monitor_0 on node3 'not installed' (5): call=5, status='complete', exitreason='Setup problem: couldn't find command: ip', last-rc-change='2020-09-02 22:02:53Z', queued=0ms, exec=132ms"
-FRIENDLY = "  * vip_HN1_00 10s-interval monitor on vm-mce-hana01 returned 'error' ([findif] failed) at Sat Jan  3 14:04:58 2026 after 37ms"
+OLD = "    r_drbd:1_demote_0 (node=node01, call=24, rc=5, status=complete): not installed"
+OLD_TIMED = "    pgsql_start_0 (node=db-02, call=95, rc=1, status=complete, last-rc-change=Mon Jul  8 11:36:13 2013 , queued=399ms, exec=0ms ): unknown error"
+DETAILED = "* st-db1_start_0 on node03 'unknown error' (1): call=25, status=Error, exitreason='', last-rc-change='Wed Aug 29 18:17:48 2018', queued=0ms, exec=950ms"
+QUOTED = "  * r_ip_monitor_0 on node03 'not installed' (5): call=5, status='complete', exitreason='Setup problem: couldn't find command: ip', last-rc-change='2020-09-02 22:02:53Z', queued=0ms, exec=41ms"
+FRIENDLY = "  * vip_db_00 10s-interval monitor on vm-db-01 returned 'error' ([findif] failed) at Sat Jan  3 14:04:58 2026 after 37ms"
 NOT_RUN = "  * r_delay start on node02 could not be executed (Timed out: Resource agent did not complete within 5s) at Mon Nov 23 02:49:04 2026 after 4.908s"
 
 
@@ -26,16 +26,16 @@ def fields_of(text, *names):
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
-        (OLD, ("drbd_nfs:1", "demote", 0, "ha-node01", 68, 5, "not installed", "complete", None)),
-        (OLD_TIMED, ("pgsql", "start", 0, "52-fe19", 95, 1, "unknown error", "complete", None)),
-        (DETAILED, ("db1-fence", "start", 0, "quorum1", 25, 1, "unknown error", "Error", None)),
+        (OLD, ("r_drbd:1", "demote", 0, "node01", 24, 5, "not installed", "complete", None)),
+        (OLD_TIMED, ("pgsql", "start", 0, "db-02", 95, 1, "unknown error", "complete", None)),
+        (DETAILED, ("st-db1", "start", 0, "node03", 25, 1, "unknown error", "Error", None)),
         (
             QUOTED,
             (
-                "IP",
+                "r_ip",
                 "monitor",
                 0,
-                "node3",
+                "node03",
                 5,
                 5,
                 "not installed",
@@ -43,7 +43,7 @@ def fields_of(text, *names):
                 "Setup problem: couldn't find command: ip",
             ),
         ),
-        (FRIENDLY, ("vip_HN1_00", "monitor", 10_000, "vm-mce-hana01", None, 1, "error", "complete", "[findif] failed")),
+        (FRIENDLY, ("vip_db_00", "monitor", 10_000, "vm-db-01", None, 1, "error", "complete", "[findif] failed")),
         (
             NOT_RUN,
             (
@@ -59,16 +59,16 @@ def fields_of(text, *names):
             ),
         ),
         (
-            "p_mysql:1_start_0 (node=host-02, call=87, rc=-2, status=Timed Out): unknown exec error",
-            ("p_mysql:1", "start", 0, "host-02", 87, -2, "unknown exec error", "Timed Out", None),
+            "p_mysql:1_start_0 (node=node-02, call=87, rc=-2, status=Timed Out): unknown exec error",
+            ("p_mysql:1", "start", 0, "node-02", 87, -2, "unknown exec error", "Timed Out", None),
         ),
         (
             "st_node02_monitor_30000 (node=node01, call=7, rc=14, status=complete): status: unknown",
             ("st_node02", "monitor", 30_000, "node01", 7, 14, "status: unknown", "complete", None),
         ),
         (
-            "res_IPaddr2_1_start_0 (node=minky0, call=93, rc=1, status=complete): unknown error",
-            ("res_IPaddr2_1", "start", 0, "minky0", 93, 1, "unknown error", "complete", None),
+            "res_IPaddr2_web_start_0 (node=node01, call=14, rc=1, status=complete): unknown error",
+            ("res_IPaddr2_web", "start", 0, "node01", 14, 1, "unknown error", "complete", None),
         ),
         (
             "apache_start_0 (node=server1, call=12, rc=1): Error",  # heartbeat 2 has the status as text
@@ -122,7 +122,7 @@ def test_brackets_colons_and_field_names_inside_a_reason_stay_in_it():
 
 def test_until_1_1_11_queued_and_exec_were_printed_in_each_others_place():
     assert fields_of(OLD_TIMED, "exec_ms") == (399,)
-    assert fields_of(DETAILED, "exec_ms") == (2117,)
+    assert fields_of(DETAILED, "exec_ms") == (950,)
 
 
 @pytest.mark.parametrize(
@@ -160,7 +160,7 @@ def test_other_text_is_no_failed_action(text):
     ("key", "parts"),
     [
         ("r_ip_monitor_10000", ("r_ip", "monitor", 10_000)),
-        ("res_IPaddr2_1_start_0", ("res_IPaddr2_1", "start", 0)),
+        ("res_IPaddr2_web_start_0", ("res_IPaddr2_web", "start", 0)),
         ("r_vm_migrate_to_0", ("r_vm", "migrate_to", 0)),
         ("p:1_reload-agent_0", ("p:1", "reload-agent", 0)),
         ("my_migrate_start_0", ("my_migrate", "start", 0)),

@@ -70,10 +70,10 @@ def test_lists_of_nodes_over_two_lines_are_one():
     ]
 
 
-ENTRY = "* db1-fence_start_0 on quorum1 'unknown error' (1): call=25, status=Error, exitreason='no such device',"
-SECOND = "    last-rc-change='Wed Aug 29 18:17:48 2018', queued=0ms, exec=2117ms"
+ENTRY = "* st-db1_start_0 on node03 'unknown error' (1): call=25, status=Error, exitreason='no such device',"
+SECOND = "    last-rc-change='Wed Aug 29 18:17:48 2018', queued=0ms, exec=950ms"
 THREE = [
-    "    pgsql_start_0 (node=52-fe19, call=95, rc=1, status=complete, last-rc-change=Mon Jul  8 11:36:13 2013",
+    "    pgsql_start_0 (node=db-02, call=95, rc=1, status=complete, last-rc-change=Mon Jul  8 11:36:13 2013",
     ", queued=399ms, exec=0ms",
     "): unknown error",
 ]
@@ -97,10 +97,10 @@ def test_an_entry_survives_what_people_do_to_it(lines):
     found = read(lines, "mail.txt", timezone.utc)
     [record] = found.operations
     assert (record.resource, record.call, record.exit_reason, record.exec_ms) == (
-        "db1-fence",
+        "st-db1",
         25,
         "no such device",
-        2117,
+        950,
     )
     assert record.time_us == datetime(2018, 8, 29, 18, 17, 48, tzinfo=timezone.utc).timestamp() * 1_000_000
     assert found.undecoded == []

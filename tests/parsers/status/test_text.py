@@ -72,13 +72,13 @@ def test_times_without_a_zone_are_in_the_readers_zone_and_others_are_not():
         ("  * Stack: corosync (Pacemaker is running)", "corosync", None, None),
         ("Current DC: NONE", None, None, None),
         (
-            "Current DC: quorum1 (version 1.1.18-11.el7_5.3-2b07d5c5a9) - partition with quorum",
+            "Current DC: node03 (version 1.1.18-11.el7_5.3-2b07d5c5a9) - partition with quorum",
             None,
-            "quorum1",
+            "node03",
             "1.1.18-11.el7_5.3-2b07d5c5a9",
         ),
         ("  * Current DC: n2 (2) (version unknown) - MIXED-VERSION partition with quorum", None, "n2", None),
-        ("Current DC: xen02 (22222222-2222-2222-2222-222222222222) - partition with quorum", None, "xen02", None),
+        ("Current DC: node02 (5c07e1ab-2f64-4d19-8a30-b7e4c1d09f52) - partition with quorum", None, "node02", None),
     ],
 )
 def test_header_lines_of_all_eras(line, stack, dc, version):
@@ -107,7 +107,7 @@ def test_nodes_have_the_state_of_their_list_or_of_their_line():
         ("ContainerNode lxc1:container1: online", NodeState("lxc1", "online", ("guest",))),
         ("Containers: [ lxc1:container1 ]", NodeState("lxc1", "online", ("guest",))),
         ("  * GuestNode web-bundle-2@: OFFLINE", NodeState("web-bundle-2", "offline", ("guest",))),
-        ("  * Node cluster01 (1): online, feature set <3.15.1", NodeState("cluster01", "online")),
+        ("  * Node node01 (1): online, feature set <3.15.1", NodeState("node01", "online")),
         ("  * Node n1: standby (health is RED)", NodeState("n1", "standby")),
         ("Node n1: OFFLINE (standby)", NodeState("n1", "offline (standby)")),
         ("Node node-1: ", NodeState("node-1", None)),

@@ -121,9 +121,9 @@ OF_LOGS = {
 
 CUT_OUT = """\
 <snip>
-64 bytes from 192.168.200.200: icmp_seq=14 ttl=64 time=0.159 ms
-64 bytes from 192.168.200.200: icmp_seq=15 ttl=64 time=0.169 ms
-64 bytes from 192.168.200.200: icmp_seq=16 ttl=64 time=0.226 ms
+64 bytes from 192.168.200.200: icmp_seq=14 ttl=64 time=0.151 ms
+64 bytes from 192.168.200.200: icmp_seq=15 ttl=64 time=0.163 ms
+64 bytes from 192.168.200.200: icmp_seq=16 ttl=64 time=0.214 ms
 <snip>
 """
 

@@ -1,0 +1,30 @@
+"""The example lines of the sources are our own."""
+
+import ast
+import re
+
+import pytest
+
+from tests.conftest import ROOT, SHARED
+from tests.reached import PACKAGES
+
+STRANGERS = ("corpus", "field/incidents", "field/whole")
+SHORTEST = 60  # characters; shorter lines are the same in many clusters
+
+
+def examples():
+    for path in (path for package in PACKAGES for path in (ROOT / package).rglob("*.py")):
+        for node in ast.walk(ast.parse(path.read_text())):
+            if isinstance(node, ast.keyword) and node.arg == "example" and isinstance(node.value, ast.Constant):
+                yield " ".join(str(node.value.value).split())
+
+
+@pytest.mark.long
+@pytest.mark.corpus
+@pytest.mark.field
+def test_no_example_is_a_line_of_a_strangers_log():
+    files = [path for folder in STRANGERS for path in (SHARED / folder).rglob("*") if path.is_file()]
+    theirs = " ".join(word for path in files for word in path.read_text(errors="replace").split())
+    particular = {line for line in examples() if len(line) >= SHORTEST and re.search(r"\d\d", line)}
+    assert len(particular) > 100
+    assert sorted(line for line in particular if line in theirs) == []
