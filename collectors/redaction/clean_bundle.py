@@ -52,6 +52,8 @@ class Cleaning:
         A record of what was masked comes with them.
         """
         self.ours = bundle.is_bundle(source)
+        if self.ours and self.pseudonyms:
+            self.learn_names(source / bundle.MANIFEST, bundle.MANIFEST)
         self.learn(source, "", 0)
         self.write(source, into, "")
         if self.ours:
@@ -67,7 +69,7 @@ class Cleaning:
         ]
 
     def _shown(self, reasons: dict[str, str]) -> dict[str, str]:
-        return {self.renamed(file): why for file, why in sorted(reasons.items())}
+        return {self.renamed(file): self.renamed(why) for file, why in sorted(reasons.items())}
 
     @property
     def not_copied(self) -> tuple[str, ...]:
@@ -152,7 +154,7 @@ class Cleaning:
                 text = plain.read(LOOKED_AT)
                 self.pseudonyms.learn(file, text)
                 while text:
-                    self.pseudonyms.learn_users(text)
+                    self.pseudonyms.learn_anywhere(text)
                     text = plain.read(BLOCK)
         except DAMAGE as error:
             self.lose_unless_damaged(path, file, error)

@@ -129,7 +129,8 @@ def _rows() -> list[tuple[bytes, tuple[SecretPattern, ...], bool]]:
         for trigger in row.triggers:
             shapes[trigger] = (*shapes.get(trigger, ()), row)
     rows = [
-        (literal, shapes.get(literal, ()), any(name in literal for name in names)) for literal in names | shapes.keys()
+        (literal, shapes.get(literal, ()), literal in names or any(map(literal.__contains__, names)))
+        for literal in names | shapes.keys()
     ]
     return sorted(rows)
 

@@ -15,7 +15,9 @@ import random
 import re
 from dataclasses import dataclass, field
 
-IPV4 = re.compile(rb"(?<![\w.])(?:\d{1,3}\.){3}\d{1,3}(?![\w]|\.\d)")
+IPV4 = re.compile(  # also in the name of a resource: IPaddr_192.0.2.1_start_0, vip10.1.2.3
+    rb"(?=\d)(?:(?<![A-Za-z0-9.])|(?<=[A-Za-z])(?=10\.|172\.|192\.168\.))(?:\d{1,3}\.){3}\d{1,3}(?![A-Za-z0-9]|\.\d)"
+)
 IPV6 = re.compile(
     rb"(?<![\w:.])(?:[0-9A-Fa-f]{1,4}:){1,7}(?::?[0-9A-Fa-f]{1,4}){0,7}(?:::)?(?![\w:])|(?<![\w:.])::(?:[0-9A-Fa-f]{1,4}:){0,6}[0-9A-Fa-f]{1,4}(?![\w:])"
 )
@@ -24,6 +26,16 @@ PREFIX = re.compile(
     rb"(?:\d{1,3}\.){3}\d{1,3}/(\d{1,2})\b|\bcidr_netmask=[\"']?(\d{1,2})\b|name=\"cidr_netmask\"[^<>]*value=\"(\d{1,2})\""
 )
 NETMASK = re.compile(rb"\b(?:[Mm]ask[: ]+|netmask[ =\"]+)(255\.\d{1,3}\.\d{1,3}\.\d{1,3})\b")
+# What tells a version, "5.5.2.5-2", from an address: deb-version(7), and NAME-VERSION-RELEASE.ARCH of rpm.
+CALLED_VERSION = re.compile(rb"(?i)(?:version|release)[\"']?[ \t]{0,16}[:=]?[ \t]{0,16}[\"']?\Z")
+VENDORS_RELEASE = re.compile(
+    rb"[+~](?:dfsg|ds|git|deb|really|rc|beta)|-\d[\d.]{0,20}(?:[.+~]?(?:el|fc|amzn|deb|ubuntu|build|bpo)\d|\+b\d|\.(?:x86_64|noarch|aarch64|ppc64le|s390x|i686))"
+)
+RELEASE = re.compile(rb"-(\d{1,3})(?:\.\d{1,6}){0,2}(?![\w-]|\.\d)")
+PACKAGE = re.compile(rb"(?:\A|\n)(?:ii +[\w.+:-]+ +|[\w.+:-]+\t)(?:\d:)?\Z")  # a line of dpkg -l or dpkg-query -W
+CALLED_ADDRESS = re.compile(rb"(?i)(?:ip|addr|address)\d?[ =:_\"'-]{1,3}\Z")
+PRIVATE = (b"10.", b"172.", b"192.168.")
+NEAR = 100  # bytes before an address
 KEPT_MACS = (b"000000000000", b"ffffffffffff")
 MULTICAST = (b"3333", b"01005e", b"0180c2")
 
@@ -51,7 +63,7 @@ class Addresses:
         text = MAC.sub(self._mac, text)
         if b":" in text:
             text = IPV6.sub(self._address, text)
-        return IPV4.sub(self._address, text)
+        return IPV4.sub(lambda found: found[0] if _is_version(found) else self._address(found), text)
 
     def _address(self, found: re.Match[bytes]) -> bytes:
         known = self.known.get(found[0])
@@ -129,6 +141,19 @@ class Addresses:
         pseudonym = sign.join(made[place : place + 2] for place in range(0, 12, 2))
         self.known[found[0]] = pseudonym
         return pseudonym
+
+
+def _is_version(found: re.Match[bytes]) -> bool:
+    """Return whether four numbers are a version; where that is in doubt, they are an address."""
+    text, begin = found.string, found.start()
+    before = text[max(0, begin - NEAR) : begin]
+    if CALLED_VERSION.search(before) or VENDORS_RELEASE.match(text, found.end()):
+        return True
+    release = RELEASE.match(text, found.end())
+    if not release or CALLED_ADDRESS.search(before):
+        return False
+    is_range = int(release[1]) > int(found[0].rpartition(b".")[2])  # 198.51.100.10-20
+    return bool(PACKAGE.search(before)) or not (is_range or found[0].startswith(PRIVATE))
 
 
 def _shuffled(seed: bytes, width: int) -> list[int] | None:

@@ -1,7 +1,7 @@
 """Gives hosts, domains, users and addresses pseudonyms, the same in all files of a bundle.
 
 What the names are is read from what a cluster writes: CIB, corosync.conf, ha.cf, hosts, hostcache, and the lines of
-sshd and sudo.  System accounts stay, as do names that are words of every log.
+sshd and sudo; `host_names` finds the hosts that are no nodes.  System accounts stay, as do names that are words of every log.
 """
 
 from __future__ import annotations
@@ -9,11 +9,14 @@ from __future__ import annotations
 import json
 import re
 import secrets
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
+from itertools import count
 
+from collectors.redaction.host_names import NO_WORD, hosts_in, hosts_in_setting
 from collectors.redaction.pseudonymous_addresses import Addresses
 from collectors.redaction.secret_names import COMMON
+from ha_report.literal_search import Match, text_finder
 
 SCHEMA = "ha-report-pseudonyms/1"
 HOSTS = (
@@ -25,11 +28,19 @@ HOSTS = (
     rb"^Linux ([A-Za-z][\w.-]{0,252}) \d+\.\d+",
     rb"^\$ hostname\n([A-Za-z][\w.-]{0,252})$",
     rb"^(?:Online|OFFLINE|Standby|  \* (?:Online|OFFLINE)): \[ ([^\]\n]{1,2000}) \]",
-    rb"^[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)? ([A-Za-z][\w.-]{0,252}) \S+\[\d+\]",
+)
+HOSTS_ANYWHERE = (
+    rb"^[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)? ([A-Za-z][\w.-]{0,252}) \S{1,200} {0,20}\[\d+\]",
+    rb"^\d{4}-\d\d-\d\dT[\d:.]{8,20}(?:Z|[+-][\d:]{4,5}) ([A-Za-z][\w.-]{0,252}) \S{1,200}\[\d+\]",
+    # In a bundle of ha-report: the nodes of the manifest, of which some may have sent nothing, and the machine that collected.
+    rb'"name": "(?:[^"@\s]{1,64}@)?([^"\s]{1,253})",\s{1,16}"state": "',
+    rb"^By: ha-report \S+, as [^@\s]+@(\S+)$",
 )
 HOSTS_FILE = (rb"^[ \t]*[0-9a-fA-F.:]{3,39}[ \t]+([^#\n]{1,1000})",)
 DOMAINS = (rb"^(?:search|domain)[ \t]+([^#\n]{1,400})$",)
+USER_PARAMETER = re.compile(rb"(?i)(?:.*[_-])?(?:login|user|username|userid)")
 USERS = (
+    rb"^By: ha-report \S+, as ([\w.-]{1,64})@",
     rb"\bfor (?:invalid user )?([\w-]{1,64}(?:\.[\w-]{1,64}){0,4}) from \S{1,64} port \d",
     rb"\bsession (?:opened|closed) for user ([\w-]{1,64}(?:\.[\w-]{1,64}){0,4})",
     rb"\b(?:USER|LOGNAME|user|ruser|username|login)=[\"']?([\w-]{1,64}(?:\.[\w-]{1,64}){0,4})",
@@ -49,8 +60,12 @@ KEPT_HOSTS = re.compile(
     rb"localhost.*|ip6-.*|broadcasthost|[\d.]+|[0-9a-f]*:[0-9a-f:]*|none|\(none\)|\d+|.*[^\w.-].*", re.IGNORECASE
 )
 NUMBERED = re.compile(rb"(?:node|cluster|host|server)-?\d+")
+QUALIFIED = re.compile(rb"(?<![\w.-])(?P<host>[\w.-]{1,253}?)\.(?P<domain>domain\d+\.example)(?![A-Za-z0-9])")
+PSEUDONYM = re.compile(rb"(?<![A-Za-z0-9])host\d+(?![A-Za-z0-9])")
+CERTIFICATE = re.compile(rb"(-----BEGIN CERTIFICATE(?: REQUEST)?-----\s?)[A-Za-z0-9+/=\s\\]{1,65536}?(\s?-----END )")
+SHORTEST_WORD = 4  # letters of a host that only a parameter names; shorter ones are parts of the names of agents
 SHORTEST_USER = 3  # letters; shorter ones are part of too many words
-LOOKED_AT = 1 << 16  # bytes of a log: hosts that write into it are among the first lines
+LOOKED_AT = 1 << 16  # bytes of a file: a configuration or a status lists the nodes at its beginning
 
 
 @dataclass
@@ -61,8 +76,10 @@ class Pseudonyms:
     hosts: dict[bytes, bytes] = field(default_factory=dict)
     domains: dict[bytes, bytes] = field(default_factory=dict)
     users: dict[bytes, bytes] = field(default_factory=dict)
-    _pattern: re.Pattern[bytes] | None = None
-    _table: dict[bytes, bytes] = field(default_factory=dict)
+    _in_domains: dict[bytes, bytes] = field(default_factory=dict)  # other hosts, each with the pseudonym of its domain
+    _host_names: Iterator[bytes] = field(default_factory=lambda: (b"host%d" % number for number in count(1)))
+    _names: list[bytes] = field(default_factory=list)  # that `_find` finds
+    _find: Callable[[str], Iterable[Match]] | None = None
 
     def learn(self, file: str, text: bytes) -> None:
         """Note the hosts in `text`, the beginning of `file`."""
@@ -71,56 +88,111 @@ class Pseudonyms:
         for name in _all(DOMAINS, text):
             self._learn_domain(name)
 
-    def learn_users(self, text: bytes) -> None:
-        """Note the users in `text`, and how long the prefixes of networks are."""
+    def learn_anywhere(self, text: bytes) -> None:
+        """Note what any part of a file can name: users, other hosts, and how long the prefixes of networks are."""
         self.addresses.learn(text)
         for name in _all(USERS, text):
-            if (
-                len(name) >= SHORTEST_USER
-                and name not in SYSTEM_USERS
-                and name.lower() not in COMMON
-                and not name.isdigit()
-            ):
-                self.users.setdefault(name, b"user%d" % (len(self.users) + 1))
+            self._learn_user(name)
+        for name in dict.fromkeys(_all(HOSTS_ANYWHERE, text)):
+            self.learn_host(name)
+        for name in dict.fromkeys(hosts_in(text)):
+            self._learn_other_host(name)
+
+    def learn_setting(self, name: bytes, value: bytes) -> None:
+        """Note the user or the hosts that a parameter or attribute names."""
+        if USER_PARAMETER.fullmatch(name) and re.fullmatch(rb"[\w.-]{1,64}", value):
+            self._learn_user(value)
+        for host in hosts_in_setting(name, value):
+            self._learn_other_host(host)
+        self.learn_anywhere(b'%b="%b"' % (name, value))
+
+    def _learn_user(self, name: bytes) -> None:
+        if (
+            len(name) >= SHORTEST_USER
+            and name not in SYSTEM_USERS
+            and name.lower() not in COMMON
+            and not name.isdigit()
+        ):
+            self.users.setdefault(name, b"user%d" % (len(self.users) + 1))
 
     def learn_host(self, name: bytes) -> None:
         """Note a host; of one with a domain, both."""
-        host, _, domain = name.strip(b".").partition(b".")
-        if KEPT_HOSTS.fullmatch(name) or not host or (host.lower() in COMMON and not NUMBERED.fullmatch(host.lower())):
+        host, _, domain = name.strip(b".").lower().partition(b".")
+        if KEPT_HOSTS.fullmatch(name) or not host:
             return
         if domain and not domain.replace(b".", b"").isdigit():
             self._learn_domain(domain)
-        if host.lower() not in self.hosts:
-            number = len(self.hosts) + 1
-            while b"host%d" % number in self.hosts or b"host%d" % number in self.hosts.values():
-                number += 1
-            self.hosts[host.lower()] = b"host%d" % number
+        if host not in self.hosts and (host not in COMMON or NUMBERED.fullmatch(host)):
+            self.hosts[host] = self._new_host()
+
+    def _learn_other_host(self, name: bytes) -> None:
+        """Note a host that is no node.  One that is called like a word, such as www, is replaced only before its domain."""
+        host, _, domain = name.lower().partition(b".")
+        if b"." in domain:
+            self._learn_domain(domain)
+        elif domain and host not in self.hosts:
+            self._learn_domain(name)
+        if (NO_WORD.search(host) and not host.isdigit()) or (not domain and len(host) >= SHORTEST_WORD):
+            self.learn_host(host)
+
+    def _new_host(self) -> bytes:
+        return next(name for name in self._host_names if name not in self.hosts)
 
     def _learn_domain(self, name: bytes) -> None:
         if b"." in name and not KEPT_HOSTS.fullmatch(name):
             self.domains.setdefault(name.lower(), b"domain%d.example" % (len(self.domains) + 1))
 
     def replaced(self, text: bytes) -> bytes:
-        """Return `text` with all that is known replaced."""
-        if self._pattern is None:
-            self._table = {**self.users, **self.domains, **self.hosts}
-            names = sorted({*self._table}, key=len, reverse=True)
-            users = [re.escape(name) for name in names if name in self.users and name not in self.hosts]
-            others = [b"(?i:%s)" % re.escape(name) for name in names if name in self.hosts or name in self.domains]
-            # A host may be a part of a resource's name; a user's name is a word of its own.
-            self._pattern = re.compile(
-                rb"(?<![A-Za-z0-9])(?:" + b"|".join(others or [rb"(?!)"]) + rb")(?![A-Za-z0-9])"
-                rb"|(?<![\w.-])(?:" + b"|".join(users or [rb"(?!)"]) + rb")(?![\w-])"
-            )
-        text = self._pattern.sub(lambda found: self._table.get(found[0]) or self._table[found[0].lower()], text)
-        return self.addresses.replaced(text)
+        """Return `text` with all that is known replaced, and without the bodies of certificates, which name their hosts."""
+        pieces, done = [], 0
+        for begin, end, pseudonym in sorted(self._names_in(text), key=lambda found: (found[0], -found[1])):
+            if begin >= done:
+                pieces += [text[done:begin], pseudonym]
+                done = end
+        text = b"".join((*pieces, text[done:]))
+        if self.domains and b".example" in text:
+            text = QUALIFIED.sub(self._qualified, text)
+        return self.addresses.replaced(CERTIFICATE.sub(rb"\1******\2", text))
+
+    def _names_in(self, text: bytes) -> Iterator[tuple[int, int, bytes]]:
+        """Yield place and pseudonym of each name.  A host may be a part of a resource's name; a user is a word of its own."""
+        if len(self._names) != len(self.users) + len(self.domains) + len(self.hosts):
+            self._names = [*self.hosts, *self.domains, *self.users]
+            self._find = text_finder([name.lower().decode("latin-1") for name in self._names])
+        for number, begin, end in self._find(text.lower().decode("latin-1")) if self._find else ():
+            name, before, behind = self._names[number], text[max(0, begin - 1) : begin], text[end : end + 1]
+            if before.isalnum() or behind.isalnum():
+                continue
+            if pseudonym := self.hosts.get(name) or self.domains.get(name):
+                yield begin, end, pseudonym
+            elif text[begin:end] == name and before not in (b"_", b".", b"-") and behind not in (b"_", b"-"):
+                yield begin, end, self.users[name]
+
+    def _qualified(self, found: re.Match[bytes]) -> bytes:
+        """Return a name in a known domain with a pseudonym for its host, unless it has one."""
+        if PSEUDONYM.search(found["host"]):
+            return found[0]
+        name = found[0].lower()
+        if name not in self._in_domains:
+            self._in_domains[name] = self._new_host() + b"." + found["domain"]
+        return self._in_domains[name]
 
     def as_json(self) -> str:
         """Return the map from real names to pseudonyms, which only its owner may read."""
-        tables = {"hosts": self.hosts, "domains": self.domains, "users": self.users, "addresses": self.addresses.known}
+        real = {made: name for name, made in self.domains.items()}
+        others = {
+            QUALIFIED.sub(lambda found: found["host"] + b"." + real.get(found["domain"], found["domain"]), name): made
+            for name, made in self._in_domains.items()
+        }
+        tables = {
+            "hosts": self.hosts | others,
+            "domains": self.domains,
+            "users": self.users,
+            "addresses": self.addresses.known,
+        }
         shown = {
             what: {
-                real.decode("utf-8", "replace"): made.decode() for real, made in sorted(table.items()) if real != made
+                name.decode("utf-8", "replace"): made.decode() for name, made in sorted(table.items()) if name != made
             }
             for what, table in tables.items()
         }

@@ -54,7 +54,7 @@ def test_hosts_and_users_are_the_same_everywhere():
     found = Pseudonyms()
     found.learn("node/cib.xml", b'<node id="1" uname="kyoto-db01"/><node id="2" uname="OSAKA"/>')
     found.learn("node/hosts", b"10.1.2.3 kyoto-db01.corp.example.org kyoto-db01\n::1 localhost\n")
-    found.learn_users(
+    found.learn_anywhere(
         b"sshd[1]: Accepted publickey for tanaka from 10.1.2.9 port 22 ssh2\nsession opened for user root\n"
     )
     replaced = found.replaced(

@@ -1,0 +1,75 @@
+"""Pseudonyms for the hosts that are no running nodes, and none for versions."""
+
+import json
+from datetime import datetime, timezone
+
+import pytest
+from click.testing import CliRunner
+
+from collectors.redaction.pseudonyms import Pseudonyms
+from ha_report.commands.main import main
+from ha_report.files.bundle import Manifest, NodeRecord
+
+
+def anonymous(text):
+    pseudonyms = Pseudonyms()
+    pseudonyms.learn("file", text.encode())
+    pseudonyms.learn_anywhere(text.encode())
+    return pseudonyms.replaced(text.encode()).decode()
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ('<nvpair id="a" name="ipaddr" value="kyoto"/> kyoto', '<nvpair id="a" name="ipaddr" value="host1"/> host1'),
+        ('<nvpair value="kyoto:vm-7;osaka:2" name="pcmk_host_map"/>', '<nvpair value="host1:host2;host3:2" name="pcmk_host_map"/>'),
+        ('<nvpair name="device" value="filer:/export/a"/>', '<nvpair name="device" value="host1:/export/a"/>'),
+        ('<nvpair name="wsrep_cluster_address" value="gcomm://db1,db2"/>', '<nvpair name="wsrep_cluster_address" value="gcomm://host1,host2"/>'),
+        ("params hostname=ilo-7 interface=lan", "params hostname=host1 interface=lan"),
+        ("GET https://ha:x@vcenter.acme.shop/sdk", "GET https://ha:x@host1.domain1.example/sdk"),
+        ("subject=CN = gw.acme.shop, DNS:*.acme.biz", "subject=CN = host1.domain1.example, DNS:*.domain2.example"),
+        ("AH02565: www.acme.com:443 in /var/www", "AH02565: host1.domain1.example:443 in /var/www"),
+        ("mail to ops@acme.org", "mail to ops@domain1.example"),
+        ("-----BEGIN CERTIFICATE-----\nd3d3LmFjbWUu\nY29t\n-----END CERTIFICATE-----", "-----BEGIN CERTIFICATE-----\n******\n-----END CERTIFICATE-----"),
+        ("2026-11-23T02:01:35+09:00 kyoto sshd[7]: x", "2026-11-23T02:01:35+09:00 host1 sshd[7]: x"),
+    ],
+)  # fmt: skip
+def test_a_host_is_found_where_a_file_calls_it_one(text, expected):
+    assert anonymous(text) == expected
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "libfoo\t5.5.2.5-2", "libfoo\t10.5.2.1-20", "upgrade to 5.5.2.5-2 done", "ii  libfoo   1:6.9.1.6-13  amd64",
+        "libfoo-10.5.2.1-20.el8.x86_64", "imagemagick 8:6.9.11.60+dfsg-1.6", "Version: 11.2.0.4",
+        "/etc/rc.local and httpd.conf.bak", "quorum.device.net (str)", "java.net.ConnectException", "https://clusterlabs.org/x",
+        '<nvpair name="port" value="623"/><nvpair name="pcmk_host_check" value="static-list"/>', "addr=0x1f ip=ffff8800deadbeef",
+    ],
+)  # fmt: skip
+def test_a_version_and_what_only_looks_like_a_host_stay(text):
+    assert anonymous(text) == text
+
+
+@pytest.mark.parametrize(
+    "form", ["range {}-20", "range {0}-{0}", "ip-{}-2", "IPaddr_{}_start_0", "thread http-nio-{}-8080-exec"]
+)
+def test_an_address_in_a_range_or_a_name_is_no_version(form):
+    assert "51.100.10" not in anonymous(form.format("198.51.100.10"))
+
+
+def test_the_manifest_names_no_node_that_sent_nothing(tmp_path):
+    (tmp_path / "in").mkdir()
+    now = datetime(2026, 11, 23, tzinfo=timezone.utc)
+    nodes = [NodeRecord("kyoto", problem="ssh: connect to host kyoto port 22: No route to host")]
+    Manifest("1", "web", now, now, now, nodes=nodes).save(tmp_path / "in")
+    (tmp_path / "in" / "description.txt").write_text(
+        "By: ha-report 1, as tanaka@osaka\n  node:    kyoto, unreachable\n"
+    )
+    done = CliRunner().invoke(main, ["redact", "--anonymize", str(tmp_path / "in"), str(tmp_path / "out")])
+    assert done.exit_code == 0, done.output
+    [node] = json.loads((tmp_path / "out" / "manifest.json").read_text())["nodes"]
+    assert (node["name"], node["problem"]) == ("host1", "ssh: connect to host host1 port 22: No route to host")
+    assert (
+        tmp_path / "out" / "description.txt"
+    ).read_text() == "By: ha-report 1, as user1@host2\n  node:    host1, unreachable\n"
