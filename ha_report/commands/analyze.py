@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import tzinfo
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import click
 
@@ -14,11 +15,16 @@ from ha_report.commands import options
 from ha_report.commands.problems import exit_with_problems
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.node_answers import answers_of
+from ha_report.errors import DestinationInTheWay
+from ha_report.files.destination import refuse_links, write_whole
 from ha_report.incident.incident import ALL_TIMES, Window
 from ha_report.masking.mask import Mask
 from ha_report.reading import name_of, read_incident
 from reports import write_report as reports
 from reports.report_folder import check_destination
+
+if TYPE_CHECKING:
+    from collectors.redaction.pseudonyms import Pseudonyms
 
 ARCHIVE_ENDINGS = (".gz", ".bz2", ".xz", ".zst", ".tgz", ".tbz", ".txz", ".tar", ".zip")
 
@@ -29,6 +35,8 @@ ARCHIVE_ENDINGS = (".gz", ".bz2", ".xz", ".zst", ".tgz", ".tbz", ".txz", ".tar",
               help="Folder to write the report into. [default: SOURCE's name with -report, in the current folder]")  # fmt: skip
 @options.reading
 @options.redact
+@click.option("--anonymize", is_flag=True,
+              help="Replace hosts, users, IP and MAC addresses by pseudonyms, and list these in DEST.map.json.")  # fmt: skip
 @options.force
 @options.quiet
 def analyze(
@@ -41,6 +49,7 @@ def analyze(
     limits: Limits | None,
     jobs: int | None,
     redact: bool,
+    anonymize: bool,
     force: bool,
     quiet: bool,
 ) -> None:
@@ -53,10 +62,13 @@ def analyze(
     \b
     ha-report analyze hb_report-Mon-23-Nov-2026.tar.bz2
     ha-report analyze node01/ha-log node02/ha-log crm_mon.txt -o incident
+    ha-report analyze --anonymize incident.tar.xz -o public
     """  # noqa: D301 - click wants the backspace itself
+    if anonymize and not redact:
+        raise click.UsageError("--anonymize also masks secrets: leave out --no-redact.")
     window = options.window_of(begin, end, zone)
     dest = dest or Path(default_name(sources[0]))
-    write_report(sources, dest, zone, force, quiet, window, language, limits, jobs, redact=redact)
+    write_report(sources, dest, zone, force, quiet, window, language, limits, jobs, redact=redact, anonymize=anonymize)
 
 
 def write_report(
@@ -71,14 +83,16 @@ def write_report(
     jobs: int | None = None,
     *,
     redact: bool = True,
+    anonymize: bool = False,
 ) -> None:
     """Read `sources`, write the report into `dest`, and print where it is."""
     check_destination(dest, force=force)
+    pseudonyms = _pseudonyms_for(dest, force=force) if anonymize else None
     with read_incident(sources, zone, _no_progress if quiet else print_progress, window, limits, jobs) as (
         incident,
         problems,
     ):
-        mask = Mask(incident, secrets=redact)
+        mask = Mask(incident, secrets=redact, pseudonyms=pseudonyms)
         page = reports.write_report(
             incident,
             findings_of,
@@ -92,7 +106,39 @@ def write_report(
     if not quiet:
         failures, nodes = len(incident.failed_operations), len(incident.nodes)
         click.echo(f"Wrote {page}: {_count(failures, 'failed operation')}, {_count(nodes, 'node')}.")
+    if pseudonyms:
+        problems += _write_map(pseudonyms, _map_of(dest), quiet=quiet)
     exit_with_problems(problems)
+
+
+def _pseudonyms_for(dest: Path, *, force: bool) -> Pseudonyms:
+    """Return new pseudonyms, if their map may be written."""
+    from collectors.redaction.pseudonyms import Pseudonyms  # noqa: PLC0415 - other reports need not compile its expressions
+
+    path = _map_of(dest)
+    refuse_links(path)
+    if path.exists() and not (force and path.is_file()):
+        raise DestinationInTheWay(
+            f"{path} already exists.\nChoose another folder with -o, or replace it with -Z/--force."
+        )
+    return Pseudonyms()
+
+
+def _map_of(dest: Path) -> Path:
+    """Return where the map of pseudonyms goes: beside the report, never into it."""
+    named = dest if dest.name not in ("", "..") else dest.resolve()
+    return named.parent / f"{named.name}.map.json"
+
+
+def _write_map(pseudonyms: Pseudonyms, path: Path, *, quiet: bool) -> list[str]:
+    """Write the map; return the problem if that fails, as the report is whole without it."""
+    try:
+        write_whole(path, pseudonyms.as_json())
+    except OSError as error:
+        return [f"{path}, the list of pseudonyms, could not be written: {error.strerror or error}"]
+    if not quiet:
+        click.echo(f"Wrote {path}: the list of pseudonyms. Do not share it.")
+    return []
 
 
 def print_progress(line: str) -> None:

@@ -6,7 +6,7 @@ compressed, so a secret could be missed in it and its syntax be damaged.  No fil
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from itertools import groupby
 from typing import TYPE_CHECKING, TypeVar
 
@@ -14,40 +14,49 @@ from collectors.redaction.mask_file import MASK, Redactor
 from collectors.redaction.mask_texts import is_secret, learn_setting, without_found, without_known
 from ha_report.incident.configuration_lookups import configurations, known_nodes
 from ha_report.masking.input_paths import short_names, shortener
-from ha_report.masking.texts import Place, Walk
+from ha_report.masking.names import learn_names, with_pseudonyms
+from ha_report.masking.texts import Place, Texts, Walk, encoded
 
 if TYPE_CHECKING:
+    from collectors.redaction.pseudonyms import Pseudonyms
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import Evidence
 
 T = TypeVar("T")
-Texts = dict[Place, list[bytes]]
 
 
 class Mask:
     """Returns data about some incidents without their secrets, and without the folders in which their sources lie."""
 
-    def __init__(self, *incidents: Incident, secrets: bool = True) -> None:
-        """Learn the secrets that the configurations name; without `secrets` they stay."""
-        self._redactor = Redactor() if secrets else None
+    def __init__(self, *incidents: Incident, secrets: bool = True, pseudonyms: Pseudonyms | None = None) -> None:
+        """Learn the secrets that the configurations name; without `secrets` they stay.
+
+        With `pseudonyms`, hosts, users and addresses are replaced, too; the files of the incidents must be open then.
+        """
+        self._redactor, self._pseudonyms = Redactor() if secrets else None, pseudonyms
         names = short_names([source for incident in incidents for source in incident.sources])
         files = {entry.path for incident in incidents for entry in incident.inputs}
         self._short_source = shortener(names)
         self._short_file = shortener({path: name for path, name in names.items() if path in files})
-        if self._redactor:
-            for incident in incidents:
-                _learn_configuration(self._redactor, incident)
+        for incident in incidents:
+            settings = dict.fromkeys((encoded(name), encoded(value)) for name, value in _settings_in(incident))
+            if self._redactor:
+                _learn_secrets(self._redactor, incident, settings)
+            if pseudonyms:
+                learn_names(pseudonyms, incident, settings)
 
     def __call__(self, data: T) -> T:
         """Return `data`, rows and collections of any shape, masked; a secret that one text names is masked in all."""
         found = Walk()
         found.over(data)
-        old = {place: [*map(_encoded, texts)] for place, texts in found.texts.items()}
+        old = {place: [*map(encoded, texts)] for place, texts in found.texts.items()}
         new = self._without_paths(found, old)
         values = {}
         if self._redactor:
             new = _without_secrets(self._redactor, new, found.lines)
             values = {pair: MASK.decode() for pair in found.named if _is_secret_pair(*pair)}
+        if self._pseudonyms:
+            new = with_pseudonyms(self._pseudonyms, new)
         changed = {place: _differences(found.texts[place], old[place], new[place]) for place in old}
         return Walk(changed, values).over(data) if values or any(changed.values()) else data
 
@@ -57,7 +66,7 @@ class Mask:
         others = (
             text if text.startswith("$ ") else self._short_file(text) for text in found.texts.get(Place.OTHER, ())
         )
-        return texts | {Place.SOURCE: [*map(_encoded, sources)], Place.OTHER: [*map(_encoded, others)]}
+        return texts | {Place.SOURCE: [*map(encoded, sources)], Place.OTHER: [*map(encoded, others)]}
 
 
 def _without_secrets(redactor: Redactor, texts: Texts, lines: Iterable[Evidence]) -> Texts:
@@ -72,18 +81,17 @@ def _passages(lines: Iterable[Evidence]) -> Iterator[bytes]:
     for _, run in groupby(enumerate(ordered), lambda entry: (entry[1][0][0], entry[1][0][1] - entry[0])):
         texts = [text for _, (_, text) in run]
         if len(texts) > 1:
-            yield _encoded("\n".join(texts))
+            yield encoded("\n".join(texts))
 
 
-def _learn_configuration(redactor: Redactor, incident: Incident) -> None:
-    settings = dict.fromkeys((_encoded(name), _encoded(value)) for name, value in settings_in(incident))
+def _learn_secrets(redactor: Redactor, incident: Incident, settings: Collection[tuple[bytes, bytes]]) -> None:
     for name, value in settings:
         learn_setting(redactor, name, value)
     without_found(redactor, [value for _, value in settings], whole_lines=False)
-    redactor.known.common.update(_encoded(name).lower() for name in _names_in(incident))
+    redactor.known.common.update(encoded(name).lower() for name in _names_in(incident))
 
 
-def settings_in(incident: Incident) -> Iterator[tuple[str, str]]:
+def _settings_in(incident: Incident) -> Iterator[tuple[str, str]]:
     """Yield name and value of each parameter, attribute and property, also of earlier configurations."""
     tables: list[Mapping[str, str]] = []
     for snapshot in incident.snapshots:
@@ -109,12 +117,8 @@ def _names_in(incident: Incident) -> Iterator[str]:
 
 def _is_secret_pair(name: str, value: str) -> bool:
     """Return whether a value is a secret; `diff` puts the kind of a setting before its name."""
-    return is_secret(_encoded(name.rpartition(" ")[2]), _encoded(value))
+    return is_secret(encoded(name.rpartition(" ")[2]), encoded(value))
 
 
 def _differences(texts: Iterable[str], old: list[bytes], new: list[bytes]) -> dict[str, str]:
     return {text: now.decode("utf-8", "replace") for text, was, now in zip(texts, old, new, strict=True) if now != was}
-
-
-def _encoded(text: str) -> bytes:
-    return text.encode("utf-8", "surrogatepass")

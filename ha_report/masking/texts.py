@@ -6,11 +6,12 @@ A long sequence of rows is handled column by column, since a report may have a m
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import fields, is_dataclass, replace
 from enum import Enum
-from itertools import chain, islice
-from operator import attrgetter, is_
+from functools import partial
+from itertools import chain, compress, islice
+from operator import attrgetter, is_, is_not, itemgetter
 from typing import Any, TypeVar
 
 from ha_report.incident.model import Evidence
@@ -41,6 +42,7 @@ PLACES = {
 VALUES = ("value", "before", "after")  # fields that the field `name` of their row describes
 OUR_PACKAGES = ("ha_report.", "parsers.", "reports.", "collectors.")
 
+Texts = dict[Place, list[bytes]]
 Replacements = Mapping[Place, Mapping[str, str]]
 
 
@@ -53,7 +55,8 @@ class Walk:
         self.lines: set[Evidence] = set()
         self.named: set[tuple[str, str]] = set()  # name and value
         self._new_texts, self._new_values = texts or {}, values or {}
-        self._made: dict[int, tuple[Any, Any]] = {}  # by the identity of the original, which is kept alive
+        self._made: dict[int, Any] = {}  # new rows, by the identity of the original
+        self._originals: list[Any] = []  # kept alive, so that no other row gets that identity
 
     def over(self, data: T) -> T:
         """Return `data` with the replacements; what has none stays the same object, and a shared row stays shared."""
@@ -96,7 +99,7 @@ class Walk:
         new = self._new_texts.get(place)
         if not new or not any(map(new.__contains__, distinct)):
             return texts
-        return [new.get(text, text) for text in texts]
+        return [*map(new.get, texts, texts)]
 
     def _special(self, text: str, place: Place) -> str:
         """Return a phrase with its words replaced, or another kind of text, such as a command, with its attributes."""
@@ -119,15 +122,26 @@ class Walk:
         return self._column(values, PLACES.get(name, Place.OTHER))
 
     def _rows(self, kind: Any, rows: Sequence[Any]) -> Sequence[Any]:
-        if issubclass(kind, tuple):
-            old = dict(zip(kind._fields, zip(*rows, strict=True), strict=True))
-        else:
-            old = {field.name: tuple(map(attrgetter(field.name), rows)) for field in fields(kind) if field.init}
+        """Return the rows; one that occurs several times gets one replacement, as pages refer to findings by identity."""
+        if all(map(self._made.__contains__, map(id, rows))):
+            return [*map(self._made.__getitem__, map(id, rows))]
+        old = _columns_of(kind, rows)
         new = self._columns(kind, rows, old)
-        if all(map(is_, old.values(), new.values())):
+        changed = [map(is_not, old[name], new[name]) for name in old if new[name] is not old[name]]
+        if not changed:
             return rows
-        both = zip(rows, zip(*old.values(), strict=True), zip(*new.values(), strict=True), strict=True)
-        return [row if all(map(is_, was, now)) else self._row(row, new, now) for row, was, now in both]
+        flags = [*map(any, zip(*changed, strict=True))]
+        originals, values = [*compress(rows, flags)], compress(zip(*new.values(), strict=True), flags)
+        if issubclass(kind, tuple):
+            made: Iterable[Any] = map(partial(tuple.__new__, kind), values)
+        else:
+            made = (
+                replace(row, **dict(zip(new, now, strict=True))) for row, now in zip(originals, values, strict=True)
+            )
+        self._originals += originals
+        for row, replacement in zip(originals, made, strict=True):
+            self._made.setdefault(id(row), replacement)
+        return [*map(self._made.get, map(id, rows), rows)]
 
     def _columns(self, kind: type, rows: Sequence[Any], old: Mapping[str, Sequence[Any]]) -> dict[str, Sequence[Any]]:
         if kind is Evidence:
@@ -147,15 +161,6 @@ class Walk:
         new = [self._new_values.get(pair, value) if pair else value for pair, value in zip(pairs, values, strict=True)]
         return _unless_same(values, new)
 
-    def _row(self, row: Any, names: Mapping[str, Any], values: tuple[Any, ...]) -> Any:
-        """Return the one row that replaces `row`: pages refer to findings by their identity."""
-        if id(row) not in self._made:
-            made = (
-                type(row)(*values) if isinstance(row, tuple) else replace(row, **dict(zip(names, values, strict=True)))
-            )
-            self._made[id(row)] = row, made
-        return self._made[id(row)][1]
-
     def _collections(self, kind: type, collections: Sequence[Any], place: Place) -> Sequence[Any]:
         old = list(chain.from_iterable(collections))
         if (new := self._column(old, place)) is old:
@@ -169,6 +174,17 @@ class Walk:
         new = self._collections(tuple, old, place)
         both = zip(mappings, old, new, strict=True)
         return mappings if new is old else [mapping if now is was else dict(now) for mapping, was, now in both]
+
+
+def encoded(text: str) -> bytes:
+    """Return a text in UTF-8, whatever it holds: the patterns of secrets and names search bytes."""
+    return text.encode("utf-8", "surrogatepass")
+
+
+def _columns_of(kind: Any, rows: Sequence[Any]) -> dict[str, Sequence[Any]]:
+    if issubclass(kind, tuple):
+        return {name: [*map(itemgetter(number), rows)] for number, name in enumerate(kind._fields)}
+    return {field.name: [*map(attrgetter(field.name), rows)] for field in fields(kind) if field.init}
 
 
 def _unless_same(old: Sequence[Any], new: Sequence[Any]) -> Sequence[Any]:

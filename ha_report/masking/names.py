@@ -1,0 +1,63 @@
+"""Learns the hosts, users and networks of an incident, and gives them pseudonyms in the texts of an output."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from typing import TYPE_CHECKING
+
+from collectors.redaction.mask_texts import BETWEEN
+from ha_report.incident.configuration import MachineFacts, NetworkFacts, StackFacts
+from ha_report.incident.configuration_lookups import known_nodes
+from ha_report.incident.model import Source
+from ha_report.masking.texts import Place, Texts, encoded
+
+if TYPE_CHECKING:
+    from collectors.redaction.pseudonyms import Pseudonyms
+    from ha_report.incident.incident import Incident
+
+FIRST_LINES = 200  # of each file: hosts, resolv.conf and the nodes of a configuration
+ARCHIVE = re.compile(r"\.(?:tar|t[bgx]z|zip)\b")  # the files of an archive in a folder have its name for that of a node
+
+
+def learn_names(pseudonyms: Pseudonyms, incident: Incident, settings: Iterable[tuple[bytes, bytes]]) -> None:
+    """Note the names of nodes, those in `settings`, and those at the beginning of each file."""
+    for name in sorted(set(filter(None, _hosts(incident)))):
+        pseudonyms.learn_host(encoded(name))
+    for parameter, value in settings:
+        pseudonyms.learn_setting(parameter, value)
+    for entry in incident.inputs:
+        lines = incident.quotes.around(Source(entry.path, 1), 0, FIRST_LINES)
+        text = encoded("\n".join(line.text for line in lines))
+        pseudonyms.learn(entry.path, text)
+        pseudonyms.learn_anywhere(text)
+    for file in incident.facts:
+        if isinstance(file.facts, NetworkFacts):
+            networks = [f"{address.address}/{address.prefix}" for address in file.facts.addresses]
+            pseudonyms.addresses.learn(encoded(" ".join(networks)))
+
+
+def _hosts(incident: Incident) -> Iterator[str | None]:
+    yield from (incident.cluster.dc, *known_nodes(incident))
+    yield from (entry.node for entry in incident.inputs if entry.node and not ARCHIVE.search(entry.node))
+    for event in incident.event_rows:
+        yield from (event.writer, event.node)
+    yield from (failed.node for failed in incident.failed_operations)
+    for snapshot in incident.snapshots:
+        yield from (node.name for node in (*snapshot.nodes, *snapshot.leftovers))
+        yield from (resource.node for resource in snapshot.resources)
+    for file in incident.facts:
+        if isinstance(file.facts, StackFacts):
+            for member in (*file.facts.nodes, *file.facts.lost_nodes):
+                yield from (member.name, *member.addresses)
+        elif isinstance(file.facts, MachineFacts):
+            yield from (node.name for node in file.facts.nodes)
+            yield from (slot.node for slot in file.facts.sbd_slots)
+
+
+def with_pseudonyms(pseudonyms: Pseudonyms, texts: Texts) -> Texts:
+    """Return the texts with pseudonyms, also for the names that only they have."""
+    joined = {place: BETWEEN.join(texts[place]) for place in texts if texts[place] and place is not Place.VERSION}
+    for text in joined.values():
+        pseudonyms.learn_anywhere(text)
+    return texts | {place: pseudonyms.replaced(text).split(BETWEEN) for place, text in joined.items()}
