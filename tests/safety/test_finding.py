@@ -43,6 +43,7 @@ def test_the_first_trigger_of_a_shape_begins_what_it_matches(row):
 
 
 SECRETS = [
+    "wsrep_sst_auth=«sst:Kx7.pQ2z»",
     "Setting property 'keystorePass' to '«Kx7.pQ2z»' did not find a matching property.",
     "failed to set property [keystorePass] to [«Kx7.pQ2z»]",
     '<nvpair id="f-kg" name="hexadecimal_kg" value="«0f1e2d3c4b5a»"/>',

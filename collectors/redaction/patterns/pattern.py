@@ -24,7 +24,7 @@ class SecretPattern:
     """A kind of secret; the named groups of its regular expression are the secrets."""
 
     name: str  # in the manifest
-    triggers: tuple[bytes, ...]  # literal texts at which it is looked for
+    triggers: tuple[bytes, ...]  # literal texts at which it is looked for; none may end inside a secret name
     regex: bytes  # matched where a trigger begins
     example: str
     needs: tuple[bytes, ...] = ()  # texts one of which stands a little behind it

@@ -12,7 +12,7 @@ WORD = rb"""(?:"(?P<a>[^"\n]{1,400})"|(?P<b>[^\s"';]{1,400}))"""  # of a configu
 
 SERVICES = (
     SecretPattern("password", (b"password is generated for ",), rb"password is generated for \S{1,300}: (?P<a>\S{1,200})", "A temporary password is generated for root@localhost: «>Kx7,p;Q(2»"),
-    SecretPattern("password", (b"wsrep_sst_",), rb"wsrep_sst_" + LINE + rb"""--auth[ =]['"]?[^\s:'"]{1,80}:(?P<a>[^\s'"]{1,200})""", "wsrep_sst_mariabackup --role 'donor' --auth 'sst:«Kx7.pQ2»' --datadir /srv", (b"--auth",)),
+    SecretPattern("password", (b"wsrep_",), rb"wsrep_sst_" + LINE + rb"""--auth[ =]['"]?[^\s:'"]{1,80}:(?P<a>[^\s'"]{1,200})""", "wsrep_sst_mariabackup --role 'donor' --auth 'sst:«Kx7.pQ2»' --datadir /srv", (b"--auth",)),
     SecretPattern("password", (b">>> '",), rb">>> '(?i:requirepass|masterauth|primaryauth|tls-(?:client-)?key-file-pass|sentinel sentinel-pass)[ \t]+(?P<a>[^\n]{1,400})'", ">>> 'masterauth «Kx7.pQ2 yes»'"),
     SecretPattern("password", (b">>> '",), rb">>> '(?i:requirepass|masterauth|primaryauth)[ \t]+" + WORD, """>>> 'requirepass "«Kx7 pQ2»" yes'"""),
     SecretPattern("secret of QEMU", (b'"qom-type":"secret"',), rb'"qom-type":"secret",[^{}\n]{0,400}?"data":"(?P<a>[^"\n]{1,4096})"', """-object '{"qom-type":"secret","id":"disk0","data":"«S3g3LnBRMg==»"}'"""),
