@@ -12,6 +12,7 @@ import pytest
 from click.testing import CliRunner
 
 import ha_report
+from collectors.redaction.mask_file import Redactor
 from ha_report import demo
 from ha_report.commands.main import main
 
@@ -156,3 +157,21 @@ def test_the_index_of_a_fleet_and_its_outputs_have_no_secret(bundle, tmp_path):
     assert "password=******" in asked
     assert len(pages) == 6
     assert not [text for text in (stored, *pages) if "Qv7" in text or "QvN" in text]
+
+
+MADE_UP = re.compile(r"Zq\w{8}|[0-9a-f]{40}")  # the secrets of the samples from the field
+
+
+def test_redact_masks_each_secret_of_the_samples(field):
+    for line in (field / "samples/secrets/not-masked.txt").read_text().splitlines():
+        assert MADE_UP.search(line)
+        assert not MADE_UP.search(Redactor().text(line))
+
+
+def test_the_report_on_the_samples_has_none_of_their_secrets(field, tmp_path):
+    sources = [field / "samples/secrets" / name for name in ("cib.xml", "syslog")]
+    secrets = {secret for path in sources for secret in MADE_UP.findall(path.read_text())}
+    run("analyze", *sources, "-o", tmp_path / "report")
+    shown = "".join(files_in(tmp_path / "report").values()).replace("<wbr>", "")
+    assert len(secrets) > 20
+    assert [secret for secret in secrets if secret in shown] == []
