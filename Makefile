@@ -18,7 +18,7 @@ QUICK := not long and not cluster and not browser
 PROCESSES = $(if $(COMPLETE),$(shell expr $$(nproc) + 1),auto)
 
 .DEFAULT_GOAL := help
-.PHONY: help venv demo test mutants lint format docs translations screenshots findings system-packages bench locked lock audit clean \
+.PHONY: help venv demo test mutants lint format knowledge docs translations screenshots findings system-packages bench locked lock audit clean \
         wheelhouse pyz deb rpm
 
 help:
@@ -28,6 +28,7 @@ help:
 	@echo 'make test ARGS=...    with options for pytest, such as ARGS="-k archive"'
 	@echo 'make lint             run the linters alone'
 	@echo 'make format           format the sources'
+	@echo 'make knowledge        write the index of ha_report/knowledge/data anew'
 	@echo 'make docs             write the pages that are made of the program anew'
 	@echo 'make translations     bring the catalogues of other languages up to date'
 	@echo 'make findings         record what findings and reports say on small cases (read the diff before you commit it)'
@@ -79,12 +80,15 @@ format: $(TOOLS)
 	$(BIN)/ruff check --fix .
 	$(BIN)/ruff format .
 
-docs: $(PROGRAM)
+knowledge: $(PROGRAM)
+	$(BIN)/python -m ha_report.knowledge.index
+
+docs: knowledge
 	$(BIN)/python docs/commands.py
 	$(BIN)/python docs/messages.py
 	$(BIN)/python docs/rules.py
 
-translations: $(TOOLS)
+translations: $(TOOLS) knowledge
 	$(BIN)/python docs/translations.py
 
 screenshots: $(TOOLS)

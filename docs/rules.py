@@ -7,18 +7,16 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from ha_report.commands.rules import agents_of, capital, more_on
-from ha_report.diagnosis.daemon_symptom import DaemonSymptom
 from ha_report.diagnosis.engine import rules
-from ha_report.diagnosis.evidence.daemon_problems import daemon_symptoms
 from ha_report.diagnosis.in_words import in_short, summary
-from ha_report.diagnosis.symptom import Symptom
-from ha_report.diagnosis.symptom_match import symptoms
+from ha_report.knowledge.base import daemon_symptoms, symptoms
+from ha_report.knowledge.model import Symptom
 
 PAGE = Path(__file__).with_name("rules.md")
 HEAD = """# Rules
 
 What ha-report can find, and how. `ha-report rules` lists the same, and `ha-report rules RULE` explains one rule. `make docs` writes
-this page from the rules and symptoms in `ha_report/diagnosis/`: change these, not this page.
+this page from the rules in `ha_report/diagnosis/` and the symptoms in `ha_report/knowledge/`: change these, not this page.
 
 A finding is **certain** if its evidence proves it, **likely** if everything known agrees with it, and **possible** if it is the first
 thing to check. Each failure has one cause: the finding with the highest confidence stays, and `unexplained` is the last resort.
@@ -50,7 +48,7 @@ def page() -> str:
     return "\n".join(parts) + "\n" + SYMPTOMS + "".join(map(line, rows))
 
 
-def line(row: Symptom | DaemonSymptom) -> str:
+def line(row: Symptom) -> str:
     """Return the row of the table for a symptom."""
     cells = (f"`{row.id}`", capital(in_short(row.title)), agents_of(row))
     return "| " + " | ".join(cell.replace("|", "\\|") for cell in cells) + " |\n"

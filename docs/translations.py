@@ -21,11 +21,8 @@ from babel.messages.pofile import read_po, write_po
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from ha_report import translation
-from ha_report.diagnosis.evidence.daemon_problems import daemon_symptoms
-from ha_report.diagnosis.known_issue_table import KNOWN_ISSUES
-from ha_report.diagnosis.lone_reports import LONE_REPORTS
-from ha_report.diagnosis.symptom_match import symptoms
 from ha_report.incident import story_step
+from ha_report.knowledge.base import built_in_symptoms, known_issues
 from reports import formatting, markdown_details, mermaid_gantt, no_failure, terminal
 from reports.language import DOMAIN, LANGUAGES, LOCALE
 from reports.timeline import terminal_plot
@@ -58,11 +55,10 @@ def texts_in_tables() -> Iterator[tuple[str, str | tuple[str, str]]]:
 
 
 def texts_of_diagnosis() -> Iterator[tuple[str, str | tuple[str, str]]]:
-    """Yield the file or row and the text of each sentence in the rows of symptoms and known issues."""
-    for row in (*symptoms(), *daemon_symptoms()):
-        yield from ((f"ha_report/diagnosis ({row.id})", text) for text in row.sentences)
-    yield from (("ha_report/diagnosis/lone_reports.py", text) for report in LONE_REPORTS for text in report.sentences)
-    yield from (("ha_report/diagnosis/known_issue_table.py", issue.what) for issue in KNOWN_ISSUES)
+    """Yield the file and the text of each sentence in the rows of symptoms and known issues."""
+    for row in built_in_symptoms():
+        yield from ((f"ha_report/knowledge/data/{row.file}", text) for text in row.sentences)
+    yield from (("ha_report/knowledge/data/known_issues.toml", issue.what) for issue in known_issues())
     yield from (("ha_report/diagnosis/rules", (f"{{count}} {noun}", f"{{count}} {noun}s")) for noun in COUNTED)
 
 

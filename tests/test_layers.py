@@ -19,7 +19,7 @@ LAYERS = (
         "ha_report.interpolation",
     ),
     ("ha_report.files",),
-    ("ha_report.incident", "ha_report.demo"),
+    ("ha_report.incident", "ha_report.demo", "ha_report.knowledge"),
     ("ha_report.placement",),
     ("ha_report.diagnosis", "parsers", "collectors", "reports"),
     ("ha_report.reading", "ha_report.masking"),

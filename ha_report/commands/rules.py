@@ -12,15 +12,13 @@ from collections.abc import Iterable, Iterator, Mapping
 
 import click
 
-from ha_report.diagnosis.advice import Wanted
-from ha_report.diagnosis.daemon_symptom import DaemonSymptom
+from ha_report.diagnosis.advice import command_of, lines_of
 from ha_report.diagnosis.engine import rules as every
-from ha_report.diagnosis.evidence.daemon_problems import daemon_symptoms
 from ha_report.diagnosis.in_words import in_short, summary
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.symptom import Symptom
-from ha_report.diagnosis.symptom_match import symptoms
 from ha_report.incident.incident import Readings, build
+from ha_report.knowledge.base import daemon_symptoms, symptoms
+from ha_report.knowledge.model import Advice, Step, Symptom
 
 _OPTIONAL = re.compile(r"\{\w+\|\}")  # an argument that a command can do without, such as the time of a failure
 
@@ -36,8 +34,7 @@ def rules(rule: str | None) -> None:
     ha-report rules filesystem-no-device
     """  # noqa: D301 - click wants the backspace itself
     known = {entry.id: entry for entry in every()}
-    known_symptoms: dict[str, Symptom | DaemonSymptom] = {symptom.id: symptom for symptom in symptoms()}
-    known_symptoms |= {symptom.id: symptom for symptom in daemon_symptoms()}
+    known_symptoms = {symptom.id: symptom for symptom in (*symptoms(), *daemon_symptoms())}
     if rule is None:
         click.echo("\n".join(listed(known, known_symptoms)))
     elif rule in known:
@@ -50,7 +47,7 @@ def rules(rule: str | None) -> None:
         )
 
 
-def listed(known: dict[str, Rule], known_symptoms: Mapping[str, Symptom | DaemonSymptom]) -> Iterator[str]:
+def listed(known: dict[str, Rule], known_symptoms: Mapping[str, Symptom]) -> Iterator[str]:
     """Yield a line for each rule, then one for each symptom."""
     width = max(map(len, (*known, *known_symptoms)))
     yield from (f"{name:<{width}}  {summary(rule)}" for name, rule in sorted(known.items()))
@@ -81,20 +78,22 @@ def explained(rule: Rule) -> Iterator[str]:
     yield f"  {rule.example.expandtabs(1).strip()}"
 
 
-def agents_of(row: Symptom | DaemonSymptom) -> str:
+def agents_of(row: Symptom) -> str:
     """Return the agents or daemons that say it."""
-    return ", ".join(row.programs if isinstance(row, DaemonSymptom) else row.agents)
+    return ", ".join(row.programs or row.agents)
 
 
-def meant(row: Symptom | DaemonSymptom) -> Iterator[str]:
+def meant(row: Symptom) -> Iterator[str]:
     """Yield what a terminal shows of one symptom."""
     yield row.id
     yield ""
     yield textwrap.fill(f"{capital(in_short(row.title))}. {in_short(row.cause)}", 100)
     yield ""
-    yield f"{'Daemons' if isinstance(row, DaemonSymptom) else 'Agents'}: {agents_of(row)}"
+    yield f"{'Daemons' if row.programs else 'Agents'}: {agents_of(row)}"
     yield f"Versions: {row.versions}"
-    yield f"Words: {row.says}"
+    yield f"Words: {row.regex}"
+    if row.source:
+        yield f"Source: {row.source}"
     yield ""
     yield "Remedy:"
     yield from (f"  {line}" for line in steps(row.remedy))
@@ -103,19 +102,18 @@ def meant(row: Symptom | DaemonSymptom) -> Iterator[str]:
     yield from (f"  {line}" for line in steps(row.verify))
     yield ""
     yield "Example:"
-    yield f"  {row.example.expandtabs(1).strip()}"
+    yield from (f"  {example.expandtabs(1).strip()}" for example in row.examples)
 
 
-def steps(wanted: Iterable[str | Wanted]) -> Iterator[str]:
+def steps(wanted: Iterable[Step]) -> Iterator[str]:
     """Yield sentences and commands for a cluster of which nothing is known."""
     incident = build([], Readings())
     for step in wanted:
-        if isinstance(step, Wanted):
-            yield from Wanted(
-                step.function, tuple(in_short(_OPTIONAL.sub("", argument)) for argument in step.arguments)
-            ).lines(incident, {})
+        if isinstance(step, Advice):
+            arguments = tuple(in_short(_OPTIONAL.sub("", argument)) for argument in step.arguments)
+            yield from lines_of(incident, [step._replace(arguments=arguments)], {})
         else:
-            yield in_short(step)
+            yield in_short(step if isinstance(step, str) else command_of(step))
 
 
 def capital(text: str) -> str:

@@ -10,7 +10,8 @@ import re
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
 
-from ha_report.diagnosis.known_issue_table import KNOWN_ISSUES, Affected, KnownIssue
+from ha_report.knowledge.base import known_issues
+from ha_report.knowledge.model import Affected, KnownIssue
 
 # Packages with another name than the program.
 _PROGRAMS = {"libknet1": "kronosnet", "libknet1t64": "kronosnet", "booth-core": "booth"}
@@ -49,7 +50,7 @@ def affected_range(issue: KnownIssue, version: str) -> Affected | None:
 
 def issues_of(program: str, version: str) -> list[KnownIssue]:
     """Return the known issues of a version, security flaws first."""
-    return [issue for issue in KNOWN_ISSUES if issue.program == program and affected_range(issue, version)]
+    return [issue for issue in known_issues() if issue.program == program and affected_range(issue, version)]
 
 
 def best_release(issues: Sequence[KnownIssue], version: str) -> str | None:
@@ -58,7 +59,7 @@ def best_release(issues: Sequence[KnownIssue], version: str) -> str | None:
     None: no release of that major version fixes any of the issues.
     """
     program, place = issues[0].program, _place(version)
-    fixes = {branch.fixed for issue in KNOWN_ISSUES if issue.program == program for branch in issue.affected}
+    fixes = {branch.fixed for issue in known_issues() if issue.program == program for branch in issue.affected}
     newer = [release for release in fixes if release and _place(release) > place and _place(release)[0] == place[0]]
     useful = [release for release in newer if len(remaining(issues, release)) < len(issues)]
     return min(sorted(useful, key=_place), key=lambda release: _cost(issues, release), default=None)

@@ -37,7 +37,7 @@ class Conclusion(NamedTuple):
     verify: tuple[str, ...] = ()
     references: tuple[str, ...] = ()
     severity: str = "error"
-    symptom: str | None = None  # id of the row in ha_report.diagnosis.symptoms that has the texts
+    symptom: str | None = None  # id of the symptom that has the texts
     outcome: tuple[str, ...] = ()  # sentences on the cluster's reaction, which stay if a symptom gives the cause
 
 

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from ha_report.knowledge.model import OPEN_CAUSE
+
 if TYPE_CHECKING:
     from ha_report.incident.finding import Finding
 
+__all__ = ["OPEN_CAUSE", "rank_of", "with_shown_confidence"]
+
 _CONFIDENCES = ("certain", "likely", "possible")
-# For rules and symptoms: the evidence proves what failed, but not why.  The text has possible reasons, or says where to look.
-OPEN_CAUSE = "open cause"
 
 
 def rank_of(confidence: str) -> int:

@@ -8,8 +8,7 @@ from functools import cache
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.engine import rules
-from ha_report.diagnosis.evidence.daemon_problems import daemon_symptoms
-from ha_report.diagnosis.symptom_match import symptoms
+from ha_report.knowledge.base import daemon_symptoms, symptoms
 
 if TYPE_CHECKING:
     from ha_report.diagnosis.rule import Rule

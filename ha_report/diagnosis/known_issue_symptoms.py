@@ -1,4 +1,4 @@
-"""Finds signs of known issues in the logs, by the id of the issue in `known_issue_table`."""
+"""Finds signs of known issues in the logs, by the id of the issue in known_issues.toml."""
 
 from __future__ import annotations
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from fnmatch import fnmatchcase
 
-from ha_report.diagnosis.evidence.daemon_problems import daemon_symptoms
 from ha_report.incident.finding import Finding
+from ha_report.knowledge.base import daemon_symptoms
 
 _DAEMON_ERROR = "daemon-error"
 _TOGETHER_S = 600  # between the reports of a cause and its consequence

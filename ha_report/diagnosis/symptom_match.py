@@ -1,4 +1,4 @@
-"""Finds the row of `ha_report.diagnosis.symptoms` that explains an agent's messages, also if the agent is not known."""
+"""Finds the symptom that explains an agent's messages, also if the agent is not known."""
 
 from __future__ import annotations
 
@@ -8,10 +8,9 @@ from fnmatch import fnmatchcase
 from functools import lru_cache
 from typing import NamedTuple
 
-import ha_report.diagnosis.symptoms
-from ha_report.diagnosis.symptom import OF_FAMILY, OF_ONE_AGENT, Symptom
 from ha_report.incident.phrases import clean, without_loose_end
-from ha_report.row_tables import rows_of
+from ha_report.knowledge.base import symptoms
+from ha_report.knowledge.model import OF_FAMILY, OF_ONE_AGENT, Symptom
 from ha_report.translation import Phrase
 
 _SEARCHED = 2048  # characters of a message: longer than a stack trace; only a crafted line is longer
@@ -28,19 +27,6 @@ _OF_ANY_PROGRAM = re.compile(
 _STEM = re.compile(r"[A-Za-z]+")
 _SHORTEST_STEM = 5
 _GROUP_NUMBER = re.compile(r"_\d+$")  # of a group for a value that can be in several places
-
-
-_SYMPTOMS: tuple[Symptom, ...] = tuple(
-    sorted(
-        rows_of(ha_report.diagnosis.symptoms, "SYMPTOMS"),
-        key=lambda row: (row.restates, row.breadth),
-    )
-)
-
-
-def symptoms() -> tuple[Symptom, ...]:
-    """Return all symptoms: those that name a cause first, and among them those for fewer agents first."""
-    return _SYMPTOMS
 
 
 class FoundSymptom(NamedTuple):
@@ -60,7 +46,7 @@ class FoundSymptom(NamedTuple):
     @property
     def proof(self) -> str:
         """Return the confidence in the cause."""
-        proof = self.symptom.proof_with(self.groups)
+        proof = self.symptom.confidence_with(self.groups)
         return proof if self.agent_known or proof == "possible" else "likely"
 
 

@@ -1,6 +1,6 @@
 """Finds the symptom of a failure in the agent's messages, and puts its cause and remedy into the finding.
 
-Only messages of the failed operation itself count.  The rows are in `ha_report.diagnosis.symptoms`.
+Only messages of the failed operation itself count.  The rows are in `ha_report/knowledge/data/agents/`.
 """
 
 from __future__ import annotations
@@ -19,7 +19,6 @@ from ha_report.diagnosis.evidence.original_words import is_mentioned, original_w
 from ha_report.diagnosis.evidence.pasted_symptoms import pasted_symptom
 from ha_report.diagnosis.evidence.path_users import named, path_users
 from ha_report.diagnosis.evidence.port_holder import port_holder
-from ha_report.diagnosis.symptom import Symptom
 from ha_report.diagnosis.symptom_match import FoundSymptom, sentence, symptom_in_messages
 from ha_report.incident.configuration import OpenFile
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
@@ -28,6 +27,7 @@ from ha_report.incident.failures import Failure, agent_message, lines_of_agent
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.phrases import clock, listed
+from ha_report.knowledge.model import Symptom
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Collection, Iterator
 from functools import cached_property
 from typing import Any, cast
 
 # What a regex may begin with that fits wherever one looks: a run of characters, perhaps behind a word ("(?:Node )?").
 _LEADING_RUN = re.compile(r"^((?:\(\?:[\w ]* \)\?)*)(\((?:\?:|\?P<\w+>))(\\[Sdw]|\[(?:[^\]\\]|\\.)+\])\+")
 _FLAGS = re.compile(r"\(\?[a-zA-Z]+\)")
+_OPENING = re.compile(r"\((?:\?:|\?P<\w+>|(?!\?))")  # of a group, and not of a look-around or flags
+_OPTIONAL = re.compile(r"[?*]|\{0*[,}]")
 # An escape, a set of characters, a run of those that stand for themselves, or one that means something.
 _PIECES = re.compile(r"\\.|\[\^?\]?(?:[^\]\\]|\\.)*\]|[^\\\[(){}|?*+.^$]+|.", re.DOTALL)
 
@@ -45,6 +48,26 @@ def needed(regex: str) -> tuple[str, ...]:
     if _FLAGS.match(regex):  # such as "(?i)": its letters may stand for others
         return ("",)
     return tuple(max(_plain_runs(alternative), key=len) for alternative in _alternatives(regex))
+
+
+def always_has(regex: str, texts: Collection[str]) -> bool:
+    """Say whether it is plain from `regex` that whatever it matches has one of `texts` in it."""
+    return not _FLAGS.match(regex) and all(
+        any(text in run for run in _plain_runs(alternative) for text in texts)
+        or any(always_has(group, texts) for group in _required_groups(alternative))
+        for alternative in _alternatives(regex)
+    )
+
+
+def _required_groups(regex: str) -> Iterator[str]:
+    """Yield what is inside each outermost parenthesis that has to match."""
+    depth = begin = 0
+    for piece in _PIECES.finditer(regex):
+        begin = begin if depth else piece.start()
+        depth += (piece[0] == "(") - (piece[0] == ")")
+        if piece[0] == ")" and not depth and not _OPTIONAL.match(regex, piece.end()):
+            opening = _OPENING.match(regex, begin)
+            yield from (regex[opening.end() : piece.start()],) if opening else ()
 
 
 def _plain_runs(regex: str) -> list[str]:

@@ -21,4 +21,4 @@ class Finding(NamedTuple):
     remedy: tuple[str, ...] = ()  # sentences, or commands to paste (those begin with "$ ")
     verify: tuple[str, ...] = ()
     references: tuple[str, ...] = ()
-    symptom: str | None = None  # id of the row of ha_report.diagnosis.symptoms that has the cause
+    symptom: str | None = None  # id of the row of ha_report.knowledge that has the cause

@@ -4,15 +4,14 @@ import os
 import re
 import shlex
 import subprocess
-from types import ModuleType
 
 import pytest
 
 from ha_report.diagnosis import advice
-from ha_report.diagnosis.advice import Command, Wanted
-from ha_report.diagnosis.evidence.daemon_problems import daemon_symptoms
-from ha_report.diagnosis.lone_reports import LONE_REPORTS
-from ha_report.diagnosis.symptom_match import symptoms
+from ha_report.diagnosis.advice import Command
+from ha_report.knowledge.base import built_in_symptoms
+from ha_report.knowledge.base import commands as named_commands
+from ha_report.knowledge.model import Shell
 from tests.conftest import ROOT
 from tests.rules.clusters import CALLS, CIB, VERSIONS, incident_with
 from tests.rules.safe_commands import BESIDE_THE_CLUSTER, UNSAFE_SETTING
@@ -26,7 +25,7 @@ NO_COMMANDS = {
     "lines_of",
     "pacemaker_version",
     "shells",
-    "want",
+    "command_of",
     "for_this_cluster",
     "fencing_property",
 }
@@ -46,13 +45,8 @@ def commands_for(pacemaker, shell=None):
 
 
 def fixed_commands():
-    """Return the commands of the tables and of rows, with names in braces."""
-    modules = [part for name in advice.__all__ if isinstance(part := getattr(advice, name), ModuleType)]
-    tables = [vars(table).values() for table in (advice, *modules)]
-    rows = [step for row in (*symptoms(), *daemon_symptoms()) for step in (*row.remedy, *row.verify)]
-    rows += [step for report in LONE_REPORTS for step in report.remedy]
-    found = [value for values in (*tables, rows) for value in values if isinstance(value, str) and value[:2] == "$ "]
-    return list(dict.fromkeys(found))
+    """Return the commands that are the same for all clusters, with names in braces."""
+    return list(dict.fromkeys(Command(*command) for command in named_commands().values()))
 
 
 def known_options(version):
@@ -92,9 +86,9 @@ def test_every_function_of_the_advice_is_called_here():
 
 
 def test_rows_of_symptoms_have_no_command_of_their_own():
-    for row in (*symptoms(), *daemon_symptoms()):
-        for step in (*row.remedy, *row.verify):
-            assert isinstance(step, Command | Wanted) or not step.startswith("$ "), row.id
+    """The tests of this file see those of data/commands/."""
+    steps = [(row.id, step) for row in built_in_symptoms() for step in (*row.remedy, *row.verify)]
+    assert [name for name, step in steps if isinstance(step, Shell) or str(step).startswith("$ ")] == []
 
 
 @pytest.mark.parametrize("version", VERSIONS)

@@ -7,6 +7,7 @@ import pytest
 
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice import cluster_daemons, fence_devices, system
+from ha_report.knowledge.model import Advice
 from tests.rules.clusters import RESOURCES, TIME_US, incident_with
 from tests.rules.incidents import diagnosed, incident_of
 from tests.rules.test_commands import commands_for, fixed_commands
@@ -139,5 +140,5 @@ def test_more_time_is_more_than_what_has_just_failed(tmp_path, files, setting):
 
 def test_a_parameter_is_not_set_to_the_value_that_it_has():
     incident = incident_with("2.1.5", "pcs", (replace(RESOURCES[0], parameters={"method": "onoff"}),))
-    steps = ["Set it:", advice.want(advice.set_parameter, "method", "onoff")]
+    steps = ["Set it:", Advice("set_parameter", ("{resource}", "method", "onoff"))]
     assert [*advice.lines_of(incident, steps, {"resource": "r_app"})] == []

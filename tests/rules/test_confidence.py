@@ -4,15 +4,12 @@ import re
 
 import pytest
 
-import ha_report.diagnosis.daemon_symptoms
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.symptom_match import symptoms
-from ha_report.row_tables import rows_of
+from ha_report.knowledge.base import daemon_symptoms, symptoms
 from tests.rules.incidents import diagnosed
 from tests.rules.test_recorded_findings import RECORDED as CASES
 from tests.rules.test_recorded_pastes import ALL_FILES as PASTES
 
-DAEMON_SYMPTOMS = rows_of(ha_report.diagnosis.daemon_symptoms, "DAEMON_SYMPTOMS")
 # How texts say that the reason is elsewhere or unknown.
 LEFT_OPEN = re.compile(
     r"\b(?:has|have|names?|for) the reason\b|\breason is (?:in|below|not in)\b|\b(?:shows?|says?|tells?) (?:why\b|which it was|how it failed)"
@@ -31,14 +28,12 @@ def test_no_finding_is_certain_that_leaves_its_cause_open(recorded):
 
 
 def test_no_row_is_certain_that_leaves_its_cause_open():
-    daemons = [(row, row.confidence_with({})) for row in DAEMON_SYMPTOMS]
-    agents = [(row, row.proof_with({})) for row in symptoms()]
-    certain = [row for row, confidence in (*daemons, *agents) if confidence == "certain"]
+    certain = [row for row in (*daemon_symptoms(), *symptoms()) if row.confidence_with({}) == "certain"]
     assert [row.id for row in certain if LEFT_OPEN.search(f"{row.title} {row.cause}")] == []
 
 
 def test_a_row_whose_message_can_state_the_cause_leaves_it_open_without_these_words():
-    rows = [(row, row.confidence) for row in DAEMON_SYMPTOMS] + [(row, row.proof) for row in symptoms()]
+    rows = [(row, row.confidence) for row in (*daemon_symptoms(), *symptoms())]
     named = [(row, confidence) for row, confidence in rows if row.stated_in]
     assert named
     assert all(confidence == OPEN_CAUSE and row.stated_in in row.pattern.groupindex for row, confidence in named)

@@ -2,7 +2,8 @@
 
 import pytest
 
-from ha_report.diagnosis.evidence.daemon_problems import daemon_symptoms, explains, symptom_of
+from ha_report.diagnosis.evidence.daemon_problems import explains, symptom_of
+from ha_report.knowledge.base import daemon_symptoms
 from parsers.logs.headers import LineReader
 from tests.rules.incidents import diagnosed
 
@@ -24,14 +25,14 @@ def problems(folder, *lines):
 
 @pytest.mark.parametrize("row", ROWS, ids=lambda row: row.id)
 def test_the_example_of_a_row_is_a_finding_of_that_row_alone(row, tmp_path):
-    found = problems(tmp_path, *[row.example] * row.least)
+    found = problems(tmp_path, *[row.examples[0]] * row.least)
     assert [finding.symptom for finding in found] == [row.id]
     assert "{" not in found[0].title + found[0].cause + " ".join((*found[0].remedy, *found[0].verify))
 
 
 @pytest.mark.parametrize("row", ROWS, ids=lambda row: row.id)
 def test_the_message_is_enough_where_the_line_was_copied_without_its_header(row, tmp_path):
-    line = LineReader().read(row.example)
+    line = LineReader().read(row.examples[0])
     message = f"{line.level}: {line.message}" if line.level else line.message
     assert symptom_of(None, message)[0] is row
     assert [finding.symptom for finding in problems(tmp_path, *[message] * row.least)] == [row.id]

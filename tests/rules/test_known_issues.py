@@ -6,8 +6,8 @@ import pytest
 
 from ha_report.diagnosis.affected_versions import best_release, is_package_version, issues_of, numbers
 from ha_report.diagnosis.known_issue_symptoms import SYMPTOMS, UNSPECIFIC
-from ha_report.diagnosis.known_issue_table import KNOWN_ISSUES
 from ha_report.fleet.report_page import known_bugs
+from ha_report.knowledge.base import known_issues
 from tests.rules.incidents import DATA, copied, diagnosed, diagnosed_copy
 
 CASE = DATA / "known-issue" / "positive"
@@ -27,7 +27,7 @@ def known_in(program, version):
     return [finding for finding in found if finding.title.startswith(f"{program} ")]
 
 
-@pytest.mark.parametrize("issue", KNOWN_ISSUES, ids=lambda issue: issue.id)
+@pytest.mark.parametrize("issue", known_issues(), ids=lambda issue: issue.id)
 def test_every_row_names_its_releases_in_order_and_links_to_upstream(issue):
     assert re.fullmatch(UPSTREAM, issue.reference)
     assert issue.cve is None or re.fullmatch(r"CVE-\d{4}-\d{4,}", issue.cve)
@@ -38,11 +38,11 @@ def test_every_row_names_its_releases_in_order_and_links_to_upstream(issue):
 
 
 def test_ids_are_unique_security_flaws_come_first_and_symptoms_belong_to_rows():
-    names = [issue.id for issue in KNOWN_ISSUES]
+    names = [issue.id for issue in known_issues()]
     assert len(set(names)) == len(names)
     assert set(SYMPTOMS) <= set(names)
     assert set(SYMPTOMS) >= UNSPECIFIC
-    flaws = [issue.cve is not None for issue in KNOWN_ISSUES]
+    flaws = [issue.cve is not None for issue in known_issues()]
     assert flaws == sorted(flaws, reverse=True)
 
 

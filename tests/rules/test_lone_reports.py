@@ -3,7 +3,7 @@
 import pytest
 
 import parsers.messages
-from ha_report.diagnosis.lone_reports import LONE_REPORTS
+from ha_report.knowledge.base import lone_reports
 from ha_report.row_tables import rows_of
 from tests.rules.incidents import diagnosed
 
@@ -16,11 +16,11 @@ def examples(row):
     return [
         HEADER + pattern.example
         for pattern in PATTERNS
-        if pattern.kind == row.kind and (not row.values or pattern.expect.get("value") in row.values)
+        if pattern.kind == row.event and (not row.values or pattern.expect.get("value") in row.values)
     ]
 
 
-EXAMPLES = {row.kind: examples(row)[0] for row in LONE_REPORTS}
+EXAMPLES = {row.event: examples(row)[0] for row in lone_reports()}
 
 
 def findings(folder, *lines):
@@ -29,7 +29,7 @@ def findings(folder, *lines):
     return diagnosed(folder)
 
 
-@pytest.mark.parametrize("row", LONE_REPORTS, ids=lambda row: row.kind)
+@pytest.mark.parametrize("row", lone_reports(), ids=lambda row: row.id)
 def test_a_line_by_itself_gets_an_answer(row, tmp_path):
     """Other rules know some of the wordings, and the row explains the rest."""
     answers = [findings(tmp_path, line)[0] for line in examples(row)]

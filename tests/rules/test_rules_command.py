@@ -9,8 +9,7 @@ from click.testing import CliRunner
 
 from ha_report.commands.rules import rules
 from ha_report.diagnosis.engine import rules as every
-from ha_report.diagnosis.evidence.daemon_problems import daemon_symptoms
-from ha_report.diagnosis.symptom_match import symptoms
+from ha_report.knowledge.base import daemon_symptoms, symptoms
 
 SYMPTOMS = [*symptoms(), *daemon_symptoms()]
 DOCS = runpy.run_path(str(Path(__file__).resolve().parents[2] / "docs" / "rules.py"))
@@ -36,7 +35,7 @@ def test_all_symptoms_are_listed_behind_the_rules():
 def test_a_symptom_is_explained_with_its_agents_versions_remedy_and_an_example(row):
     output = ran(row.id).output
     assert output.startswith(f"{row.id}\n")
-    assert row.example.expandtabs(1).strip() in output
+    assert row.examples[0].expandtabs(1).strip() in output
     assert f"Versions: {row.versions}" in output
     assert not re.search(r"\{[a-z]", output.partition("Words: ")[0])
 

@@ -5,8 +5,8 @@ import re
 import pytest
 
 from ha_report.diagnosis.advice import Command
-from ha_report.diagnosis.evidence.daemon_problems import daemon_symptoms
-from ha_report.diagnosis.symptom_match import symptom_in_messages, symptoms
+from ha_report.diagnosis.symptom_match import symptom_in_messages
+from ha_report.knowledge.base import daemon_symptoms, symptoms
 from tests.rules.incidents import SYMPTOMS, copied, diagnosed, diagnosed_copy, without_one_line
 
 pytestmark = pytest.mark.xdist_group("cases")  # they share the findings on each case
@@ -51,7 +51,7 @@ def changed(folder, change):
 @pytest.mark.parametrize("row", symptoms(), ids=lambda row: row.id)
 def test_every_symptom_knows_its_own_example_and_no_other_row_takes_it(row):
     agent = row.agents[0].replace("*", "x")
-    seen = symptom_in_messages(agent, [row.example], (row.operations or (None,))[0])
+    seen = symptom_in_messages(agent, [row.examples[0]], (row.operations or (None,))[0])
     assert seen is not None
     assert seen.symptom.id == row.id
 
@@ -59,7 +59,7 @@ def test_every_symptom_knows_its_own_example_and_no_other_row_takes_it(row):
 @pytest.mark.parametrize("row", [row for row in symptoms() if not (SYMPTOMS / row.id).is_dir()], ids=lambda row: row.id)
 def test_a_symptom_without_a_case_is_found_in_the_line_of_its_example(row, tmp_path):
     """All that people paste is often this one line."""
-    (tmp_path / "messages").write_text(f"{row.example}\n")
+    (tmp_path / "messages").write_text(f"{row.examples[0]}\n")
     assert row.id in symptoms_of(diagnosed(tmp_path))
 
 
@@ -73,7 +73,7 @@ def test_a_title_holds_for_all_nodes_and_every_name_in_a_sentence_reads(row):
 
 
 def sentences(row):
-    return [step for step in (*row.remedy, *row.verify) if isinstance(step, str) and not step.startswith("$ ")]
+    return [step for step in (*row.remedy, *row.verify) if isinstance(step, str)]
 
 
 def test_the_words_of_an_agent_that_nothing_names_prove_nothing():
@@ -244,17 +244,9 @@ def test_no_single_line_that_is_lost_makes_a_wrong_cause(case):
         assert wrong == set(), f"without {line.file}:{line.line}: {line.text}"
 
 
-def near_misses():
-    lines = (SYMPTOMS / "near-misses.txt").read_text().splitlines()
-    return dict(line.split(": ", 1) for line in lines if not line.startswith("#"))
-
-
-def test_words_that_only_look_like_it_are_not_taken_for_it():
-    missed = near_misses()
-    assert set(missed) <= {row.id for row in symptoms()}
-    for row in (row for row in symptoms() if row.id in missed):
-        for operation in row.operations or (None,):
-            seen = symptom_in_messages(
-                row.agents[0].replace("*", "x"), [missed[row.id]], operation, (row.rcs or (None,))[0]
-            )
-            assert seen is None or seen.symptom.id != row.id, missed[row.id]
+@pytest.mark.parametrize("row", [row for row in symptoms() if row.near_misses], ids=lambda row: row.id)
+def test_words_that_only_look_like_it_are_not_taken_for_it(row):
+    agent, rc = row.agents[0].replace("*", "x"), (row.rcs or (None,))[0]
+    for operation in row.operations or (None,):
+        seen = [symptom_in_messages(agent, [line], operation, rc) for line in row.near_misses]
+        assert row not in [found.symptom for found in seen if found]

@@ -5,10 +5,10 @@ import re
 import pytest
 
 import parsers.messages
-from ha_report.diagnosis.evidence.daemon_problems import daemon_symptoms
-from ha_report.diagnosis.symptom_match import symptom_in_messages, symptoms
+from ha_report.diagnosis.symptom_match import symptom_in_messages
 from ha_report.files.safe_regex import from_run_start, needed
 from ha_report.incident.phrases import clean
+from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.row_tables import rows_of
 from parsers.logs.message_matching import LONGEST
 from tests.growth import grows_evenly, holds_up
@@ -113,9 +113,9 @@ def words_of(regex):
 
 
 def crafted_words(row, filler):
-    yield from (between("", filler), between(row.example, filler), between("", filler, row.example))
-    yield between("", f"{row.example} ")
-    for word in words_of(row.says):
+    yield from (between("", filler), between(row.examples[0], filler), between("", filler, row.examples[0]))
+    yield between("", f"{row.examples[0]} ")
+    for word in words_of(row.regex):
         yield from (between(word, filler), between("", filler, word), between("", word + repeated(filler, 40)))
 
 
@@ -133,14 +133,14 @@ def test_no_symptom_takes_longer_than_a_line_is_long(filler):
 
 
 @pytest.mark.parametrize(
-    "row", [row for row in symptoms() if row.says != from_run_start(row.says)], ids=lambda row: row.id
+    "row", [row for row in symptoms() if row.regex != from_run_start(row.regex)], ids=lambda row: row.id
 )
 @pytest.mark.long
 def test_a_symptom_tried_from_the_start_of_a_run_gives_what_it_gave(row):
     frames = ("{}", "x{}", " {} ", "a:b {}", "node01: {}; {}", "({})", "[r_ip_{}", "{}{}", "x y{}z {}")
     for other in symptoms():
-        for text in (frame.format(*[other.example] * frame.count("{}")) for frame in frames):
-            assert groups(row.pattern, text) == groups(row.says, text)
+        for text in (frame.format(*[other.examples[0]] * frame.count("{}")) for frame in frames):
+            assert groups(row.pattern, text) == groups(row.regex, text)
 
 
 @pytest.mark.parametrize(
@@ -170,7 +170,7 @@ def test_what_a_regex_needs_is_the_longest_text_of_each_alternative(regex, texts
 
 
 def test_a_symptom_is_found_without_its_regex_where_that_is_found():
-    pairs = ((row, other.example) for row in symptoms() for other in symptoms())
+    pairs = ((row, other.examples[0]) for row in symptoms() for other in symptoms())
     assert [(row.id, text) for row, text in pairs if bool(row.search(text)) != bool(row.pattern.search(text))] == []
 
 

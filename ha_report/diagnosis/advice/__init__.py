@@ -1,23 +1,10 @@
 """All commands that a report prints, with the sentences that lead to them.
 
-Rules call these functions with the incident.  Rows of symptoms name them with `want`, or use the constants of modules such
-as `system`, `databases` or `storage`.  If the cluster's shell (crm or pcs) is not known, the commands are for both.
+Rules call these functions with the incident, or take a command from a file such as `system` or `storage`.  Rows of symptoms
+name either.  If the cluster's shell (crm or pcs) is not known, the commands are for both.
 """
 
-from ha_report.diagnosis.advice import (
-    clouds,
-    cluster_daemons,
-    containers,
-    databases,
-    fence_devices,
-    networking,
-    sap,
-    services,
-    storage,
-    system,
-    virtual_machines,
-)
-from ha_report.diagnosis.advice.command_type import Command, Effect, Tool, is_command
+from ha_report.diagnosis.advice.command_type import Command, Tool, is_command
 from ha_report.diagnosis.advice.failed_primary import keep_newest_data
 from ha_report.diagnosis.advice.fencing import (
     add_fence_devices,
@@ -32,6 +19,17 @@ from ha_report.diagnosis.advice.fencing import (
     reset_hung_node,
     try_fence_device,
     turn_on_fencing,
+)
+from ha_report.diagnosis.advice.fixed_commands import (
+    cluster_daemons,
+    databases,
+    fence_devices,
+    networking,
+    sap,
+    services,
+    storage,
+    system,
+    virtual_machines,
 )
 from ha_report.diagnosis.advice.logs_and_checks import (
     agent_log,
@@ -91,9 +89,10 @@ from ha_report.diagnosis.advice.resources import (
     start,
     stop,
 )
-from ha_report.diagnosis.advice.symptom_steps import Wanted, lines_of, want
+from ha_report.diagnosis.advice.symptom_steps import command_of, lines_of
 from ha_report.diagnosis.advice.this_cluster import for_this_cluster
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_1_0, pacemaker_version, shells
+from ha_report.knowledge.model import Effect
 
 __all__ = [
     "CHECK_CONFIGURATION",
@@ -107,7 +106,6 @@ __all__ = [
     "Command",
     "Effect",
     "Tool",
-    "Wanted",
     "add_fence_devices",
     "add_monitor",
     "agent_log",
@@ -116,11 +114,10 @@ __all__ = [
     "check",
     "cleanup",
     "clear_bans",
-    "clouds",
     "cluster_daemons",
+    "command_of",
     "confirm_off",
     "constraints_of",
-    "containers",
     "copy_corosync_files",
     "databases",
     "delete_attribute",
@@ -184,7 +181,6 @@ __all__ = [
     "turn_on_fencing",
     "validate",
     "virtual_machines",
-    "want",
     "watch",
     "watch_attributes",
     "watch_operations",

@@ -12,14 +12,12 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Literal
 
 from ha_report.diagnosis.advice.side_effects import side_effect_of
+from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from typing_extensions import Self
 
-# The worst that a command can cause, with what the cluster does in response: it reads; reads, but see `side_effect`;
-# changes a setting, a file or the list of failures; interrupts a service; can destroy data; powers a node off.
-Effect = Literal["reads", "side effects", "changes", "interrupts", "destroys", "powers off"]
 Tool = Literal["pacemaker", "crm", "pcs", "fence agent", "system"]
 
 _PACEMAKER = re.compile(r"(?:crm_\w+|stonith_admin|attrd_updater|cibadmin)$")

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import databases
+from ha_report.diagnosis.advice.fixed_commands import databases
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.model import PROMOTED
 from ha_report.incident.phrases import listed

@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from shlex import quote
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import cluster_daemons, networking
-from ha_report.diagnosis.advice.command_type import Command, Effect
+from ha_report.diagnosis.advice.command_type import Command
+from ha_report.diagnosis.advice.fixed_commands import cluster, cluster_daemons, networking
 from ha_report.diagnosis.advice.tools_and_versions import (
     has_pacemaker,
     has_systemd,
@@ -21,6 +21,7 @@ from ha_report.diagnosis.advice.tools_and_versions import (
 )
 from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.members_left import name_of
+from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -28,12 +29,12 @@ if TYPE_CHECKING:
 
 _CRM_VERBS = {"unstandby": "online", "unmaintenance": "ready"}
 _TWO = 2
-QUORUM = Command("corosync-quorumtool -s")
-LINKS = Command("corosync-cfgtool -s")
-COROSYNC_FILES = Command("sha256sum /etc/corosync/authkey /etc/corosync/corosync.conf")
-SHOW_TICKETS = Command("crm_ticket --info")
-EDIT_COROSYNC_UNIT = Command("systemctl edit corosync", "changes")
-CHECK_CONFIGURATION = Command("crm_verify --live-check --verbose")
+QUORUM = cluster.QUORUM
+LINKS = cluster.LINKS
+COROSYNC_FILES = cluster.COROSYNC_FILES
+SHOW_TICKETS = cluster.SHOW_TICKETS
+EDIT_COROSYNC_UNIT = cluster.EDIT_COROSYNC_UNIT
+CHECK_CONFIGURATION = cluster.CHECK_CONFIGURATION
 
 
 def watch(incident: Incident) -> Command:

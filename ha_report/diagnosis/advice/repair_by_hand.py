@@ -10,11 +10,12 @@ from collections.abc import Iterator
 from shlex import quote
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.advice import databases
-from ha_report.diagnosis.advice.command_type import Command, Effect
+from ha_report.diagnosis.advice.command_type import Command
+from ha_report.diagnosis.advice.fixed_commands import databases
 from ha_report.diagnosis.advice.nodes import watch
 from ha_report.diagnosis.advice.resources import cleanup, locate, start, stop
 from ha_report.incident.configuration_lookups import parameters_of, parents_of
+from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

@@ -9,11 +9,12 @@ import re
 from shlex import quote
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice.command_type import Command, Effect
+from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.restarts import is_fence_device, restart_warning
 from ha_report.diagnosis.advice.shell_syntax import for_each_shell, pcs_for, settings
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version, shells
 from ha_report.incident.configuration_lookups import configurations, parameters_of, parents_of, resource_of, states_of
+from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

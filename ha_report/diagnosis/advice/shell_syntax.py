@@ -8,9 +8,10 @@ from __future__ import annotations
 from shlex import quote
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice.command_type import Command, Effect
+from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.restarts import is_fence_device
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version, shells
+from ha_report.knowledge.model import Effect
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident

@@ -11,8 +11,6 @@ from functools import lru_cache
 from itertools import chain
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.daemon_symptom import CLUSTER_DAEMONS
-from ha_report.diagnosis.evidence.harmless_errors import HARMLESS
 from ha_report.diagnosis.evidence.kernel_and_service_logs import clock_of, lines_of_service, system_lines, words_of
 from ha_report.diagnosis.evidence.original_words import bare_message
 from ha_report.diagnosis.evidence.pasted_lines import PastedLine, is_excerpt, message_in, pasted_lines
@@ -23,6 +21,8 @@ from ha_report.incident.failures import agent_message, lines_of_agent, sources_o
 from ha_report.incident.message_clarity import Clarity, clarity
 from ha_report.incident.model import Source
 from ha_report.incident.resource_names import base_name
+from ha_report.knowledge.base import is_harmless
+from ha_report.knowledge.model import CLUSTER_DAEMONS
 
 if TYPE_CHECKING:
     from ha_report.incident.failures import Failure
@@ -74,9 +74,7 @@ def clearest_before(
     """
     reported_at = clock_of(event.text) or clock_of(incident.quotes.evidence(Source(event.file, event.line)).text)
     lines = incident.quotes.around(Source(event.file, event.line), _LINES_BEFORE, -1)
-    near = [
-        line for line in lines if _is_before(line.text, reported_at, _JUST_BEFORE_S) and not HARMLESS.search(line.text)
-    ]
+    near = [line for line in lines if _is_before(line.text, reported_at, _JUST_BEFORE_S) and not is_harmless(line.text)]
     of_daemon = [line for line in near if (event.program or "") in line.text]
     if of_itself:
         errors = [line for line in of_daemon if _ERROR.search(line.text)]

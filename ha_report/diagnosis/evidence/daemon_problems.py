@@ -1,4 +1,4 @@
-"""Finds problems in the error messages of cluster daemons, by the rows of `ha_report.diagnosis.daemon_symptoms`."""
+"""Finds problems in the error messages of cluster daemons, by the rows of `ha_report/knowledge/data/daemons/`."""
 
 from __future__ import annotations
 
@@ -9,8 +9,6 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
-import ha_report.diagnosis.daemon_symptoms
-from ha_report.diagnosis.daemon_symptom import DaemonSymptom
 from ha_report.diagnosis.evidence.ended_units import ends_of_units
 from ha_report.diagnosis.evidence.pasted_lines import is_excerpt, pasted_lines
 from ha_report.incident.event_lookups import END_OF_TIME, LONGEST, IncidentKey, between, events_of, file_rank
@@ -18,7 +16,8 @@ from ha_report.incident.lost_nodes import departures
 from ha_report.incident.members_left import label_of, node_names
 from ha_report.incident.model import Event
 from ha_report.incident.phrases import without_loose_end
-from ha_report.row_tables import rows_of
+from ha_report.knowledge.base import daemon_symptoms
+from ha_report.knowledge.model import Symptom
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -26,8 +25,6 @@ if TYPE_CHECKING:
 
     from ha_report.incident.incident import Incident
 
-_SYMPTOMS: tuple[DaemonSymptom, ...] = rows_of(ha_report.diagnosis.daemon_symptoms, "DAEMON_SYMPTOMS")
-_PLACES = {row.id: place for place, row in enumerate(_SYMPTOMS)}
 _GRAVE = ("crit", "error", "warning", None)  # None: the program logs no level
 _STATEMENTS = ("unexplained", "daemon-warning")
 _TOGETHER = 600 * SECOND  # between the reports of a cause and its consequences
@@ -39,16 +36,11 @@ _CHATTER = re.compile(r"\b(?:info|debug|trace)\b")
 _MOST = 20  # problems of one kind on one node; a crafted log names thousands of nodes
 
 
-def daemon_symptoms() -> tuple[DaemonSymptom, ...]:
-    """Return all rows, in the order of their files."""
-    return _SYMPTOMS
-
-
 @dataclass(frozen=True)
 class DaemonProblem:
     """A problem on a node, with all its reports."""
 
-    symptom: DaemonSymptom
+    symptom: Symptom
     node: str | None  # that logged it
     names: Mapping[str, str]  # values in the message
     events: tuple[Event, ...]  # in order of time, each report once
@@ -97,7 +89,7 @@ def _problems(key: IncidentKey) -> tuple[DaemonProblem, ...]:
 def _reported(incident: Incident) -> list[DaemonProblem]:
     """Return all reported problems, with equal reports of a node merged."""
     groups: dict[tuple[object, ...], list[Event]] = defaultdict(list)
-    found: dict[tuple[object, ...], tuple[DaemonSymptom, Mapping[str, str]]] = {}
+    found: dict[tuple[object, ...], tuple[Symptom, Mapping[str, str]]] = {}
     kinds: dict[tuple[str, str | None], int] = defaultdict(int)
     for event in (*statements_of_daemons(incident), *ends_of_units(incident), *_other_pasted_lines(incident)):
         match = symptom_of(event.program, event.text[:LONGEST])
@@ -130,7 +122,7 @@ def _other_pasted_lines(incident: Incident) -> Iterator[Event]:
 
 
 def _problem(
-    incident: Incident, symptom: DaemonSymptom, names: Mapping[str, str], events: tuple[Event, ...]
+    incident: Incident, symptom: Symptom, names: Mapping[str, str], events: tuple[Event, ...]
 ) -> DaemonProblem:
     writer = events[0].writer
     if "nodeid" in names:
@@ -178,11 +170,12 @@ def _causes(problem: DaemonProblem, problems: list[DaemonProblem]) -> list[Daemo
     ]
 
 
-def explains(cause: DaemonSymptom, symptom: DaemonSymptom) -> bool:
+def explains(cause: Symptom, symptom: Symptom) -> bool:
     """Say whether `symptom` is a consequence of `cause`."""
     if not symptom.follows_from(cause):
         return False
-    return not cause.follows_from(symptom) or _PLACES[cause.id] < _PLACES[symptom.id]
+    rows = daemon_symptoms()
+    return not cause.follows_from(symptom) or rows.index(cause) < rows.index(symptom)
 
 
 def _is_together(cause: DaemonProblem, problem: DaemonProblem) -> bool:
@@ -201,22 +194,22 @@ def _with_consequences(
 
 
 @lru_cache(maxsize=256)
-def _words_of(program: str | None) -> tuple[tuple[str, DaemonSymptom], ...]:
-    """Return the fixed texts in the messages of a program's rows, without digits, in the order of the rows.
+def _words_of(program: str | None) -> tuple[tuple[str, Symptom], ...]:
+    """Return the anchors of a program's rows, without digits, in the order of the rows.
 
     A line without a program can be of any daemon.
     """
-    rows = (row for row in _SYMPTOMS if program is None or program in row.programs)
-    return tuple((words.translate(_NO_DIGITS), row) for row in rows for words in row.needed)
+    rows = (row for row in daemon_symptoms() if program is None or program in row.programs)
+    return tuple((words.translate(_NO_DIGITS), row) for row in rows for words in row.anchors)
 
 
 @lru_cache(maxsize=8192)
-def _rows_for(program: str | None, text: str) -> tuple[DaemonSymptom, ...]:
+def _rows_for(program: str | None, text: str) -> tuple[Symptom, ...]:
     """Return the rows that can match a message; `text` has no digits, as a log can have 100,000 that differ only in these."""
     return tuple(dict.fromkeys(row for words, row in _words_of(program) if words in text))
 
 
-def symptom_of(program: str | None, text: str) -> tuple[DaemonSymptom, Mapping[str, str]] | None:
+def symptom_of(program: str | None, text: str) -> tuple[Symptom, Mapping[str, str]] | None:
     """Return the first row that matches the message, with the values in it."""
     for row in _rows_for(program, text.translate(_NO_DIGITS)):
         if (match := row.pattern.search(text)) is not None:

@@ -6,19 +6,18 @@ import re
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import lines_of
-from ha_report.diagnosis.daemon_symptom import CLUSTER_DAEMONS
 from ha_report.diagnosis.evidence.original_words import bare_message, with_clue
 from ha_report.diagnosis.evidence.pasted_lines import (
     PastedLine,
     pasted_lines,
 )
-from ha_report.diagnosis.symptom import OF_ONE_AGENT, Symptom
 from ha_report.diagnosis.symptom_match import FoundSymptom, sentence, symptom_in_messages
 from ha_report.diagnosis.symptom_search import cause_of
 from ha_report.incident.finding import Finding
 from ha_report.incident.message_clarity import Clarity
 from ha_report.incident.reported_failures import events_with_results
 from ha_report.incident.resource_names import base_name
+from ha_report.knowledge.model import CLUSTER_DAEMONS, OF_ONE_AGENT, Symptom
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

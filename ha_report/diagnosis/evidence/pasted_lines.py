@@ -10,13 +10,13 @@ from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.daemon_symptom import PACEMAKER
-from ha_report.diagnosis.evidence.harmless_errors import HARMLESS
 from ha_report.incident.event_lookups import IncidentKey
 from ha_report.incident.message_clarity import clarity
 from ha_report.incident.model import CLUSTER_STOPPED, Evidence, Source
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.shell_prompt import command_in
+from ha_report.knowledge.base import is_harmless
+from ha_report.knowledge.model import PACEMAKER
 
 if TYPE_CHECKING:
     from ha_report.incident.finding import Finding
@@ -119,7 +119,7 @@ def _lines_of(incident: Incident, entry: InputFile) -> Iterator[PastedLine]:
             command = _writer_below(typed["command"], typed["program"])
             continue
         header = _HEADER.match(text)
-        if header is None or _NO_TROUBLE.search(text) or HARMLESS.search(text):
+        if header is None or _NO_TROUBLE.search(text) or is_harmless(text):
             continue
         of_kernel = "kernel" if _OF_DMESG.match(text) else None
         is_logged = of_kernel or _OWN_TIME.match(text)

@@ -1,6 +1,6 @@
 """Cluster daemons that do not start, end, or run with a fault, by their own error messages.
 
-The messages are explained in `ha_report.diagnosis.daemon_symptoms`.
+The messages are explained in `ha_report/knowledge/data/daemons/`.
 """
 
 from __future__ import annotations
@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import lines_of
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.daemon_symptom import FAULT
 from ha_report.diagnosis.evidence.clearest_line import Clue, clearest_before
 from ha_report.diagnosis.evidence.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.evidence.network_cards import card_fault
@@ -26,6 +25,7 @@ from ha_report.incident.model import Event
 from ha_report.incident.partitions import partitions
 from ha_report.incident.phrases import clock
 from ha_report.incident.resource_names import base_name
+from ha_report.knowledge.model import FAULT
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 

@@ -11,7 +11,6 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import set_parameter, start_cluster, system, watch
-from ha_report.diagnosis.daemon_symptom import PACEMAKER
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
@@ -19,6 +18,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.model import Event
 from ha_report.incident.phrases import clock, listed
 from ha_report.incident.resource_names import base_name
+from ha_report.knowledge.model import PACEMAKER
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 

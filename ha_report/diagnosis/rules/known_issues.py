@@ -1,4 +1,4 @@
-"""Known bugs of the cluster's versions, from the table in `ha_report.diagnosis.known_issue_table`."""
+"""Known bugs of the cluster's versions, from `ha_report/knowledge/data/known_issues.toml`."""
 
 from __future__ import annotations
 
@@ -14,12 +14,13 @@ from ha_report.diagnosis.affected_versions import (
     remaining,
 )
 from ha_report.diagnosis.known_issue_symptoms import SYMPTOMS, UNSPECIFIC
-from ha_report.diagnosis.known_issue_table import KNOWN_ISSUES, KnownIssue
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.configuration import VersionFacts
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Evidence
+from ha_report.knowledge import base
+from ha_report.knowledge.model import KnownIssue
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -54,7 +55,7 @@ def issue_sentence(issue: KnownIssue, version: str) -> Phrase:
 
 def _versions(incident: Incident) -> dict[tuple[str, str], tuple[Evidence, ...]]:
     """Return the versions of all programs that have known issues, with the line that shows each, if there is one."""
-    programs = {issue.program for issue in KNOWN_ISSUES}
+    programs = {issue.program for issue in base.known_issues()}
     found: dict[tuple[str, str], tuple[Evidence, ...]] = {}
     for described in incident.facts:
         packages = described.facts.packages if isinstance(described.facts, VersionFacts) else {}

@@ -1,6 +1,6 @@
 """Short texts in which the cluster reports a problem and nothing else is known: what the message means.
 
-What each kind of message means is in `ha_report.diagnosis.lone_reports`.
+What each kind of message means is in `ha_report/knowledge/data/lone_reports.toml`.
 """
 
 from __future__ import annotations
@@ -12,14 +12,16 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import clear_bans, lines_of
 from ha_report.diagnosis.evidence.original_words import bare_message, with_clue
 from ha_report.diagnosis.evidence.pasted_lines import is_excerpt, is_unanswered, pasted_lines
-from ha_report.diagnosis.lone_reports import LONE_REPORTS, LoneReport
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_match import sentence
 from ha_report.incident.event_lookups import quotes
+from ha_report.incident.fencing import worked
 from ha_report.incident.finding import Finding
 from ha_report.incident.message_clarity import Clarity
 from ha_report.incident.model import Event, Source
 from ha_report.incident.phrases import listed
+from ha_report.knowledge.base import lone_reports
+from ha_report.knowledge.model import Symptom
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -35,16 +37,24 @@ def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Fin
     """Say that a short text names a problem, and what its gravest message means, where no other rule concludes anything from it."""
     if not (is_unanswered(incident, findings) and is_excerpt(incident)):
         return
-    for row in LONE_REPORTS:
+    for row in lone_reports():
         if incident.snapshots and not row.beside_status:
             continue
-        events = [event for event in incident.event_rows if row.matches(event)]
+        events = [event for event in incident.event_rows if _is_meant(row, event)]
         if events:
             yield _finding(incident, row, events)
             return
 
 
-def _finding(incident: Incident, row: LoneReport, events: list[Event]) -> Finding:
+def _is_meant(row: Symptom, event: Event) -> bool:
+    if event.kind != row.event or (row.values and event.value not in row.values):
+        return False
+    if row.of_itself and (event.node is None or event.node != event.writer or event.operation == "on"):
+        return False
+    return row.succeeded is None or worked(event) == row.succeeded
+
+
+def _finding(incident: Incident, row: Symptom, events: list[Event]) -> Finding:
     event = events[0]
     names = {
         name: str(value)
@@ -73,7 +83,7 @@ def _finding(incident: Incident, row: LoneReport, events: list[Event]) -> Findin
     )
     if row.restates:
         return _with_clearest_line(incident, finding)
-    return _with_leftovers(incident, finding) if row.kind == "cannot-run" else finding
+    return _with_leftovers(incident, finding) if row.event == "cannot-run" else finding
 
 
 def _with_clearest_line(incident: Incident, finding: Finding) -> Finding:

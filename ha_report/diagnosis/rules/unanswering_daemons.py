@@ -10,13 +10,13 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import cluster_daemons, system, watch
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.daemon_symptom import CLUSTER_DAEMONS
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.configuration import CollectedNode, MachineFacts, RunningProcess
 from ha_report.incident.configuration_lookups import collected_nodes
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.phrases import listed
+from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

@@ -7,8 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.evidence.daemon_problems import daemon_symptoms, explains, symptom_of
-from ha_report.diagnosis.evidence.harmless_errors import HARMLESS
+from ha_report.diagnosis.evidence.daemon_problems import explains, symptom_of
 from ha_report.diagnosis.evidence.original_words import bare_message
 from ha_report.diagnosis.evidence.pasted_errors import known_error, unknown_error
 from ha_report.diagnosis.evidence.pasted_lines import (
@@ -25,6 +24,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.message_clarity import clarity, crashed_script, without_traceback
 from ha_report.incident.model import Event, Source
 from ha_report.incident.phrases import clean, clock, listed
+from ha_report.knowledge.base import daemon_symptoms, is_harmless
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -83,7 +83,7 @@ def _has_only_errors(incident: Incident) -> bool:
 
 
 def _is_harmless(event: Event) -> bool:
-    return HARMLESS.search(event.text) is not None
+    return is_harmless(event.text)
 
 
 def _finding_of_harmless(incident: Incident, events: list[Event]) -> Finding:

@@ -1,0 +1,30 @@
+"""The commands of `ha_report/knowledge/data/commands/`, for rules: `system.DISKS` is `disks` of system.toml."""
+
+from __future__ import annotations
+
+from ha_report.diagnosis.advice.command_type import Command
+from ha_report.knowledge.base import commands
+
+
+class CommandFile:
+    """The commands of one file, as attributes in capitals."""
+
+    def __init__(self, stem: str) -> None:
+        self._stem = stem
+
+    def __getattr__(self, name: str) -> Command:
+        if not name.isupper() or (found := commands().get(f"{self._stem}.{name.lower()}")) is None:
+            raise AttributeError(name)
+        return Command(found.command, found.effect)
+
+
+cluster = CommandFile("cluster")
+cluster_daemons = CommandFile("cluster_daemons")
+databases = CommandFile("databases")
+fence_devices = CommandFile("fence_devices")
+networking = CommandFile("networking")
+sap = CommandFile("sap")
+services = CommandFile("services")
+storage = CommandFile("storage")
+system = CommandFile("system")
+virtual_machines = CommandFile("virtual_machines")

@@ -1,0 +1,48 @@
+"""Writes `index.json`, which has what a start needs of `data/`: `make knowledge`.
+
+To parse all TOML files takes about 50 times as long as to read the index.  It has a line for each row, for diffs.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable
+from pathlib import Path
+
+from ha_report.knowledge.model import INDEXED
+from ha_report.knowledge.toml_files import DATA, built_in, built_in_rows
+
+INDEX = Path(__file__).with_name("index.json")
+
+
+def symptom_files() -> list[str]:
+    """Return the files of `data/` with symptoms, in the order in which their rows are tried."""
+    paths = (*sorted(DATA.glob("agents/*.toml")), *sorted(DATA.glob("daemons/*.toml")), DATA / "lone_reports.toml")
+    return [path.relative_to(DATA).as_posix() for path in paths]
+
+
+def index_text() -> str:
+    """Return the index of the files as they are."""
+    parts = {
+        "symptoms": (
+            {"file": name, **{key: value for key, value in row.items() if key in INDEXED}}
+            for name in symptom_files()
+            for row in built_in_rows(name).values()
+        ),
+        "commands": (
+            [f"{path.stem}.{name}", row["command"], row["effect"]]
+            for path in sorted(DATA.glob("commands/*.toml"))
+            for name, row in built_in(f"commands/{path.name}").items()
+        ),
+        "harmless": built_in("harmless.toml")["regexes"],
+        "known_issues": built_in("known_issues.toml")["issue"],
+    }
+    return "{\n" + ",\n".join(f'"{name}": [\n{_lines(rows)}\n]' for name, rows in parts.items()) + "\n}\n"
+
+
+def _lines(rows: Iterable[object]) -> str:
+    return ",\n".join(map(json.dumps, rows))
+
+
+if __name__ == "__main__":
+    INDEX.write_text(index_text())

@@ -1,0 +1,234 @@
+"""The types of the knowledge base: a symptom, the steps of its remedy, and a known bug.
+
+`schema.json` describes each key of a symptom for those who write one.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, fields
+from fnmatch import fnmatchcase
+from functools import cached_property
+from typing import Literal, NamedTuple
+
+from ha_report.files.safe_regex import from_run_start
+from ha_report.knowledge.toml_files import Table, built_in_rows
+
+# The worst that a command can cause, with what the cluster does in response: it reads; reads, but has side effects;
+# changes a setting, a file or the list of failures; interrupts a service; can destroy data; powers a node off.
+Effect = Literal["reads", "side effects", "changes", "interrupts", "destroys", "powers off"]
+# For rules and symptoms: the evidence proves what failed, but not why.  The text has possible reasons, or says where to look.
+OPEN_CAUSE = "open cause"
+# The agents of a row: one or a few by name, a family such as "ocf:heartbeat:aws*" or a class, or every OCF agent.
+OF_ONE_AGENT, OF_FAMILY, OF_ALL = range(3)
+# What is down: the daemon (ended or not started), the node (left the cluster or reset), or nothing.
+DAEMON_DOWN, NODE_DOWN, FAULT = "daemon", "node", "fault"
+
+# Pacemaker's daemons, as the logs of 1.0 to 3.0 name them.
+PACEMAKER = tuple(
+    "pacemakerd pacemaker-controld pacemaker-schedulerd pacemaker-based pacemaker-execd pacemaker-attrd pacemaker-fenced"
+    " crmd pengine tengine cib lrmd attrd stonith-ng stonithd pacemaker-remoted pacemaker_remoted".split()
+)
+CLUSTER_DAEMONS = frozenset((*PACEMAKER, "corosync", "heartbeat", "sbd", "pcsd"))
+# Names that stand for several: of programs, and of the events near which a healthy cluster logs missing nodes.
+_GROUPS = {
+    "@pacemaker": PACEMAKER,
+    "@starts-and-stops": (
+        "stack-started", "stack-stopping", "stack-stopped", "node-shutdown-requested", "daemon-stopping",
+    ),
+}  # fmt: skip
+_NAME = re.compile(r"\{(\w+)")
+
+
+class Run(NamedTuple):
+    """A step that is a command of `data/commands/`."""
+
+    name: str  # such as "system.disks"
+
+
+class Shell(NamedTuple):
+    """A command, which can have names in braces."""
+
+    command: str
+    effect: Effect
+
+
+class Advice(NamedTuple):
+    """A step whose commands depend on the cluster: a function of `ha_report.diagnosis.advice`."""
+
+    function: str
+    arguments: tuple[str, ...] = ()  # after the incident; they can have names in braces
+
+
+Step = str | Run | Shell | Advice  # a `str` is a sentence
+
+
+@dataclass(eq=False)  # a row is equal to itself alone; frozen rows take several times as long to make at each start
+class Symptom:
+    """A message, what it means, and what to do about it.
+
+    It is of `agents`, and explains a failed operation; or of `programs`, and explains an outage whether or not an
+    operation failed; or an `event` that somebody pasted alone.  The fields are what it takes to find the row.  Its other
+    texts are read from its file when they are first asked for.
+    """
+
+    id: str  # stable: it is in report.json
+    file: str
+    title: str
+    anchors: tuple[str, ...] = ()  # each message has one of them
+    regex: str = ""
+    confidence: str = "certain"
+    stated_in: str = ""  # the group of `regex` with the cause: where it matches, the cause is certain
+    restates: bool = False  # says only that something failed or ended
+    severity: str = "error"
+    # Of agents
+    agents: tuple[str, ...] = ()
+    operations: tuple[str, ...] = ()  # empty: all
+    rcs: tuple[int, ...] = ()  # empty: all
+    system_log: str | None = None  # regex for lines of the kernel or other programs that prove it
+    waits: bool = False  # can be the reason for a timeout
+    time_helps: bool = True  # a longer timeout can be enough
+    in_use: str = ""  # the path whose users {users} names
+    # Of daemons
+    programs: tuple[str, ...] = ()
+    down: str = DAEMON_DOWN
+    follows: tuple[str, ...] = ()  # patterns for the ids of rows and rules of which it is a consequence
+    least: int = 1  # number of reports from which it is a problem
+    expected_near: tuple[str, ...] = ()  # kinds of events near which healthy clusters have the message, too
+    lasting: bool = False  # only a warning if all reports are of one second
+    departure: bool = False  # dropped if the loss of the node has its own finding
+    needs_network: bool = False  # a fault of a network card at that time explains it
+    # Of events
+    event: str = ""  # the kind
+    values: tuple[str, ...] = ()  # empty: all
+    beside_status: bool = False  # holds also where a status output shows what runs
+    succeeded: bool | None = None  # the result of a fencing; None: any
+    of_itself: bool = False  # only where a node writes it about itself
+
+    table: Table | None = None  # all its keys, if `file` is not built in
+
+    @cached_property
+    def _written(self) -> Table:
+        return self.table or built_in_rows(self.file)[self.id]
+
+    @property
+    def cause(self) -> str:
+        """The sentences on the cause."""
+        return str(self._written["cause"])
+
+    @cached_property
+    def remedy(self) -> tuple[Step, ...]:
+        """The steps to take."""
+        return tuple(map(_step, self._written.get("remedy", ())))
+
+    @cached_property
+    def verify(self) -> tuple[Step, ...]:
+        """The steps that show whether the remedy worked."""
+        return tuple(map(_step, self._written.get("verify", ())))
+
+    @property
+    def versions(self) -> str:
+        """The versions that have the message."""
+        return str(self._written.get("versions", "all"))
+
+    @property
+    def examples(self) -> tuple[str, ...]:
+        """Lines with the message."""
+        return tuple(self._written.get("examples", ()))
+
+    @property
+    def near_misses(self) -> tuple[str, ...]:
+        """Lines that only look like the message."""
+        return tuple(self._written.get("near_misses", ()))
+
+    @property
+    def references(self) -> tuple[str, ...]:
+        """Where to read more."""
+        return tuple(self._written.get("references", ()))
+
+    @property
+    def source(self) -> str:
+        """The code that logs the message, if the row was checked against it."""
+        return str(self._written.get("source", ""))
+
+    @property
+    def sentences(self) -> tuple[str, ...]:
+        """All sentences, which are to be translated."""
+        return (self.title, self.cause, *(step for step in (*self.remedy, *self.verify) if isinstance(step, str)))
+
+    @cached_property
+    def pattern(self) -> re.Pattern[str]:
+        """Return `regex` as a compiled expression."""
+        return re.compile(from_run_start(self.regex))
+
+    def search(self, text: str) -> re.Match[str] | None:
+        """Return the match of `regex` in a text; the expression is compiled only if an anchor is in the text."""
+        return self.pattern.search(text) if any(anchor in text for anchor in self.anchors) else None
+
+    def confidence_with(self, names: Mapping[str, str]) -> str:
+        """Return the confidence in the cause for a message with the groups `names`."""
+        if names.get(self.stated_in):
+            return "certain"
+        return OPEN_CAUSE if self.agents and self.restates and self.confidence == "certain" else self.confidence
+
+    @cached_property
+    def breadth(self) -> int:
+        """Return to how many agents it applies, judged by the first; rows for fewer agents are more specific."""
+        if any(agent.startswith("ocf:") and agent.endswith(":*") for agent in self.agents):
+            return OF_ALL
+        return OF_FAMILY if "*" in self.agents[0].rpartition(":")[2] else OF_ONE_AGENT
+
+    @cached_property
+    def title_names(self) -> frozenset[str]:
+        """Return the names in the title: reports with different values for them are different problems."""
+        names = frozenset(_NAME.findall(self.title))
+        return names | {"nodeid"} if "peer" in names else names
+
+    def follows_from(self, other: Symptom) -> bool:
+        """Say whether this row names `other` as its cause."""
+        return other.id != self.id and any(fnmatchcase(other.id, pattern) for pattern in self.follows)
+
+
+INDEXED = frozenset(field.name for field in fields(Symptom)) - {"table"}
+
+
+def symptom_from(row: Table, table: Table | None = None) -> Symptom:
+    """Return the symptom with the keys of `row`, which are all in INDEXED."""
+    values = dict(row)
+    for key, value in row.items():
+        if isinstance(value, list):
+            values[key] = _spelt_out(value) if key in ("programs", "expected_near") else tuple(value)
+    return Symptom(**values, table=table)
+
+
+def _spelt_out(names: Iterable[str]) -> tuple[str, ...]:
+    return tuple(member for name in names for member in _GROUPS.get(name, (name,)))
+
+
+def _step(written: str | Table) -> Step:
+    if isinstance(written, str):
+        return written
+    if "run" in written:
+        return Run(written["run"])
+    if "advice" in written:
+        return Advice(written["advice"], tuple(written.get("arguments", ())))
+    return Shell(written["command"], written["effect"])
+
+
+class Affected(NamedTuple):
+    """Releases of a branch that have a bug."""
+
+    since: str | None = None  # the first; None: no release before the fix is known to be free of it
+    fixed: str | None = None  # the first without it, ">3.1.10": the one after 3.1.10; None: all later ones have it
+
+
+class KnownIssue(NamedTuple):
+    """A bug that some releases of a program have."""
+
+    id: str  # stable: reports name it
+    program: str
+    affected: tuple[Affected, ...]  # one for each branch that has a fix of its own
+    cve: str | None
+    what: str  # happens, as a sentence without its full stop
+    reference: str  # upstream's fix

@@ -1,0 +1,42 @@
+"""Reads the TOML files of symptoms into plain tables."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Mapping
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+DATA = Path(__file__).with_name("data")
+Table = Mapping[str, Any]
+_FOR_ALL_ROWS = ("agents", "programs")  # keys that a file can have once, at its top
+
+
+def parsed(text: str) -> dict[str, Any]:
+    """Return the content of a TOML text; ValueError if it is none."""
+    # A report on a healthy cluster reads no TOML.
+    if sys.version_info >= (3, 11):
+        import tomllib  # noqa: PLC0415
+    else:
+        import tomli as tomllib  # noqa: PLC0415
+    content: dict[str, Any] = tomllib.loads(text)
+    return content
+
+
+def rows_in(content: Table) -> list[Table]:
+    """Return the symptoms of a file; those that name no writer of their own have that of the file."""
+    shared = {key: content[key] for key in _FOR_ALL_ROWS if key in content}
+    rows = content.get("symptom", ())
+    return [row if row.keys() & {*_FOR_ALL_ROWS, "event"} else {**shared, **row} for row in rows]
+
+
+def built_in(name: str) -> dict[str, Any]:
+    """Return the content of a file of `data/`."""
+    return parsed((DATA / name).read_text("utf-8"))
+
+
+@cache
+def built_in_rows(name: str) -> dict[str, Table]:
+    """Return the symptoms of a file of `data/`, by id."""
+    return {row["id"]: row for row in rows_in(built_in(name))}

@@ -1,0 +1,72 @@
+"""The files of ha_report/knowledge/data agree with their index, and with the code that names their rows."""
+
+import inspect
+import re
+import subprocess
+import sys
+
+import pytest
+
+from ha_report.diagnosis import advice
+from ha_report.files.safe_regex import always_has
+from ha_report.knowledge.base import built_in_symptoms, commands
+from ha_report.knowledge.index import INDEX, index_text
+from ha_report.knowledge.model import Advice, Run
+from tests.conftest import ROOT
+
+
+def test_the_index_is_current():
+    is_current = INDEX.read_text() == index_text()
+    assert is_current, "write it anew: make knowledge"
+
+
+def test_a_report_without_a_symptom_reads_no_toml(tmp_path):
+    log = tmp_path / "ha-log"
+    log.write_text(
+        "Nov 23 02:59:03 node02 crmd: [129]: info: do_state_transition: State transition S_IDLE -> S_ELECTION\n"
+    )
+    program = [sys.executable, "-X", "importtime", "-m", "ha_report", "show", log]
+    loaded = subprocess.run(program, check=True, capture_output=True, text=True).stderr
+    assert "ha_report.knowledge.base" in loaded
+    assert "toml" + ("lib" if sys.version_info >= (3, 11) else "i") not in loaded
+
+
+def test_each_message_of_a_row_has_one_of_its_anchors():
+    assert [row.id for row in built_in_symptoms() if not row.event and not always_has(row.regex, row.anchors)] == []
+
+
+@pytest.mark.parametrize(
+    ("regex", "expected"),
+    [
+        (r"no disk \d+", True),
+        (r"no disk|no (?P<what>disk|disk \d)", True),
+        (r"(?:x (disk))+", True),
+        (r"no disk|no tape", False),
+        (r"no (?:disk|tape)", False),
+        (r"no (?:disk)?", False),
+        (r"no (?:disk){0,2}", False),
+        (r"no disk?", False),
+        (r"no (?!disk)", False),
+        (r"no (?i:disk)", False),
+        (r"(?i)no disk", False),
+    ],
+)
+def test_an_anchor_counts_only_if_no_match_can_lack_it(regex, expected):
+    assert always_has(regex, ["disk"]) is expected
+
+
+def test_the_steps_of_rows_exist():
+    for step in (step for row in built_in_symptoms() for step in (*row.remedy, *row.verify)):
+        if isinstance(step, Run):
+            assert step.name in commands()
+        elif isinstance(step, Advice):
+            inspect.signature(getattr(advice, step.function)).bind("incident", *step.arguments)
+
+
+def test_the_commands_that_rules_name_exist():
+    """mypy cannot see that."""
+    files = "|".join({name.partition(".")[0] for name in commands()})
+    sources = "".join(path.read_text() for path in (ROOT / "ha_report").rglob("*.py"))
+    named = {name.lower() for name in re.findall(rf"(?<![\w.])(?:advice\.)?((?:{files})\.[A-Z][A-Z_0-9]+)\b", sources)}
+    assert len(named) > 30
+    assert named - set(commands()) == set()
