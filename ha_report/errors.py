@@ -20,4 +20,4 @@ class DestinationInTheWay(UserError):
 
 
 PARTIAL = 3  # exit status: the result is incomplete, and messages name what is missing
-CHECK_FAILED = 4  # exit status of --check: there is a finding of severity error
+CHECK_FAILED = 4  # exit status of --check: there is a finding of severity error, or a mistake in a file of symptoms

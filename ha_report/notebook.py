@@ -8,6 +8,7 @@ from datetime import datetime
 from functools import cached_property
 from html import escape
 from os import PathLike
+from pathlib import Path
 from typing import Any
 
 import pandas as pd
@@ -19,6 +20,7 @@ from ha_report.incident.incident import Incident, Window, with_original_lines
 from ha_report.incident.line_map import in_original_lines
 from ha_report.incident.model import FailedOperation, InputFile
 from ha_report.incident.placement import downtime, placement
+from ha_report.knowledge.site import site_files, using_files
 from ha_report.reading import read_incident
 from ha_report.times import local_zone, microseconds, named_zone, parse_time, utc
 from reports.control_characters import one_line
@@ -86,11 +88,16 @@ class Loaded:
 
 
 def load(
-    *sources: str | PathLike[str], timezone: str | None = None, begin: str | None = None, end: str | None = None
+    *sources: str | PathLike[str],
+    timezone: str | None = None,
+    begin: str | None = None,
+    end: str | None = None,
+    knowledge: str | PathLike[str] | None = None,
 ) -> Loaded:
     """Read sources of one incident: bundles, folders, logs, snapshots.
 
     Times without a zone are in `timezone`; `begin` and `end` are as --from and --to: "14:00", "2d", ISO 8601.
+    `knowledge` is a folder with symptoms, as --knowledge.
     Raises ha_report.errors.UserError for what cannot be read.
     """
     if not sources:
@@ -99,9 +106,13 @@ def load(
     if timezone and zone is None:
         raise UserError(f"{timezone!r} is not a time zone; give one such as Asia/Tokyo, UTC or +09:00.")
     window = Window(_moment(begin, timezone), _moment(end, timezone))
-    with read_incident([str(source) for source in sources], zone, lambda _line: None, window) as (incident, problems):
+    files, unused = site_files([] if knowledge is None else [Path(knowledge)])
+    with (
+        using_files(files),
+        read_incident([str(source) for source in sources], zone, lambda _line: None, window) as (incident, problems),
+    ):
         conclusions = in_original_lines(tuple(findings_of(incident)), incident.line_maps)
-        return Loaded(with_original_lines(incident), conclusions, tuple(problems))
+        return Loaded(with_original_lines(incident), conclusions, (*unused, *problems))
 
 
 def _moment(text: str | None, timezone: str | None) -> int | None:

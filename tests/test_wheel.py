@@ -53,6 +53,7 @@ def test_every_file_of_a_package_is_in_the_wheel(installed, package):
 def test_templates_and_samples_are_among_them(installed):
     """The comparison above would hold between two empty folders, too."""
     assert any((installed / "reports/templates").glob("*.html*"))
+    assert (installed / "ha_report/knowledge/data/agents/filesystem.toml").stat().st_size > 10_000
     assert (installed / "ha_report/demo/nic/node02/pacemaker.log").stat().st_size > 10_000
     assert (installed / "ha_report/demo/heartbeat/node01/ha-log").stat().st_size > 10_000
 

@@ -12,6 +12,7 @@ import click
 from collectors.archives.limits import Limits
 from ha_report import __version__
 from ha_report.commands import options
+from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.problems import exit_with_problems
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.node_answers import answers_of
@@ -39,6 +40,7 @@ ARCHIVE_ENDINGS = (".gz", ".bz2", ".xz", ".zst", ".tgz", ".tbz", ".txz", ".tar",
               help="Replace hosts, users, IP and MAC addresses by pseudonyms, and list these in DEST.map.json.")  # fmt: skip
 @options.force
 @options.quiet
+@with_knowledge
 def analyze(
     sources: tuple[str, ...],
     dest: Path | None,

@@ -29,6 +29,7 @@ from ha_report.commands.collect_job import Job, fresh_job, retry_job
 from ha_report.commands.collect_options import Options
 from ha_report.commands.collect_progress import Board
 from ha_report.commands.interrupts import on_interrupt
+from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.redact import map_of
 from ha_report.errors import PARTIAL, UserError
 from ha_report.files import bundle
@@ -40,6 +41,7 @@ UNMASKED = "ha-report: secrets are not masked: check the bundle before you share
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
 @collect_options.options
+@with_knowledge
 def collect(**options: Any) -> None:
     """Gather a bundle from the nodes of a cluster, and report on it.
 

@@ -12,6 +12,7 @@ import click
 
 from ha_report import __version__
 from ha_report.commands import options
+from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.problems import exit_with_problems
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import DestinationInTheWay, UserError
@@ -35,6 +36,7 @@ TWIN = "<!-- This page was written under two names. -->\n"
 @options.timezone("as the files say, else yours")
 @options.redact
 @click.option("-Z", "--force", is_flag=True, help="Replace a page that is already there.")
+@with_knowledge
 def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | None, redact: bool, force: bool) -> None:
     """Show what changed between two bundles of one cluster.
 

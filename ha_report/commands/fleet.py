@@ -17,10 +17,12 @@ import click
 
 from ha_report import __version__
 from ha_report.commands import options
+from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.errors import PARTIAL, UserError
 from ha_report.fleet.bundle_analysis import AnalysedBundle, Task, analyse
 from ha_report.fleet.bundle_sources import FoundBundle, find_bundles
 from ha_report.fleet.optional_packages import require
+from ha_report.knowledge.base import site
 from ha_report.masking.mask import Mask
 from ha_report.times import local_zone, parse_time
 
@@ -50,9 +52,12 @@ def fleet() -> None:
 )
 @options.timezone("as the files say, else the worker's", by_name=True)
 @click.option(
-    "--again", is_flag=True, help="Also analyse bundles that did not change; useful after an update of ha-report."
+    "--again",
+    is_flag=True,
+    help="Also analyse bundles that did not change; useful after an update of ha-report or of your symptoms.",
 )
 @options.quiet
+@with_knowledge
 def index(
     sources: tuple[str, ...],
     folder: Path,
@@ -106,7 +111,7 @@ def _results(
         return
     from ha_report.fleet.workers import analyse_all  # noqa: PLC0415 - loads Dask
 
-    tasks = (Task(bundle.url, bundle.name, bundle.stamp, known, zone) for bundle, known in todo)
+    tasks = (Task(bundle.url, bundle.name, bundle.stamp, known, zone, site().files) for bundle, known in todo)
     yield from analyse_all(tasks, address=address, processes=processes)
 
 
@@ -278,6 +283,7 @@ def _features_of(bundle: str) -> tuple[str, Sequence[str]]:
               help="Also write reports on the N worst clusters, from their bundles as they are now.")  # fmt: skip
 @click.option("-Z", "--force", is_flag=True, help="Replace a report that is already in DEST.")
 @options.quiet
+@with_knowledge
 def report(
     folder: Path, dest: Path, begin: datetime | None, end: datetime | None, reports: int, force: bool, quiet: bool
 ) -> None:

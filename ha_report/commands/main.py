@@ -28,7 +28,7 @@ Exit status:
   1  failure; the message says what to do
   2  wrong command line
   3  partial result; the messages name what could not be read
-  4  with --check only: there is a finding of severity error
+  4  with --check only: there is a finding of severity error, or a mistake in a file of symptoms
 """
 
 

@@ -7,32 +7,73 @@ from __future__ import annotations
 
 import inspect
 import re
+import sys
 import textwrap
 from collections.abc import Iterable, Iterator, Mapping
+from pathlib import Path
 
 import click
 
+from ha_report import knowledge_check
+from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.diagnosis.advice import command_of, lines_of
 from ha_report.diagnosis.engine import rules as every
 from ha_report.diagnosis.in_words import in_short, summary
 from ha_report.diagnosis.rule import Rule
+from ha_report.errors import CHECK_FAILED, UserError
 from ha_report.incident.incident import Readings, build
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.model import Advice, Step, Symptom
+from ha_report.knowledge.schema import SCHEMA
+from ha_report.knowledge.symptom_file import SymptomFile
 
 _OPTIONAL = re.compile(r"\{\w+\|\}")  # an argument that a command can do without, such as the time of a failure
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
-@click.argument("rule", required=False)
-def rules(rule: str | None) -> None:
+@click.argument("names", nargs=-1, metavar="[RULE | --check FILE...]")
+@click.option("--check", is_flag=True,
+              help="Test files with your own symptoms: form, examples, near misses, names in braces, and speed.")  # fmt: skip
+@click.option("--schema", is_flag=True, help="Print the JSON schema of such files, for editors.")
+@with_knowledge
+def rules(names: tuple[str, ...], check: bool, schema: bool) -> None:
     """List what ha-report can find, or explain one rule or symptom.
 
     \b
     ha-report rules
     ha-report rules ipaddr2-no-route
     ha-report rules filesystem-no-device
+    ha-report rules --check orders.toml
     """  # noqa: D301 - click wants the backspace itself
+    if schema and (names or check):
+        raise click.UsageError("--schema takes no other argument.")
+    if check and not names:
+        raise click.UsageError("--check needs a FILE.")
+    if len(names) > 1 and not check:
+        raise click.UsageError("give one RULE at a time.")
+    if schema:
+        click.echo(SCHEMA.read_text("utf-8"), nl=False)
+    elif not check:
+        _explain(names[0] if names else None)
+    elif sum(map(_mistakes_in, names)):
+        sys.exit(CHECK_FAILED)
+
+
+def _mistakes_in(name: str) -> int:
+    """Print what the check of a file finds, and return the number of mistakes."""
+    try:
+        checked = knowledge_check.check(SymptomFile(name, Path(name).read_bytes()))
+    except OSError as problem:
+        raise UserError(f"{name} cannot be read: {problem.strerror}.") from problem
+    notes = (note._replace(words=f"note: {note.words}") for note in checked.notes)
+    for remark in sorted((*checked.mistakes, *notes)):
+        click.echo(str(remark))
+    if not checked.mistakes:
+        click.echo(f"{name}: {checked.rows} symptom{'s' * (checked.rows != 1)}, no mistakes")
+    return len(checked.mistakes)
+
+
+def _explain(rule: str | None) -> None:
     known = {entry.id: entry for entry in every()}
     known_symptoms = {symptom.id: symptom for symptom in (*symptoms(), *daemon_symptoms())}
     if rule is None:
@@ -92,6 +133,8 @@ def meant(row: Symptom) -> Iterator[str]:
     yield f"{'Daemons' if row.programs else 'Agents'}: {agents_of(row)}"
     yield f"Versions: {row.versions}"
     yield f"Words: {row.regex}"
+    if row.table:
+        yield f"File: {row.file}"
     if row.source:
         yield f"Source: {row.source}"
     yield ""

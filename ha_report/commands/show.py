@@ -10,6 +10,7 @@ import click
 from collectors.archives.limits import Limits
 from ha_report import __version__
 from ha_report.commands import options
+from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.problems import exit_with_problems, print_problems
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import CHECK_FAILED
@@ -24,6 +25,7 @@ from reports.build_report import build_report
 @options.reading
 @options.redact
 @click.option("--check", is_flag=True, help="Exit with status 4 if there is a finding of severity error.")
+@with_knowledge
 def show(
     sources: tuple[str, ...],
     begin: str | None,

@@ -9,6 +9,7 @@ import click
 
 from collectors.archives.limits import Limits
 from ha_report.commands import options
+from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.problems import exit_with_problems
 from ha_report.commands.why_json import answers_as_json, moves_as_json
 from ha_report.commands.why_text import Page
@@ -42,6 +43,7 @@ _MOST_NAMED = 20
 @options.language
 @options.unpack_limit
 @options.redact
+@with_knowledge
 def why(
     source: str,
     resource: str,

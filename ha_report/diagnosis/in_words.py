@@ -8,7 +8,7 @@ from functools import cache
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.engine import rules
-from ha_report.knowledge.base import daemon_symptoms, symptoms
+from ha_report.knowledge.base import cached_by_site, daemon_symptoms, symptoms
 
 if TYPE_CHECKING:
     from ha_report.diagnosis.rule import Rule
@@ -47,7 +47,7 @@ def _rule_summaries() -> dict[str, str]:
     return {rule.id: _DETAILS.sub("", summary(rule)) or summary(rule) for rule in rules()}
 
 
-@cache
+@cached_by_site()
 def _symptom_titles() -> dict[str, str]:
     titles = {row.id: without_values(row.title) for row in symptoms()}
     return titles | {row.id: without_values(row.title) for row in daemon_symptoms()}

@@ -5,11 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from fnmatch import fnmatchcase
-from functools import lru_cache
 from typing import NamedTuple
 
 from ha_report.incident.phrases import clean, without_loose_end
-from ha_report.knowledge.base import symptoms
+from ha_report.knowledge.base import cached_by_site, symptoms
 from ha_report.knowledge.model import OF_FAMILY, OF_ONE_AGENT, Symptom
 from ha_report.translation import Phrase
 
@@ -67,7 +66,7 @@ def symptom_in_messages(
     return _seen_in(agent, messages, operation, rc, None if agent else resource)
 
 
-@lru_cache(maxsize=256)  # repeated failures have the same messages
+@cached_by_site(256)  # repeated failures have the same messages
 def _seen_in(
     agent: str | None, messages: tuple[str, ...], operation: str | None, rc: int | None, resource: str | None
 ) -> FoundSymptom | None:
@@ -93,7 +92,7 @@ def _is_of_any_program(match: re.Match[str]) -> bool:
     return _OF_ANY_PROGRAM.fullmatch(match[0]) is not None and not any(match.groupdict().values())
 
 
-@lru_cache(maxsize=1)
+@cached_by_site()
 def _stems() -> frozenset[str]:
     """Return the first words of the agents' names, without short ones such as "ping" or "ip", which are in other words, too."""
     return frozenset(stem for row in symptoms() for stem in _stems_of(row) if len(stem) >= _SHORTEST_STEM)
@@ -120,7 +119,7 @@ def _without_agent(found: list[tuple[Symptom, re.Match[str]]]) -> tuple[Symptom,
     return next(general, None) or next(of_family, None)
 
 
-@lru_cache(maxsize=256)
+@cached_by_site(256)
 def _rows_for(agent: str | None, operation: str | None, rc: int | None) -> tuple[Symptom, ...]:
     return tuple(row for row in symptoms() if _applies(row, agent, operation, rc))
 
@@ -147,9 +146,9 @@ def _applies(row: Symptom, agent: str | None, operation: str | None, rc: int | N
 
 
 def _is_agent(agent: str, pattern: str) -> bool:
-    """Say whether `agent` matches a pattern; of an OCF agent, a log may have only the last part of the name."""
+    """Say whether `agent` matches a pattern; of an OCF agent, a log or a row may have only the last part of the name."""
     if ":" in agent:
-        return _fits(agent, pattern)
+        return _fits(agent if ":" in pattern else agent.rpartition(":")[2], pattern)
     name = pattern.rpartition(":")[2]
     return _fits(agent, name) and (name != "*" or pattern.startswith("ocf:"))
 

@@ -19,6 +19,7 @@ from ha_report.fleet.bundle_sources import Contents, contents_of, local_copy
 from ha_report.fleet.tables import BundleRow
 from ha_report.incident.incident import with_original_lines
 from ha_report.incident.line_map import in_original_lines
+from ha_report.knowledge.site import SiteFiles, using_files
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from ha_report.times import named_zone
@@ -34,6 +35,7 @@ class Task(NamedTuple):
     stamp: str | None  # hash of the names, sizes and times of its files
     known: tuple[str, ...] = ()  # hashes of indexed bundles with which it may be identical
     zone: str | None = None  # for times without a zone
+    knowledge: SiteFiles = ()  # the site's own symptoms: a worker does not read its own folders
 
 
 @dataclass
@@ -60,7 +62,7 @@ def analyse(task: Task) -> AnalysedBundle:
     """Return the rows of one bundle; if that fails, a row with the error."""
     contents = None
     try:
-        with local_copy(task.url) as path:
+        with local_copy(task.url) as path, using_files(task.knowledge):
             contents = contents_of(path)
             if contents.sha256 in task.known:
                 return _without_rows(task, contents, known=True)

@@ -1,15 +1,61 @@
-"""The knowledge base: symptoms, commands, harmless messages and known bugs, from the index of `data/`."""
+"""The knowledge base: symptoms, commands, harmless messages and known bugs, from the index of `data/`.
+
+A site's own rows count within `using`.  They are a context and no argument, as everything from the scanner to the rules asks
+for rows; whatever caches something made of symptoms does so with `cached_by_site`.
+"""
 
 from __future__ import annotations
 
 import json
 import re
-from collections.abc import Mapping
-from functools import cache
-from typing import Any
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from contextvars import ContextVar
+from dataclasses import dataclass
+from functools import cache, lru_cache, wraps
+from typing import Any, TypeVar, cast
 
 from ha_report.knowledge.index import INDEX
 from ha_report.knowledge.model import Affected, KnownIssue, Shell, Symptom, symptom_from
+
+Function = TypeVar("Function", bound=Callable[..., Any])
+
+
+@dataclass(frozen=True, eq=False)
+class Site:
+    """A site's own symptoms, with the names and contents of their files."""
+
+    symptoms: tuple[Symptom, ...] = ()
+    files: tuple[tuple[str, bytes], ...] = ()
+
+
+_NO_SITE = Site()
+_SITE = ContextVar("site", default=_NO_SITE)
+
+
+def site() -> Site:
+    """Return the site's knowledge that is in use."""
+    return _SITE.get()
+
+
+@contextmanager
+def using(rows: Site | None) -> Iterator[None]:
+    """Give a context in which a site's rows are known, also to processes that it forks; None: only the built-in ones."""
+    token = _SITE.set(rows or _NO_SITE)
+    try:
+        yield
+    finally:
+        _SITE.reset(token)
+
+
+def cached_by_site(size: int = 2) -> Callable[[Function], Function]:
+    """Return `lru_cache` for a function whose result depends on the site's rows, too."""
+
+    def decorate(function: Function) -> Function:
+        cached = lru_cache(size)(lambda _site, *arguments: function(*arguments))
+        return cast("Function", wraps(function)(lambda *arguments: cached(_SITE.get(), *arguments)))
+
+    return decorate
 
 
 @cache
@@ -24,22 +70,29 @@ def built_in_symptoms() -> tuple[Symptom, ...]:
     return tuple(map(symptom_from, _index()["symptoms"]))
 
 
-@cache
+def _all_symptoms() -> Iterator[Symptom]:
+    """Yield the site's rows, then the built-in ones that they do not replace."""
+    yield from site().symptoms
+    replaced = {row.id for row in site().symptoms}
+    yield from (row for row in built_in_symptoms() if row.id not in replaced)
+
+
+@cached_by_site()
 def symptoms() -> tuple[Symptom, ...]:
     """Return the symptoms of agents: those that name a cause first, and among them those for fewer agents first."""
-    rows = (row for row in built_in_symptoms() if row.agents)
+    rows = (row for row in _all_symptoms() if row.agents)
     return tuple(sorted(rows, key=lambda row: (row.restates, row.breadth)))
 
 
-@cache
+@cached_by_site()
 def daemon_symptoms() -> tuple[Symptom, ...]:
     """Return the symptoms of daemons, in the order of their files, which is from specific to general."""
-    return tuple(row for row in built_in_symptoms() if row.programs)
+    return tuple(row for row in _all_symptoms() if row.programs)
 
 
 def lone_reports() -> tuple[Symptom, ...]:
     """Return what events mean that stand alone, the gravest first."""
-    return tuple(row for row in built_in_symptoms() if row.event)
+    return tuple(row for row in _all_symptoms() if row.event)
 
 
 @cache

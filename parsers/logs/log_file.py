@@ -14,6 +14,7 @@ from typing import NamedTuple
 from ha_report.files.compression import DAMAGE, Contents, opened
 from ha_report.incident.model import Evidence, Source
 from ha_report.incident.quotes import CONTEXT_LINES, NEARBY_LINES
+from ha_report.knowledge.base import cached_by_site
 from parsers.logs import event_limit
 from parsers.logs.clock import Moment
 from parsers.logs.context_lines import ContextRecorder
@@ -110,8 +111,11 @@ def _line_content(header: Header, text: str, message: MatchedMessage | None) -> 
 # Changes of the membership.  Pacemaker reacts to them at once, in the same file, whose lines of corosync 2 have no time.
 _ANSWERED = frozenset({"membership", "node-left-unclean", "quorum", "token-lost"})
 
-# Shared by all logs, since the parts of one log and the logs of one node repeat each other.
-_CONTENT_CACHE: dict[AroundTime | None, _LineContent] = {}
+
+@cached_by_site()
+def _content_cache() -> dict[AroundTime | None, _LineContent]:
+    """Return the cache that all logs share, since the parts of one log and the logs of one node repeat each other."""
+    return {}
 
 
 class _CandidateReader:
@@ -123,6 +127,7 @@ class _CandidateReader:
         self.lines = LineReader()
         self.sampler = Sampler(log, self.lines, edges_only=probed)
         self.matcher = message_matcher()
+        self.contents = _content_cache()
         self.headers: Counter[Header] = Counter()  # of the latest candidate lines
         self.undated: list[int] = []  # events of corosync that get the time of Pacemaker's next line
 
@@ -161,7 +166,7 @@ class _CandidateReader:
         """Add the event of a candidate line, or count the line as unmatched."""
         text = plain(candidate.text.decode("utf-8", "replace"))
         around, second, fraction = self.lines.split_at_time(text)
-        content = _CONTENT_CACHE.get(around)
+        content = self.contents.get(around)
         if content is None:
             content, second, fraction = self._read_line(text, candidate.anchors, (around, second, fraction))
         header, event, message, unmatched = content
@@ -191,9 +196,9 @@ class _CandidateReader:
         # Only if the format that matched the whole line splits it at the same place.
         reliable = at_time[1:] == (second, fraction) and at_time == self.lines.split_at_time(text)
         if at_time[0] is not None and reliable and len(text) <= _LONGEST_CACHED:
-            if len(_CONTENT_CACHE) >= _MOST_CACHED:
-                _CONTENT_CACHE.clear()
-            _CONTENT_CACHE[at_time[0]] = content
+            if len(self.contents) >= _MOST_CACHED:
+                self.contents.clear()
+            self.contents[at_time[0]] = content
         return content, second, fraction
 
     def _count_headers(self) -> None:

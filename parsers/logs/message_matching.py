@@ -6,11 +6,11 @@ the first row that matches, in their order, is used.  Equal messages are matched
 
 from __future__ import annotations
 
-from functools import cache, lru_cache
 from typing import NamedTuple
 
 import parsers.messages
 from ha_report.incident.model import OperationRecord, Source
+from ha_report.knowledge.base import cached_by_site, site
 from ha_report.row_tables import rows_of
 from parsers.logs import statements
 from parsers.logs.message_pattern import Pattern
@@ -56,29 +56,32 @@ class MatchedMessage(NamedTuple):
         return self.records.get(expected_rc)
 
 
-@lru_cache(maxsize=1)
+@cached_by_site()
 def pattern_table() -> tuple[tuple[bytes, ...], tuple[tuple[Pattern, ...], ...]]:
     """Return all anchors, and for each the rows that need it."""
     rows: tuple[Pattern, ...] = rows_of(parsers.messages, "PATTERNS")
     by_anchor: dict[bytes, list[Pattern]] = {anchor: [] for anchor in statements.ANCHORS}
     for row in rows:
         by_anchor.setdefault(row.anchor.encode(), []).append(row)
+    for symptom in site().symptoms:
+        for anchor in symptom.anchors:
+            by_anchor.setdefault(anchor.encode(), [])
     return tuple(by_anchor), tuple(tuple(anchor_rows) for anchor_rows in by_anchor.values())
 
 
-@cache
+@cached_by_site(256)
 def anchors_of(kind: str) -> tuple[int, ...]:
     """Return the numbers of the anchors whose rows make events of that kind."""
     return tuple(number for number, rows in enumerate(pattern_table()[1]) if any(row.kind == kind for row in rows))
 
 
-@lru_cache(maxsize=1)
+@cached_by_site()
 def scanner() -> Scanner:
     """Return the scanner of all anchors."""
     return Scanner(list(pattern_table()[0]))
 
 
-@lru_cache(maxsize=1)
+@cached_by_site()
 def message_matcher() -> MessageMatcher:
     """Return the matcher whose cache serves all logs."""
     return MessageMatcher()

@@ -7,7 +7,9 @@ instead (exec/logsys.c: "[TOTEM ] "), and corosync-qdevice, corosync-qnetd and b
 from __future__ import annotations
 
 import re
+from fnmatch import fnmatchcase
 
+from ha_report.knowledge.base import site
 from parsers.logs.headers import Header
 
 DAEMONS = frozenset(
@@ -170,6 +172,7 @@ ANCHORS = (
     b" fence_", b"/fence_",
 )  # fmt: skip
 
+_SEARCHED = 2048  # characters of a message, for a site's symptoms
 OF_AGENTS = ("agent-error", "process-signalled")  # kinds of events that are about the resource in the header
 FENCE_AGENT = "fence_"  # how their names begin; they write to syslog without a level (lib/fencing.py of fence-agents)
 _WITHOUT_LEVEL = frozenset(
@@ -207,6 +210,26 @@ _PYTHON_AGENTS = frozenset(
 
 def kind_of(header: Header, message: str) -> str | None:
     """Return the kind of event that a line which no row knows is; None when it is none of the cluster's, or not grave."""
+    kind = _built_in_kind(header, message)
+    return (_kind_by_site(header, message) or kind) if kind in (None, "agent-warning") else kind
+
+
+def _kind_by_site(header: Header, message: str) -> str | None:
+    """Return the kind of a line that one of the site's own symptoms matches, whatever its level."""
+    for row in site().symptoms:
+        of_agent = any(_is_agent(header, agent.rpartition(":")[2]) for agent in row.agents)
+        of_daemon = row.programs and header.program in (None, *row.programs)
+        if (of_agent or of_daemon) and row.search(message[:_SEARCHED]):
+            return "agent-error" if of_agent else "daemon-warning"
+    return None
+
+
+def _is_agent(header: Header, name: str) -> bool:
+    """Say whether an agent wrote a line; a name with * counts only for lines that name a resource."""
+    return header.program == name or bool(header.instance and fnmatchcase(header.program or "", name))
+
+
+def _built_in_kind(header: Header, message: str) -> str | None:
     if (header.program or "").startswith(FENCE_AGENT) and _TROUBLE.search(message):
         return "agent-error"
     if header.level in GRAVE:

@@ -59,6 +59,8 @@ def check_program(program, folder, environment):
     sample, given = ((folder / name / "events.csv").read_text() for name in ("ha-report-demo", "given"))
     assert sample == given
     assert "r_ip" in sample
+    assert "lsblk" in run(*program, "rules", "filesystem-no-device", cwd=folder, environment=environment)
+    assert "near_misses" in run(*program, "rules", "--schema", cwd=folder, environment=environment)
     assert ".post" in run(*program, "--version", cwd=folder, environment=environment)
 
 
@@ -117,6 +119,7 @@ clean ha-report demo
 clean ha-report analyze nic -o given
 cmp ha-report-demo/events.csv given/events.csv
 grep -q r_ip given/events.csv
+clean ha-report rules filesystem-no-device | grep -q lsblk
 ! clean ha-report fleet index nic --into index 2>refused
 grep -q 'install ha-report with pipx' refused
 zcat /usr/share/man/man1/ha-report-collect.1.gz | grep -q 'ask..password'

@@ -65,6 +65,7 @@ def lowest(sources, tmp_path_factory):
         ("diff bundles/nic bundles/heartbeat -o changes", "changes.html"),
         ("redact bundles/nic clean --anonymize", "clean"),
         ("rules", "start-failed"),
+        ("rules filesystem-no-device", "lsblk"),
         ("watch --help", "list"),
     ],
 )

@@ -11,7 +11,7 @@ from ha_report.diagnosis import advice
 from ha_report.files.safe_regex import always_has
 from ha_report.knowledge.base import built_in_symptoms, commands
 from ha_report.knowledge.index import INDEX, index_text
-from ha_report.knowledge.model import Advice, Run
+from ha_report.knowledge.model import Advice
 from tests.conftest import ROOT
 
 
@@ -29,10 +29,6 @@ def test_a_report_without_a_symptom_reads_no_toml(tmp_path):
     loaded = subprocess.run(program, check=True, capture_output=True, text=True).stderr
     assert "ha_report.knowledge.base" in loaded
     assert "toml" + ("lib" if sys.version_info >= (3, 11) else "i") not in loaded
-
-
-def test_each_message_of_a_row_has_one_of_its_anchors():
-    assert [row.id for row in built_in_symptoms() if not row.event and not always_has(row.regex, row.anchors)] == []
 
 
 @pytest.mark.parametrize(
@@ -55,11 +51,9 @@ def test_an_anchor_counts_only_if_no_match_can_lack_it(regex, expected):
     assert always_has(regex, ["disk"]) is expected
 
 
-def test_the_steps_of_rows_exist():
+def test_the_advice_that_rows_name_exists():
     for step in (step for row in built_in_symptoms() for step in (*row.remedy, *row.verify)):
-        if isinstance(step, Run):
-            assert step.name in commands()
-        elif isinstance(step, Advice):
+        if isinstance(step, Advice):
             inspect.signature(getattr(advice, step.function)).bind("incident", *step.arguments)
 
 

@@ -33,10 +33,7 @@ def test_no_row_is_certain_that_leaves_its_cause_open():
 
 
 def test_a_row_whose_message_can_state_the_cause_leaves_it_open_without_these_words():
-    rows = [(row, row.confidence) for row in (*daemon_symptoms(), *symptoms())]
-    named = [(row, confidence) for row, confidence in rows if row.stated_in]
-    assert named
-    assert all(confidence == OPEN_CAUSE and row.stated_in in row.pattern.groupindex for row, confidence in named)
+    assert {row.confidence for row in (*daemon_symptoms(), *symptoms()) if row.stated_in} == {OPEN_CAUSE}
 
 
 @pytest.mark.parametrize(("reason", "confidence"), [(": No space left on device", "certain"), ("", "likely")])

@@ -48,14 +48,6 @@ def changed(folder, change):
         path.write_text("".join(f"{line}\n" for line in map(change, path.read_text().splitlines()) if line is not None))
 
 
-@pytest.mark.parametrize("row", symptoms(), ids=lambda row: row.id)
-def test_every_symptom_knows_its_own_example_and_no_other_row_takes_it(row):
-    agent = row.agents[0].replace("*", "x")
-    seen = symptom_in_messages(agent, [row.examples[0]], (row.operations or (None,))[0])
-    assert seen is not None
-    assert seen.symptom.id == row.id
-
-
 @pytest.mark.parametrize("row", [row for row in symptoms() if not (SYMPTOMS / row.id).is_dir()], ids=lambda row: row.id)
 def test_a_symptom_without_a_case_is_found_in_the_line_of_its_example(row, tmp_path):
     """All that people paste is often this one line."""
@@ -69,7 +61,6 @@ def test_a_title_holds_for_all_nodes_and_every_name_in_a_sentence_reads(row):
     assert "{node" not in row.title
     assert not row.title.endswith(".")
     assert all(text.endswith((".", ":", "?")) for text in (row.cause, *sentences(row)))
-    assert len(row.id.split("-")) > 1
 
 
 def sentences(row):
@@ -242,11 +233,3 @@ def test_no_single_line_that_is_lost_makes_a_wrong_cause(case):
     for line, sure in without_one_line(case, whole):
         wrong = {finding.symptom for finding in sure} - known
         assert wrong == set(), f"without {line.file}:{line.line}: {line.text}"
-
-
-@pytest.mark.parametrize("row", [row for row in symptoms() if row.near_misses], ids=lambda row: row.id)
-def test_words_that_only_look_like_it_are_not_taken_for_it(row):
-    agent, rc = row.agents[0].replace("*", "x"), (row.rcs or (None,))[0]
-    for operation in row.operations or (None,):
-        seen = [symptom_in_messages(agent, [line], operation, rc) for line in row.near_misses]
-        assert row not in [found.symptom for found in seen if found]

@@ -8,7 +8,7 @@ import parsers.messages
 from ha_report.diagnosis.symptom_match import symptom_in_messages
 from ha_report.files.safe_regex import from_run_start, needed
 from ha_report.incident.phrases import clean
-from ha_report.knowledge.base import daemon_symptoms, symptoms
+from ha_report.knowledge.base import symptoms
 from ha_report.row_tables import rows_of
 from parsers.logs.message_matching import LONGEST
 from tests.growth import grows_evenly, holds_up
@@ -107,31 +107,6 @@ def test_no_symptom_takes_long_for_what_a_crafted_agent_says(filler):
     assert not holds_up(lambda text: symptom_in_messages(None, [text]), between("", filler), 100_000, above=1)
 
 
-def words_of(regex):
-    """Return what stands literally in a regular expression: a crafted line repeats it."""
-    return re.findall(r"[A-Za-z/][A-Za-z '/:-]{3,}", regex)
-
-
-def crafted_words(row, filler):
-    yield from (between("", filler), between(row.examples[0], filler), between("", filler, row.examples[0]))
-    yield between("", f"{row.examples[0]} ")
-    for word in words_of(row.regex):
-        yield from (between(word, filler), between("", filler, word), between("", word + repeated(filler, 40)))
-
-
-@pytest.mark.long
-@pytest.mark.parametrize("filler", ["a", "a_", "1", "a ", "a/", "/", "[", "/dev/", "external/", "fence_"])
-def test_no_symptom_takes_longer_than_a_line_is_long(filler):
-    """Each row by itself, and four times what is ever looked at: one that tried each start took seconds."""
-    slow = {
-        row.id: text_of(60)
-        for row in (*symptoms(), *daemon_symptoms())
-        for text_of in crafted_words(row, filler)
-        if holds_up(row.pattern.search, text_of, SAID, above=0.06)
-    }
-    assert slow == {}
-
-
 @pytest.mark.parametrize(
     "row", [row for row in symptoms() if row.regex != from_run_start(row.regex)], ids=lambda row: row.id
 )
@@ -167,11 +142,6 @@ def test_every_alternative_is_tried_from_the_start_of_its_run(regex, started):
 )
 def test_what_a_regex_needs_is_the_longest_text_of_each_alternative(regex, texts):
     assert needed(regex) == texts
-
-
-def test_a_symptom_is_found_without_its_regex_where_that_is_found():
-    pairs = ((row, other.examples[0]) for row in symptoms() for other in symptoms())
-    assert [(row.id, text) for row, text in pairs if bool(row.search(text)) != bool(row.pattern.search(text))] == []
 
 
 AGENT_SAYS = (

@@ -16,7 +16,7 @@ from ha_report.incident.lost_nodes import departures
 from ha_report.incident.members_left import label_of, node_names
 from ha_report.incident.model import Event
 from ha_report.incident.phrases import without_loose_end
-from ha_report.knowledge.base import daemon_symptoms
+from ha_report.knowledge.base import cached_by_site, daemon_symptoms, site
 from ha_report.knowledge.model import Symptom
 from ha_report.times import SECOND
 
@@ -70,11 +70,21 @@ def daemon_problems(incident: Incident) -> tuple[DaemonProblem, ...]:
 
 def statements_of_daemons(incident: Incident) -> list[Event]:
     """Return the lines that can report a problem: warnings and worse, and lines of programs that log no level."""
-    return [
-        event
-        for event in incident.event_rows
-        if event.level in _GRAVE or event.kind in _STATEMENTS or event.program == "corosync"
-    ]
+    return [event for event in incident.event_rows if _is_statement(event)]
+
+
+def _is_statement(event: Event) -> bool:
+    return event.level in _GRAVE or event.kind in _STATEMENTS or event.program == "corosync"
+
+
+def _of_site(incident: Incident) -> Iterator[Event]:
+    """Yield the other events that a site's own row matches: these rows apply at every level."""
+    rows = [row for row in site().symptoms if row.programs]
+    for event in incident.event_rows if rows else ():
+        if not _is_statement(event) and any(
+            event.program in row.programs and row.search(event.text[:LONGEST]) for row in rows
+        ):
+            yield event
 
 
 @lru_cache(maxsize=2)
@@ -91,7 +101,12 @@ def _reported(incident: Incident) -> list[DaemonProblem]:
     groups: dict[tuple[object, ...], list[Event]] = defaultdict(list)
     found: dict[tuple[object, ...], tuple[Symptom, Mapping[str, str]]] = {}
     kinds: dict[tuple[str, str | None], int] = defaultdict(int)
-    for event in (*statements_of_daemons(incident), *ends_of_units(incident), *_other_pasted_lines(incident)):
+    for event in (
+        *statements_of_daemons(incident),
+        *ends_of_units(incident),
+        *_of_site(incident),
+        *_other_pasted_lines(incident),
+    ):
         match = symptom_of(event.program, event.text[:LONGEST])
         if match is None:
             continue
@@ -193,7 +208,7 @@ def _with_consequences(
     )
 
 
-@lru_cache(maxsize=256)
+@cached_by_site(256)
 def _words_of(program: str | None) -> tuple[tuple[str, Symptom], ...]:
     """Return the anchors of a program's rows, without digits, in the order of the rows.
 
@@ -203,7 +218,7 @@ def _words_of(program: str | None) -> tuple[tuple[str, Symptom], ...]:
     return tuple((words.translate(_NO_DIGITS), row) for row in rows for words in row.anchors)
 
 
-@lru_cache(maxsize=8192)
+@cached_by_site(8192)
 def _rows_for(program: str | None, text: str) -> tuple[Symptom, ...]:
     """Return the rows that can match a message; `text` has no digits, as a log can have 100,000 that differ only in these."""
     return tuple(dict.fromkeys(row for words, row in _words_of(program) if words in text))

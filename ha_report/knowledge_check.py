@@ -1,0 +1,141 @@
+"""Tests a file of symptoms: its form, its examples and near misses, the names in its texts, and its expressions' speed."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.diagnosis.advice import command_of
+from ha_report.diagnosis.advice.command_type import filled_in
+from ha_report.diagnosis.engine import rules
+from ha_report.diagnosis.evidence.daemon_problems import symptom_of
+from ha_report.diagnosis.symptom_match import symptom_in_messages
+from ha_report.knowledge.base import built_in_symptoms, site
+from ha_report.knowledge.model import INDEXED, Advice, Step, Symptom
+from ha_report.knowledge.schema import Place, suggestion
+from ha_report.knowledge.site import using_files
+from ha_report.knowledge.slow_expressions import slow_line
+from ha_report.knowledge.symptom_file import Remark, SymptomFile
+from parsers.logs.headers import LineReader
+from parsers.logs.message_matching import anchors_of
+
+# The names that a row's texts can have besides the groups of its expression.
+OF_AGENTS = frozenset(
+    "resource node nodes operation agent agent_type plug sid time_us users holder still_held end_holder".split()
+)
+OF_DAEMONS = frozenset("node writer time disk watchdog".split())
+OF_EVENTS = frozenset("writer node resource operation value reason status".split())
+_NAME = re.compile(r"\{(\w+)[|}]")
+_GROUP_NUMBER = re.compile(r"_\d+$")
+
+
+class Checked(NamedTuple):
+    """What the check of a file found."""
+
+    mistakes: list[Remark]
+    notes: list[Remark]  # on what may be meant
+    rows: int = 0
+
+
+def check(file: SymptomFile, *, speed: bool = True) -> Checked:
+    """Return what is wrong with a file, whose rows compete with those in use; `speed` also tries long lines."""
+    if mistakes := file.mistakes():
+        return Checked(mistakes, [])
+    checked = Checked([], [], len(file.symptoms))
+    with using_files(() if file.is_built_in else (*site().files, (file.name, file.data))):
+        for number, row in enumerate(file.symptoms):
+            found = [*_slow(row)] if speed else []
+            found = found or [*_in_id(row, built_in=file.is_built_in), *_in_examples(row), *_in_names(row)]
+            notes = () if file.is_built_in else _notes(row)
+            for remarks, each in ((checked.mistakes, found), (checked.notes, notes)):
+                remarks.extend(file.remark(("symptom", number, *place), f"{row.id}: {words}") for place, words in each)
+    return checked
+
+
+def _slow(row: Symptom) -> Iterator[tuple[Place, str]]:
+    if row.regex and (line := slow_line(row.pattern, row.examples)) is not None:
+        yield ("regex",), f"regex takes too long for a long line like {line!r}; avoid repetitions that overlap"
+
+
+def _in_id(row: Symptom, *, built_in: bool) -> Iterator[tuple[Place, str]]:
+    if any(rule.id == row.id for rule in rules()):
+        yield ("id",), "a rule has this name"
+    if row.event and not anchors_of(row.event):
+        yield ("event",), f"no message makes an event {row.event}"
+    if built_in and not any(other.id == row.id and _indexed(other) == _indexed(row) for other in built_in_symptoms()):
+        yield (), "the index has another version of this row: run make knowledge"
+
+
+def _indexed(row: Symptom) -> list[object]:
+    return [getattr(row, key) for key in sorted(INDEXED - {"file"})]
+
+
+def _in_examples(row: Symptom) -> Iterator[tuple[Place, str]]:
+    for number, line in enumerate(row.examples):
+        if (found := _row_for(row, line)) != row.id:
+            yield ("examples", number), _why_not(row, line, found)
+    for number, line in enumerate(row.near_misses):
+        if _row_for(row, line) == row.id:
+            yield ("near_misses", number), "the row matches this near miss"
+
+
+def _row_for(row: Symptom, line: str) -> str | None:
+    """Return the id of the symptom that a report finds in a line, in the circumstances of `row`."""
+    if row.agents:
+        operation, rc = next(iter(row.operations), None), next(iter(row.rcs), None)
+        texts = [LineReader().read(line).message, line]
+        found = symptom_in_messages(row.agents[0].replace("*", "x"), texts, operation, rc)
+        return found.symptom.id if found else None
+    read = LineReader().read(line)
+    match = symptom_of(read.program, read.message)
+    return match[0].id if match else None
+
+
+def _why_not(row: Symptom, line: str, found: str | None) -> str:
+    read = LineReader().read(line)
+    if not (row.search(read.message) or (row.agents and row.search(line))):
+        return f"regex does not match the message of this example, {read.message!r}"
+    if row.programs and read.program not in (None, *row.programs):
+        return f"this example is a line of {read.program}, which is not in programs"
+    return f"the row {found} comes first for this example" if found else "the row is not found in this example"
+
+
+def _in_names(row: Symptom) -> Iterator[tuple[Place, str]]:
+    known = dict.fromkeys(_known_names(row), "x")
+    for place, text in _texts(row):
+        names = _NAME.findall(text)
+        if text in row.sentences and "{" in (filled_in(text, dict.fromkeys(names, "x")) or ""):
+            yield place, "a { does not begin a name such as {node} or {node|the node}"
+        elif not row.agents and filled_in(text, known) is None:  # an agent's row also has the resource's parameters
+            name = next(name for name in names if name not in known)
+            yield place, f"nothing fills {{{name}}}{suggestion(name, [*known])}"
+
+
+def _notes(row: Symptom) -> Iterator[tuple[Place, str]]:
+    if any(other.id == row.id for other in built_in_symptoms()):
+        yield ("id",), "replaces the built-in row with this id"
+    known = _known_names(row)
+    for place, text in _texts(row) if row.agents else ():
+        for name in (name for name in _NAME.findall(text) if name not in known):
+            yield place, f"{{{name}}} is taken for a parameter of the resource{suggestion(name, [*known])}"
+            known.add(name)
+
+
+def _known_names(row: Symptom) -> set[str]:
+    groups = set(row.pattern.groupindex)
+    if row.agents:
+        return {*OF_AGENTS, *(_GROUP_NUMBER.sub("", group) for group in groups)}
+    return {*OF_DAEMONS, *groups, *(["peer"] if "nodeid" in groups else [])} if row.programs else set(OF_EVENTS)
+
+
+def _texts(row: Symptom) -> Iterator[tuple[Place, str]]:
+    yield from ((("title",), row.title), (("cause",), row.cause))
+    for key, steps in (("remedy", row.remedy), ("verify", row.verify)):
+        yield from (((key, number), _text_of(step)) for number, step in enumerate(steps))
+
+
+def _text_of(step: Step) -> str:
+    if isinstance(step, Advice):
+        return " ".join(step.arguments)
+    return step if isinstance(step, str) else command_of(step)

@@ -1,0 +1,21 @@
+"""The examples of docs/knowledge.md, and a way to run the program."""
+
+import re
+
+from click.testing import CliRunner
+
+from ha_report.commands.main import main
+from tests.conftest import ROOT
+
+PAGE = (ROOT / "docs/knowledge.md").read_text()
+LOG, AGENT, SESSION, DAEMON = re.findall(r"^```\w+\n(.*?)^```", PAGE, re.DOTALL | re.MULTILINE)
+
+
+def ran(*arguments):
+    return CliRunner().invoke(main, [*map(str, arguments)])
+
+
+def written(path, text):
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_bytes(text if isinstance(text, bytes) else text.encode())
+    return path
