@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
@@ -16,10 +16,13 @@ import pandas as pd
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.gaps import downtime
+from ha_report.incident.history.model import Period
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.stays import placement
 from ha_report.incident.incident import Incident, Window, with_original_lines
 from ha_report.incident.line_map import in_original_lines
 from ha_report.incident.model import FailedOperation, InputFile
-from ha_report.incident.placement import downtime, placement
 from ha_report.knowledge.site import site_files, using_files
 from ha_report.reading import read_incident
 from ha_report.times import local_zone, microseconds, named_zone, parse_time, utc
@@ -50,6 +53,25 @@ class Loaded:
     def findings(self) -> pd.DataFrame:
         """One row for each finding, the root cause first; `evidence` has the lines that prove it."""
         return _frame(Finding, map(_plain, self.conclusions))
+
+    @cached_property
+    def history(self) -> pd.DataFrame:
+        """One row for each time that a resource was in one state on a node; `to` is NaT if that lasts."""
+        places = history_of(self.incident).periods.values()
+        rows = [_period_row(period) for of_resource in places for periods in of_resource.values() for period in periods]
+        return _history_frame(
+            rows, ["resource", "node", "state", "role", "from", "to", "exact", "why", "source", "confirmed_by"]
+        )
+
+    @cached_property
+    def node_history(self) -> pd.DataFrame:
+        """One row for each time that a node was in one state; `to` is NaT if that lasts."""
+        rows = [
+            (period.node, period.state.value, utc(period.begin_us), utc(period.end_us), period.is_exact, period.source)
+            for periods in history_of(self.incident).nodes.values()
+            for period in periods
+        ]
+        return _history_frame(rows, ["node", "state", "from", "to", "exact", "source"])
 
     @cached_property
     def placement(self) -> pd.DataFrame:
@@ -113,6 +135,18 @@ def load(
     ):
         conclusions = in_original_lines(tuple(findings_of(incident)), incident.line_maps)
         return Loaded(with_original_lines(incident), conclusions, (*unused, *problems))
+
+
+def _period_row(period: Period) -> tuple[object, ...]:
+    begin, end, why = utc(period.begin_us), utc(period.end_us), period.cause and period.cause.value
+    place = period.resource, period.node or None
+    return *place, period.state.value, period.role, begin, end, period.is_exact, why, period.source, period.confirmed_by
+
+
+def _history_frame(rows: Sequence[tuple[object, ...]], columns: list[str]) -> pd.DataFrame:
+    frame = _timed(pd.DataFrame(list(rows), columns=columns), "from", "to").astype({"exact": bool})
+    ordered: pd.DataFrame = frame.sort_values("from", kind="stable", ignore_index=True)
+    return ordered
 
 
 def _moment(text: str | None, timezone: str | None) -> int | None:

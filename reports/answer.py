@@ -13,7 +13,8 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
     from datetime import datetime, timezone
 
-    from ha_report.incident.service_state import NodeOutage, Outage, ServiceState
+    from ha_report.incident.history.members import Members, NodeOutage
+    from ha_report.incident.history.service_state import Outage, ServiceState
 
 LABELS = {
     "down": Phrase("Down now"),
@@ -24,6 +25,7 @@ LABELS = {
 }
 CERTAIN = ("down", "runs twice", "not promoted")
 TOGETHER_US = 60 * SECOND  # services that stopped within this time have one time
+FEW_NODES = 3
 
 
 class Clock(NamedTuple):
@@ -53,16 +55,18 @@ def answer_of(
     about a service that the cluster considers healthy.
     """
     if is_healthy:
-        text = Phrase("Nothing is down") if state.standby else Phrase("Nothing is down, nothing to do")
+        text = Phrase("Nothing is down") if state.members.standby else Phrase("Nothing is down, nothing to do")
         nothing = AnswerPart("good", text, None)
-        return (nothing, *recovered_parts(state, Phrase("Interrupted")), *source_parts(state, clock))
+        interrupted = recovered_parts(state, Phrase("Interrupted"))
+        return (nothing, *disabled_parts(state), *interrupted, *source_parts(state, clock))
     return (
         *outage_parts(state.outages, clock),
-        *node_parts(state.nodes_down, clock),
+        *node_parts(state.members.down, clock),
+        *weak_parts(state),
         *calm_parts(state, is_sure=is_sure),
         *count_parts(state),
         *recovered_parts(state, Phrase("Was down in one of the incidents") if has_incidents else Phrase("Was down")),
-        *(() if has_failures or state.outages or state.nodes_down else nothing_failed(state)),
+        *(() if has_failures or state.has_trouble else nothing_failed(state)),
         *source_parts(state, clock),
     )
 
@@ -84,31 +88,58 @@ def outage_parts(outages: Sequence[Outage], clock: Clock) -> Iterator[AnswerPart
 
 
 def node_parts(nodes: Sequence[NodeOutage], clock: Clock) -> Iterator[AnswerPart]:
-    """Yield the nodes that are down, and those that others lost."""
+    """Yield the nodes that are down, and those that others lost; each of a few has its own time."""
     for label, is_known in ((Phrase("Node down"), True), (Phrase("Node lost"), False)):
         found = [node for node in nodes if node.is_known is is_known]
-        if found:
-            times = [node.since_us for node in found if node.since_us is not None]
-            yield AnswerPart("bad", label, with_time(list_text([node.name for node in found]), times, clock))
+        times = [node.since_us for node in found if node.since_us is not None]
+        seconds = {node.since_us and node.since_us // SECOND for node in found}
+        if len(seconds) > 1 and len(found) <= FEW_NODES:
+            yield AnswerPart("bad", label, list_text([node_text(node, clock) for node in found]))
+        elif found:
+            names = list_text([node.name for node in found])
+            yield AnswerPart("bad", label, with_time(names, times, clock, together_us=SECOND))
 
 
-def with_time(names: str, times_us: Sequence[int], clock: Clock) -> str:
+def node_text(node: NodeOutage, clock: Clock) -> str:
+    """Return "node01 since 21:45:11"."""
+    if node.since_us is None:
+        return node.name
+    return Phrase("{node} since {time}", node=node.name, time=clock.text(node.since_us))
+
+
+def weak_parts(state: ServiceState) -> Iterator[AnswerPart]:
+    """Yield the services that run, but fail again and again or lack instances."""
+    flapping = [
+        Phrase("{name} (fails every {length})", name=service.name, length=duration_text(service.every_us // SECOND))
+        for service in state.flapping
+    ]
+    degraded = [
+        Phrase("{name} (on {count} of {all} nodes)", name=clone.name, count=str(clone.running), all=str(clone.wanted))
+        for clone in state.degraded
+    ]
+    for label, texts in ((Phrase("Flapping"), flapping), (Phrase("Degraded"), degraded)):
+        if texts:
+            yield AnswerPart("bad", label, list_text(texts))
+
+
+def with_time(names: str, times_us: Sequence[int], clock: Clock, together_us: int = TOGETHER_US) -> str:
     """Return names with the time since when they are down, as far as it is known."""
     if not times_us:
         return names
     begin = clock.text(min(times_us))
-    if max(times_us) - min(times_us) > TOGETHER_US:
+    if max(times_us) - min(times_us) > together_us:
         return Phrase("{names}, the first since {time}", names=names, time=begin)
     return Phrase("{names}, since {time}", names=names, time=begin)
 
 
 def calm_parts(state: ServiceState, *, is_sure: bool) -> Iterator[AnswerPart]:
     """Yield that nothing is down, or that the files do not show it."""
-    if state.is_split:
-        yield AnswerPart("bad", Phrase("The nodes do not see each other"), None)
-    if state.outages or state.nodes_down or state.is_split:
+    if state.members.is_split:
+        sides = Phrase.joined([list_text(side) for side in state.members.sides], " / ")
+        yield AnswerPart("bad", Phrase("The nodes do not see each other"), sides)
+    if state.has_trouble:
         return
-    if not (state.has_status and (state.nodes or state.resources)):
+    if not (state.has_status and (state.members.total or state.resources)):
         yield AnswerPart("doubtful", Phrase("Current state not known"), None)
     elif state.hidden:
         text = Phrase.counted("{count} resource that the status does not name",
@@ -122,46 +153,61 @@ def calm_parts(state: ServiceState, *, is_sure: bool) -> Iterator[AnswerPart]:
 
 
 def count_parts(state: ServiceState) -> Iterator[AnswerPart]:
-    """Yield how many nodes are online and how many resources run."""
-    if state.nodes:
-        online = state.nodes - len(state.nodes_down)
-        nodes = {"count": f"{online:,}", "all": f"{state.nodes:,}"}
-        text = (
-            Phrase("{count} of {all} nodes up", **nodes)
-            if state.is_split
-            else Phrase("{count} of {all} nodes online", **nodes)
-        )
-        if state.standby:
-            text = Phrase("{nodes} ({names} in standby)", nodes=text, names=list_text(state.standby))
-        yield AnswerPart("plain", None, text)
-    if state.resources and not state.is_split:
+    """Yield how many nodes are online and how many resources run, where the files show any of that."""
+    members = state.members
+    if members.is_counted and (members.online or members.down):
+        yield AnswerPart("plain", None, nodes_text(members))
+    if state.resources > state.resources_unknown or state.outages:
         resources = {"count": f"{state.resources_running:,}", "all": f"{state.resources:,}"}
         text = (
             Phrase("{count} of {all} resources known to run", **resources)
-            if any(outage.trouble not in CERTAIN for outage in state.outages)
+            if state.resources_unknown or any(outage.trouble not in CERTAIN for outage in state.outages)
             else Phrase("{count} of {all} resources running", **resources)
         )
-        yield AnswerPart("plain", None, text)
+        yield from () if members.is_split else [AnswerPart("plain", None, text)]
+    yield from disabled_parts(state)
+
+
+def disabled_parts(state: ServiceState) -> Iterator[AnswerPart]:
+    """Yield the resources that are stopped on purpose."""
     if state.disabled:
         yield AnswerPart("plain", Phrase("Disabled"), list_text(state.disabled))
 
 
+def nodes_text(members: Members) -> str:
+    """Return "2 of 2 nodes online (node01 in standby)"."""
+    nodes = {"count": f"{members.online:,}", "all": f"{members.total:,}"}
+    if members.is_split:
+        text = Phrase("{count} of {all} nodes up", **nodes)
+    elif members.online + len(members.down) < members.total:
+        text = Phrase("{count} of {all} nodes known to be online", **nodes)
+    else:
+        text = Phrase("{count} of {all} nodes online", **nodes)
+    return (
+        Phrase("{nodes} ({names} in standby)", nodes=text, names=list_text(members.standby))
+        if members.standby
+        else text
+    )
+
+
 def recovered_parts(state: ServiceState, label: str) -> Iterator[AnswerPart]:
-    """Yield the services that were down and run again."""
-    if state.recoveries:
-        names = list_text([recovery.name for recovery in state.recoveries])
-        words = {"names": names, "length": duration_text(state.recoveries[0].longest_us / SECOND)}
-        text = (
-            Phrase("{names}, for {length}", **words)
-            if len(state.recoveries) == 1
-            else Phrase("{names}, for up to {length}", **words)
-        )
-        yield AnswerPart("plain", label, text)
+    """Yield the services that were down and run again, and apart from them those that only a request interrupted."""
+    for heading, is_requested in ((label, False), (Phrase("Interrupted on request"), True)):
+        found = [recovery for recovery in state.recoveries if recovery.is_requested is is_requested]
+        if found:
+            names = list_text([recovery.name for recovery in found])
+            words = {"names": names, "length": duration_text(found[0].longest_us / SECOND)}
+            text = (
+                Phrase("{names}, for {length}", **words)
+                if len(found) == 1
+                else Phrase("{names}, for up to {length}", **words)
+            )
+            yield AnswerPart("plain", heading, text)
 
 
 def nothing_failed(state: ServiceState) -> Iterator[AnswerPart]:
     """Yield that the files show no failure, where they show anything."""
-    if state.nodes or state.resources:
+    if state.members.online or state.resources > state.resources_unknown:
         yield AnswerPart("plain", None, Phrase("nothing failed in this period"))
 
 

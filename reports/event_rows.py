@@ -26,7 +26,13 @@ WARNING_KINDS = (
 IMPORTANT_KINDS = (
     "operation-result", "action-planned", "failed", "fail-count", "timeout", "quorum", "membership", "dc-", "node-", "stack-",
 )  # fmt: skip
-ROUTINE_KINDS = ("setup-", "fencer-answer", "cib-unsigned")  # logged at every start or transition, whatever happened
+ROUTINE_KINDS = (
+    "setup-",
+    "fencer-answer",
+    "cib-unsigned",
+    "cib-empty",
+    "action-confirmed",
+)  # logged at every start or transition, whatever happened
 RESULT_KINDS = ("operation-", "action-")  # kinds that report a result; a fail count or an agent only mentions one
 
 NEVER = datetime.max.replace(tzinfo=timezone.utc)  # sorts events without a time last

@@ -20,9 +20,9 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from ha_report.incident.finding import Finding
+    from ha_report.incident.history.service_state import ServiceState
     from ha_report.incident.model import FailedOperation, ResourceState, Source
     from ha_report.incident.node_answers import AnswerReason, ClusterAnswers
-    from ha_report.incident.service_state import ServiceState
     from reports.node_cards import CountsByResource
     from reports.report_data import EventRow, InputRow, Report, StoryStep
 
@@ -104,20 +104,42 @@ def state_entry(state: ServiceState) -> dict[str, Any]:
     return {
         "time": iso(utc(state.time_us)),
         "from": "status" if state.has_status else "logs",
-        "nodes": state.nodes,
+        "nodes": state.members.total,
+        "nodes_online": state.members.online,
         "nodes_down": [
             {"node": node.name, "lost": not node.is_known, "since": iso(utc(node.since_us))}
-            for node in state.nodes_down
+            for node in state.members.down
         ],
         "resources": state.resources,
         "resources_running": state.resources_running,
         "outages": [
-            {"resource": outage.name, "trouble": outage.trouble, "since": iso(utc(outage.since_us))}
+            {
+                "resource": outage.name,
+                "trouble": outage.trouble,
+                "since": iso(utc(outage.since_us)),
+                "why": outage.cause and outage.cause.value,
+                "group": outage.group,
+            }
             for outage in state.outages
         ],
         "recovered": [
-            {"resource": recovery.name, "seconds": recovery.longest_us / SECOND} for recovery in state.recoveries
+            {"resource": recovery.name, "seconds": recovery.longest_us / SECOND, "on_request": recovery.is_requested}
+            for recovery in state.recoveries
         ],
+        "degraded": [
+            {"resource": clone.name, "running": clone.running, "wanted": clone.wanted} for clone in state.degraded
+        ],
+        "flapping": [
+            {
+                "resource": service.name,
+                "failures": service.failures,
+                "every_seconds": service.every_us / SECOND,
+                "since": iso(utc(service.since_us)),
+            }
+            for service in state.flapping
+        ],
+        "disabled": list(state.disabled),
+        "partitions": [list(side) for side in state.members.sides],
     }
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING
 
-from ha_report.incident.configuration_lookups import parents_of, resource_of
-from ha_report.incident.placement import stopped_everywhere
+from ha_report.incident.history.last_state import stopped_everywhere
+from ha_report.incident.history.periods import history_of
 from ha_report.times import local
 from ha_report.translation import Phrase
 from reports.answer import count_parts
@@ -17,9 +17,9 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Sequence
 
     from ha_report.incident.finding import Finding
+    from ha_report.incident.history.service_state import ServiceState
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import InputFile
-    from ha_report.incident.service_state import ServiceState
 
 LIMIT = Phrase("There may be failures that these files do not cover.")
 COUNTED = {"error": ("{count} error", "{count} errors"), "warning": ("{count} warning", "{count} warnings")}
@@ -41,7 +41,7 @@ def no_failure_verdict(
     if not read:
         sentence = Phrase("Nothing could be read, so nothing is known of failures")
     severities = Counter(row.severity for row in event_rows)
-    if not (problems or severities["error"]) and is_healthy(state, findings):
+    if not problems and is_healthy(state, findings):
         return healthy_verdict(incident, findings, read, state)
     has_warning = any(finding.severity == "warning" for finding in findings)
     is_doubtful = not about_cluster or problems or severities["error"] or has_warning
@@ -62,8 +62,8 @@ def is_healthy(state: ServiceState, findings: Sequence[Finding]) -> bool:
     """Return whether a status output shows that all is well, and nothing but advice is found besides."""
     return (
         state.has_status
-        and state.nodes > 0
-        and not (state.outages or state.nodes_down or state.is_split or state.fence_devices_down or state.hidden)
+        and state.members.online > 0
+        and not (state.has_trouble or state.fence_devices_down or state.hidden)
         and all(finding.severity == "notice" or finding.rule in ADVICE for finding in findings)
     )
 
@@ -84,7 +84,7 @@ def healthy_verdict(
     )
     sentence = Phrase("{counts}; nothing failed in this period", counts=counts)
     reminder = next(
-        (finding for finding in changes if finding.rule == NOT_STARTED and finding.node in state.standby), None
+        (finding for finding in changes if finding.rule == NOT_STARTED and finding.node in state.members.standby), None
     )
     return Verdict(sentence, "notice", None, cause, None, is_healthy=True, reminder=reminder)
 
@@ -172,13 +172,5 @@ def other_findings(findings: Sequence[Finding]) -> Iterator[str]:
 def not_running(incident: Incident) -> tuple[list[str], list[str]]:
     """Return the resources that run nowhere: first those that should run, then those that are disabled."""
     stopped = stopped_everywhere(incident)
-    disabled = [name for name in stopped if is_disabled(incident, name)]
+    disabled = [name for name in stopped if history_of(incident).unwanted_now(name)]
     return [name for name in stopped if name not in disabled], disabled
-
-
-def is_disabled(incident: Incident, name: str) -> bool:
-    """Return whether target-role keeps a resource stopped; a group or clone sets it for members without one."""
-    resource = resource_of(incident, name)
-    levels = (*([resource] if resource else []), *parents_of(incident, name))
-    role = next((level.meta["target-role"] for level in levels if "target-role" in level.meta), "")
-    return role.lower() == "stopped"

@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from ha_report.incident.finding import Finding
+    from ha_report.incident.history.service_state import ServiceState
     from ha_report.incident.model import (
         ClusterFacts,
         Evidence,
@@ -28,9 +29,10 @@ if TYPE_CHECKING:
         Source,
     )
     from ha_report.incident.node_answers import ClusterAnswers
-    from ha_report.incident.service_state import ServiceState
 
-ADVICE = frozenset({"risky-configuration", "known-issue"})  # rules about what may happen, not about what happened
+ADVICE = frozenset(
+    {"risky-configuration", "known-issue", "node-left-over"}
+)  # rules about what may happen, not about what happened
 STILL_LISTED = "failure-still-listed"  # the rule for failures that are over but not cleaned up
 NOT_STARTED = "start-refused"  # the rule for resources that the cluster does not start, or does not manage
 SCHEMA = "ha-report/1"  # of report.json, which begins with it

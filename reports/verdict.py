@@ -8,9 +8,10 @@ from typing import TYPE_CHECKING
 
 from ha_report.incident.chapters import is_outdated
 from ha_report.incident.failure_wording import UNKNOWN_WAIT
+from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.lost_nodes import UNKNOWN_FAULT
 from ha_report.incident.model import Evidence
-from ha_report.incident.whereabouts import whereabouts
+from ha_report.times import instant
 from ha_report.translation import Phrase
 from reports.formatting import failure_text, list_text, message_text
 from reports.no_failure import counted_failures, no_failure_verdict, not_running, snapshot_problems
@@ -20,9 +21,9 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
     from ha_report.incident.finding import Finding
+    from ha_report.incident.history.service_state import ServiceState
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import FailedOperation
-    from ha_report.incident.service_state import ServiceState
 
 UNKNOWN = Phrase("No rule of ha-report knows the cause yet. The log lines about the failure are the best lead.")
 
@@ -34,6 +35,7 @@ UNEXPLAINED = "unexplained-errors"  # the rule that quotes errors of unknown mea
 MOST_LINES = 4  # of evidence where no rule knows the cause
 AGENT_TIME = timedelta(seconds=10)  # an agent logs its errors during the operation, which seldom takes longer
 ROUNDING = timedelta(seconds=1)  # the time of a failure may come from a source without fractions
+LONG_AGO = timedelta(days=1)
 RESULT = "operation-result"
 
 
@@ -60,8 +62,17 @@ def verdict_of(
     reasons = chain(stopped_verdicts(incident, recent), away_verdicts(recent, state), unexplained_verdicts(recent))
     problems = [*snapshot_problems(incident), *counted_failures(incident, explained)]
     return next(reasons, None) or notable_verdict(
-        recent, problems, no_failure_verdict(incident, recent, event_rows, state, problems)
+        [finding for finding in recent if not is_long_over(incident, finding)],
+        problems,
+        no_failure_verdict(incident, recent, event_rows, state, problems),
     )
+
+
+def is_long_over(incident: Incident, finding: Finding) -> bool:
+    """Return whether a finding is a mere notice on a node that is up, from long before the end of the files."""
+    if finding.severity != "notice" or finding.time is None or not is_node_up(incident, finding.node or ""):
+        return False
+    return instant(incident.window_us[1] or 0) - finding.time > LONG_AGO
 
 
 def notable_verdict(findings: Sequence[Finding], problems: Sequence[str], no_failure: Verdict) -> Verdict:
@@ -83,7 +94,7 @@ def stopped_verdicts(incident: Incident, findings: Sequence[Finding]) -> Iterato
 
 def away_verdicts(findings: Sequence[Finding], state: ServiceState) -> Iterator[Verdict]:
     """Yield the findings that explain why a node is down, such as a clean shutdown."""
-    down = {node.name for node in state.nodes_down}
+    down = {node.name for node in state.members.down}
     return (finding_verdict(finding) for finding in findings if finding.node in down and finding.rule not in ADVICE)
 
 

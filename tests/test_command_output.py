@@ -36,7 +36,8 @@ def run(*arguments):
 
 def test_analyze_counts_in_the_singular_and_the_plural(log):
     done = run("analyze", log, "-o", "out", "-t", "2026-11-23T12:00:00Z")
-    assert done.stdout == "Wrote out/index.html: 1 failed operation, 2 nodes.\n"
+    assert done.stdout == "Wrote out/index.html: 1 failed operation, 1 node.\n"
+    assert run("analyze", log, "-o", "all").stdout == "Wrote all/index.html: 2 failed operations, 2 nodes.\n"
 
 
 def test_show_draws_with_blocks_where_the_terminal_has_them():

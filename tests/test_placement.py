@@ -2,10 +2,12 @@
 
 import pytest
 
+from ha_report.incident.history.gaps import downtime
+from ha_report.incident.history.stays import doubles, moves, placement
+from ha_report.incident.incident import Readings, build
 from ha_report.incident.lost_nodes import departures
 from ha_report.incident.model import NodeState, ResourceState, Snapshot
 from ha_report.incident.partitions import partitions
-from ha_report.incident.placement import doubles, downtime, moves_between_snapshots, placement
 from tests.rules.incidents import DATA, copied, incident_of
 
 SECOND = 1_000_000
@@ -59,25 +61,24 @@ def snapshot(hour, *nodes):
         f"{hour}/crm_mon.txt",
         "crm_mon-text",
         hour * HOUR,
-        nodes=[NodeState(node, "online") for node in nodes],
+        nodes=[NodeState(node, "online") for node in ("node01", "node02")],
         resources=states,
     )
 
 
 def seen(*snapshots):
-    with copied(DATA / "unexplained" / "positive") as folder, incident_of(folder) as incident:
-        incident.snapshots = list(snapshots)
-        return placement(incident), moves_between_snapshots(incident)
+    incident = build([], Readings(snapshots=list(snapshots)))
+    return placement(incident), tuple(moves(incident, "p_ip"))
 
 
 def test_what_one_snapshot_shows_on_two_nodes_did_not_move():
     """Pacemaker 2.0's XML gives the instances of a clone one name."""
-    stays, moves = seen(snapshot(1, "node01", "node02"), snapshot(2, "node01", "node02", "node02"))
+    stays, moved = seen(snapshot(1, "node01", "node02"), snapshot(2, "node01", "node02", "node02"))
     assert [(stay.node, stay.begin_us, stay.end_us) for stay in stays] == [
-        ("node01", HOUR, 2 * HOUR),
-        ("node02", HOUR, 2 * HOUR),
+        ("node01", HOUR, None),
+        ("node02", HOUR, None),
     ]
-    assert moves == ()
+    assert moved == ()
 
 
 def test_a_clone_that_a_snapshot_names_runs_where_logs_have_its_members():
@@ -88,12 +89,12 @@ def test_a_clone_that_a_snapshot_names_runs_where_logs_have_its_members():
 
 
 def test_without_logs_snapshots_tell_where_it_was_seen():
-    stays, moves = seen(snapshot(1, "node01"), snapshot(2, "node01"), snapshot(3, "node02"))
+    stays, moved = seen(snapshot(1, "node01"), snapshot(2, "node01"), snapshot(3, "node02"))
     assert [(stay.node, stay.begin_us, stay.end_us) for stay in stays] == [
         ("node01", HOUR, 2 * HOUR),
-        ("node02", 3 * HOUR, 3 * HOUR),
+        ("node02", 3 * HOUR, None),
     ]
-    assert moves == (stays,)
+    assert moved == (stays,)
 
 
 KINDS = {

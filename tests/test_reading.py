@@ -220,7 +220,7 @@ def test_logs_alone_tell_where_resources_run(tmp_path):
         )
     )  # fmt: skip
     found = {(resource.id, resource.role, resource.node) for resource in read(tmp_path)[0].resources}
-    assert found == {("r_ip", "Started", "n2"), ("r_fs", "Stopped", None)}
+    assert found == {("r_ip", "Started", "n2"), ("r_fs", None, None)}  # it may run on n2
 
 
 @pytest.mark.parametrize("pack_log", [gzip.compress, lzma.compress])
@@ -249,14 +249,14 @@ def test_a_node_whose_name_is_not_known_yet_is_none(tmp_path):
     said = "Apr 03 11:01:18 node01 pacemaker-fenced    [1944] (crm_update_peer_state_iter) \tnotice: Node {} state is now member | nodeid=1 previous=unknown source=x"
     (tmp_path / "pacemaker.log").write_text("".join(f"{said.format(name)}\n" for name in ("(null)", "node02")))
     incident, _ = read(tmp_path)
-    assert [node.name for node in incident.nodes] == ["node02"]
+    assert [node.name for node in incident.nodes] == ["node01", "node02"]
 
 
 @pytest.mark.parametrize(
     ("said", "role"),
     [
         ("monitor operation for r_ip on node02: ok | rc=0 call=7 key=r_ip_monitor_10000", "Started"),
-        ("monitor operation for r_ip on node02: not running | rc=7 call=7 key=r_ip_monitor_10000", "Stopped"),
+        ("monitor operation for r_ip on node02: not running | rc=7 call=7 key=r_ip_monitor_10000", None),
         ("notify operation for r_ip on node02: ok | rc=0 call=7 key=r_ip_notify_0", None),
     ],
 )
@@ -264,7 +264,7 @@ def test_one_result_tells_of_a_role_or_does_not(tmp_path, said, role):
     line = f"Nov 23 02:01:35.575 node02 pacemaker-controld  [96] (log_executor_event) \tnotice: Result of {said}\n"
     (tmp_path / "pacemaker.log").write_text(line)
     incident, _ = read(tmp_path)
-    assert [resource.role for resource in incident.resources] == ([role] if role else [])
+    assert [resource.role for resource in incident.resources if resource.role] == ([role] if role else [])
 
 
 def test_a_file_that_ends_before_it_begins_covers_the_time_between(tmp_path):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.service_state import service_state
+from ha_report.incident.history.service_state import service_state
 from tests.rules.incidents import DATA, copied, incident_of
 from tests.test_whereabouts import answer, log, status
 
@@ -28,7 +28,7 @@ def test_what_the_last_status_shows_stopped_is_down_since_its_last_stop(tmp_path
     state = answer(tmp_path, service_state, log=both, status=status("Stopped"))
     assert troubles(state) == [("web", "down")]
     assert clock(state.outages[0].since_us) == 10 * 3600 + 2 * 60
-    assert (state.has_status, state.nodes, state.resources, state.resources_running) == (True, 2, 1, 0)
+    assert (state.has_status, state.members.total, state.resources, state.resources_running) == (True, 2, 1, 0)
 
 
 def test_what_never_ran_has_the_time_of_its_failure(tmp_path):
@@ -43,7 +43,7 @@ def test_a_failed_stop_leaves_it_unsure(tmp_path):
 
 def test_all_is_well_where_the_status_shows_it_started(tmp_path):
     state = answer(tmp_path, service_state, status=status("Started red"))
-    assert (state.outages, state.nodes_down, state.recoveries, state.resources_running) == ((), (), (), 1)
+    assert (state.outages, state.members.down, state.recoveries, state.resources_running) == ((), (), (), 1)
 
 
 def test_a_log_alone_is_no_status(tmp_path):
@@ -58,7 +58,7 @@ def test_a_group_stands_for_its_members_with_the_time_in_which_any_was_down():
 
 def test_a_node_that_was_lost_has_the_time_of_its_loss():
     state = state_of("fencing-failed/positive")
-    [node] = state.nodes_down
+    [node] = state.members.down
     assert not node.is_known
     assert node.since_us is not None
     assert {trouble for _, trouble in troubles(state)} <= {"down", "unsure"}

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.whereabouts import is_down_now, is_node_up, whereabouts
+from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
 from tests.rules.incidents import incident_of
 
 RESULT = (

@@ -20,7 +20,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
 from ha_report.masking.mask import Mask
-from ha_report.placement.moments import Evaluated, evaluated, latest, scheduler_inputs, state_at
+from ha_report.placement.moments import Evaluated, evaluated, latest, scheduler_inputs, state_at, up_to_date
 from ha_report.placement.moves import moves as moves_of
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.reason import Answer
@@ -76,7 +76,8 @@ def why(
             found = mask(moves_of(incident, resource))
             text = page.moves(resource, found) if form == "text" else moves_as_json(incident, mask, resource, found)
         elif (state := _state(incident, at, zone)) is not None:
-            answers = mask(_answers(state, resource, node))
+            answers = _answers(state, resource, node)
+            answers = mask(up_to_date(incident, answers) if at is None else answers)
             text = (
                 page.answers(state, answers, node)
                 if form == "text"

@@ -6,14 +6,17 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import cleanup
+from ha_report.diagnosis.advice.resources import CLEAN_UP
 from ha_report.diagnosis.evidence.consequences import aftermath_of
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.failure_wording import attempted
+from ha_report.incident.event_lookups import END_OF_TIME, between, events_about, quotes
+from ha_report.incident.failure_wording import NO_RESULT, attempted
 from ha_report.incident.failures import Failure, failures, lines_of_agent, result_lines
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.intentions import REMOVED
+from ha_report.incident.history.periods import history_of
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.phrases import listed
-from ha_report.times import utc
+from ha_report.times import microseconds, utc
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -77,18 +80,27 @@ def finding_from(incident: Incident, failures: list[Failure], why: Conclusion, a
         severity=why.severity,
         confidence=why.confidence,
         title=why.title + _and_fenced(followed.fenced),
-        cause=Phrase.joined([why.cause, *followed.sentences]),
+        cause=Phrase.joined([why.cause, "" if failures[0].has_result else NO_RESULT, *followed.sentences]),
         resource=failures[0].first.resource,
         node=failures[0].node,
         time=utc(failures[0].time_us),
         evidence=joined(
             lines, quotes(incident, (*why.sources, *why.circumstances)), quotes(incident, followed.sources)
         ),
-        remedy=(*followed.quick_steps, *why.remedy, *followed.remedy),
+        remedy=(*followed.quick_steps, *_steps(incident, failures, why), *followed.remedy),
         verify=why.verify,
         references=why.references,
         symptom=why.symptom,
     )
+
+
+def _steps(incident: Incident, failures: list[Failure], why: Conclusion) -> tuple[str, ...]:
+    """Return the remedy of a conclusion, as far as it is still needed."""
+    if history_of(incident).unwanted_now(failures[0].resource) == REMOVED:
+        return (
+            Phrase("There is nothing to do, unless {resource} is to be added again.", resource=failures[0].resource),
+        )
+    return why.remedy if cleanups(incident, failures) else tuple(step for step in why.remedy if step != CLEAN_UP)
 
 
 def _and_fenced(nodes: list[str]) -> str:
@@ -119,8 +131,19 @@ def failure_title(failures: list[Failure], why: str) -> Phrase:
 
 
 def cleanups(incident: Incident, failures: Iterable[Failure]) -> tuple[str, ...]:
-    """Return the clean-up commands for `failures`, each once."""
-    return tuple(dict.fromkeys(cleanup(incident, failure.resource, failure.node) for failure in failures))
+    """Return the clean-up commands for `failures`, each once; what was cleaned up or deleted since needs none."""
+    listed_still = (failure for failure in failures if not _is_forgotten(incident, failure))
+    return tuple(dict.fromkeys(cleanup(incident, failure.resource, failure.node) for failure in listed_still))
+
+
+def _is_forgotten(incident: Incident, failure: Failure) -> bool:
+    """Say whether the cluster no longer has a record of a failure."""
+    if history_of(incident).unwanted_now(failure.resource) == REMOVED:
+        return True
+    last = failure.operations[-1].time
+    since_us = END_OF_TIME if last is None else microseconds(last)
+    cleaned = between(events_about(incident, [failure.resource], "resource-cleaned"), since_us, END_OF_TIME - 1)
+    return any(event.writer == failure.node for event in cleaned)
 
 
 def where(failures: list[Failure]) -> str:

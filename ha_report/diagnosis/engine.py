@@ -13,9 +13,9 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.unmentioned_errors import with_unmentioned_error
 from ha_report.incident.chapters import chapters
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.last_state import has_outage
 from ha_report.incident.incident import Incident
 from ha_report.incident.phrases import clock
-from ha_report.incident.placement import has_outage
 from ha_report.row_tables import rows_of
 from ha_report.times import microseconds
 from ha_report.translation import Phrase

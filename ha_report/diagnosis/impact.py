@@ -15,11 +15,13 @@ from ha_report.diagnosis.evidence.start_refused import RULE
 from ha_report.incident.chapters import is_outdated
 from ha_report.incident.event_lookups import IncidentKey
 from ha_report.incident.failures import failures
+from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.history.gaps import is_history
+from ha_report.incident.history.last_state import is_node_up, whereabouts
+from ha_report.incident.history.service_state import down_resources, impaired_resources
 from ha_report.incident.old_records import may_all_be_recovered
-from ha_report.incident.placement import multi_node_resources
 from ha_report.incident.resource_names import base_name
-from ha_report.incident.service_state import down_resources, impaired_resources
-from ha_report.incident.whereabouts import is_node_up, whereabouts
+from ha_report.times import microseconds
 
 if TYPE_CHECKING:
     from ha_report.diagnosis.rule import Rule
@@ -39,7 +41,7 @@ class Impact(NamedTuple):
     is_advice: bool  # or a failure from before the logs
     severity: int
     is_mere_possibility: bool  # only for findings that are no errors
-    outage: int  # 0: names a resource that is down at the end; 1: one that has no promoted instance; 2: neither
+    outage: int  # 0: may keep a resource down; 1: names one that is down or has no promoted instance; 2: neither
     is_over: bool  # its resource or node is up again
     runs_there_again: bool  # of what is over: it is not about an instance of a clone that is still missing on its node
     may_be_over: bool  # its resource has most likely been started again, but nothing shows it
@@ -57,9 +59,10 @@ def impact_of(incident: Incident, finding: Finding, rule: Rule, chapters_later: 
 
     `latest` is the time of the last error.  Equal ones stay in the order of time, as the first is most likely the cause.
     """
-    names = names_in(finding)
+    is_past = _is_past(incident, finding, rule)
+    names = frozenset() if is_past else names_in(finding)
     down = names & impaired_resources(incident)
-    over = not down and is_over(incident, finding, rule)
+    over = is_past or (not down and is_over(incident, finding, rule))
     outdated = is_outdated(incident, finding) or _is_long_before(incident, finding, latest)
     restarted = finding.resource is not None and base_name(finding.resource) in _likely_restarted(IncidentKey(incident))
     return Impact(
@@ -67,7 +70,7 @@ def impact_of(incident: Incident, finding: Finding, rule: Rule, chapters_later: 
         is_advice=rule.advice or outdated,
         severity=_SEVERITIES.index(_severity_of(incident, finding, rule)),
         is_mere_possibility=finding.severity != "error" and finding.confidence == "possible",
-        outage=2 if restarted else 0 if names & down_resources(incident) else 1 if down else 2,
+        outage=2 if restarted or not down else 0 if _keeps_down(incident, finding, rule, names) else 1,
         is_over=over,
         runs_there_again=over and not _is_instance_missing(incident, finding),
         may_be_over=finding.resource is not None and may_all_be_recovered(incident, finding.resource),
@@ -79,6 +82,12 @@ def impact_of(incident: Incident, finding: Finding, rule: Rule, chapters_later: 
         has_no_time=finding.time is None,
         time=finding.time.timestamp() if finding.time else 0.0,
     )
+
+
+def _keeps_down(incident: Incident, finding: Finding, rule: Rule, names: frozenset[str]) -> bool:
+    """Say whether a finding may be why a resource is still down: the cluster does not wait for a node that is known to be down."""
+    is_settled = rule.until_node_returns and finding.node is not None and is_node_up(incident, finding.node) is False
+    return not is_settled and not names.isdisjoint(down_resources(incident))
 
 
 def _is_long_before(incident: Incident, finding: Finding, latest: datetime | None) -> bool:
@@ -141,6 +150,13 @@ def names_in(finding: Finding) -> frozenset[str]:
     """Return the words of title and cause, which can be names of resources, and the finding's resource."""
     words = {word.rstrip(".:") for word in _NAME.findall(f"{finding.title} {finding.cause}")}
     return frozenset(words | ({base_name(finding.resource)} if finding.resource else set()))
+
+
+def _is_past(incident: Incident, finding: Finding, rule: Rule) -> bool:
+    """Say whether a finding cannot be why something is down now: its node is back, or its resource ran again or was deleted."""
+    if finding.resource is not None:
+        return finding.time is not None and is_history(incident, finding.resource, microseconds(finding.time))
+    return rule.until_node_returns and finding.node is not None and is_node_up(incident, finding.node) is True
 
 
 def is_over(incident: Incident, finding: Finding, rule: Rule) -> bool:

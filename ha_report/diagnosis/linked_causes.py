@@ -17,7 +17,7 @@ from ha_report.diagnosis.impact import names_in
 from ha_report.diagnosis.rules.cluster_network_setup import RULE as NETWORK_SETUP
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.fencing import fencings
-from ha_report.incident.whereabouts import is_node_up
+from ha_report.incident.history.last_state import is_node_up
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

@@ -9,7 +9,7 @@ from ha_report.diagnosis.placement_remedies import remedies
 from ha_report.incident.model import Source
 from ha_report.incident.node_answers import AnswerReason, ClusterAnswers, NodeAnswer, ResourceAnswers, Statement
 from ha_report.placement.held_back import instances_by_name, is_held_back
-from ha_report.placement.moments import latest
+from ha_report.placement.moments import latest, up_to_date
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.times import utc
 
@@ -38,7 +38,9 @@ def answers_of(incident: Incident) -> ClusterAnswers | None:
             name,
             _parent(instances[name][0]),
             name in held_back,
-            tuple(_node_answer(incident, state.file, answer) for answer in explainer.answers(name)),
+            tuple(
+                _node_answer(incident, state.file, answer) for answer in up_to_date(incident, explainer.answers(name))
+            ),
         )
         for name in chosen
     ]

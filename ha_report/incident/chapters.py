@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.event_lookups import IncidentKey
 from ha_report.incident.failures import failures
+from ha_report.incident.history.gaps import downtime
+from ha_report.incident.history.last_state import is_node_up
+from ha_report.incident.history.service_state import impaired_resources
 from ha_report.incident.model import Source
-from ha_report.incident.placement import downtime
 from ha_report.incident.resource_names import base_name
-from ha_report.incident.service_state import impaired_resources
-from ha_report.incident.whereabouts import is_node_up
 from ha_report.times import SECOND, microseconds
 
 if TYPE_CHECKING:

@@ -8,10 +8,18 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from ha_report.incident.configuration import CollectedNode, Configuration, ConfiguredResource, MachineFacts, SbdSetting
+from ha_report.incident.configuration import (
+    CollectedNode,
+    Configuration,
+    ConfiguredResource,
+    MachineFacts,
+    Member,
+    SbdSetting,
+    StackFacts,
+)
 from ha_report.incident.event_lookups import IncidentKey, events_of
 from ha_report.incident.model import ResourceState, Source
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.resource_names import base_name, looks_like_fence_device
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -30,6 +38,8 @@ _KNOWN_WRITERS = (
     "LVM-activate",
     "VirtualDomain",
 )
+
+CLONES = ("clone", "master", "bundle")  # kinds of resources whose members run on several nodes
 
 
 def configurations(incident: Incident) -> Iterator[Configuration]:
@@ -126,6 +136,44 @@ def _parents_by_child(key: IncidentKey) -> list[tuple[dict[str, ConfiguredResour
     return found
 
 
+def group_of(incident: Incident, name: str) -> ConfiguredResource | None:
+    """Return the group that holds a resource."""
+    return next((parent for parent in parents_of(incident, name) if parent.kind == "group"), None)
+
+
+def members_in(incident: Incident, name: str) -> list[str]:
+    """Return a resource and all that it holds, in order."""
+    found: dict[str, None] = {}
+    waiting = [name]
+    while waiting:
+        resource = resource_of(incident, current := waiting.pop())
+        if current not in found:  # a damaged file may have a group that contains itself
+            found[current] = None
+            waiting += reversed(resource.children) if resource else ()
+    return list(found)
+
+
+def primitives_in(incident: Incident, name: str) -> list[str]:
+    """Return the primitives that a group, clone or bundle holds; of any other name, this name."""
+    return [
+        inner for inner in members_in(incident, name) if not ((held := resource_of(incident, inner)) and held.children)
+    ]
+
+
+def is_disabled(incident: Incident, name: str) -> bool:
+    """Say whether target-role keeps a resource stopped; a group or clone sets it for members without one."""
+    levels = (level for level in (resource_of(incident, name), *parents_of(incident, name)) if level is not None)
+    return next((level.meta["target-role"] for level in levels if "target-role" in level.meta), "").lower() == "stopped"
+
+
+def serves(incident: Incident, resource: str) -> bool:
+    """Say whether users need the resource: fence devices and connections to remote nodes serve only the cluster."""
+    agent = agent_of(incident, resource)
+    if agent is None:
+        return not looks_like_fence_device(resource)
+    return not agent.startswith("stonith:") and agent != "ocf:pacemaker:remote"
+
+
 def states_of(incident: Incident, name: str) -> list[ResourceState]:
     """Return the instances of a resource in the last known state; `name` has no instance number."""
     return _states(IncidentKey(incident)).get(name, [])
@@ -169,13 +217,7 @@ def property_source(incident: Incident, *names: str) -> Source | None:
 def parameters_of(incident: Incident, name: str) -> Mapping[str, str] | None:
     """Return the parameters of the resource `name`; None if its configuration is not known."""
     resource = resource_of(incident, name)
-    if resource is not None:
-        return resource.parameters
-    wanted = base_name(name)
-    for snapshot in reversed(incident.snapshots):
-        if wanted in snapshot.parameters:
-            return snapshot.parameters[wanted]
-    return None
+    return None if resource is None else resource.parameters
 
 
 def agent_of(incident: Incident, name: str, reported: str | None = None) -> str | None:
@@ -208,9 +250,16 @@ def agent_type(agent: str | None) -> str | None:
 def known_nodes(incident: Incident) -> list[str]:
     """Return the names of the cluster's nodes in snapshots, configuration and logs."""
     names = [node.name for node in incident.nodes]
-    for configuration in configurations(incident):
+    for configuration in _current_configurations(incident):
         names += configuration.nodes
-    return list(dict.fromkeys(names))
+    return [name for name in dict.fromkeys(names) if name not in incident.strangers]
+
+
+def node_list(incident: Incident) -> tuple[Member, ...]:
+    """Return the nodes in corosync.conf; of several such files, the longest list."""
+    files = {file.path for file in incident.inputs if file.format == "corosync.conf"}
+    lists = (file.facts.nodes for file in incident.facts if file.file in files and isinstance(file.facts, StackFacts))
+    return max(lists, key=len, default=())
 
 
 def failure_timeout_of(incident: Incident, name: str) -> str | None:

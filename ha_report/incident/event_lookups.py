@@ -23,7 +23,15 @@ _BEST_FILES = ("pacemaker.log", "corosync.log", "ha-log", "messages", "syslog")
 _COMMON_KINDS = (
     "operation-result", "node-state", "controller-state", "transition-ended", "membership", "dc-set", "attribute-changed",
 )  # fmt: skip
-_OF_RESOURCES = ("operation-result", "restart-prevented", "banned-by-failures", "cannot-run")
+_OF_RESOURCES = (
+    "operation-result",
+    "action-planned",
+    "resource-cleaned",
+    "fail-count",
+    "restart-prevented",
+    "banned-by-failures",
+    "cannot-run",
+)
 
 
 class IncidentKey:

@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 UNKNOWN_WAIT = Phrase("No line in these files shows what the agent waited for.")
+NO_RESULT = Phrase("No line in these files shows how the operation ended.")
 _ATTEMPTED = {
     "start": Phrase("could not start"),
     "stop": Phrase("could not stop"),
@@ -23,6 +24,11 @@ _ATTEMPTED = {
     "migrate_to": Phrase("could not migrate away"),
     "migrate_from": Phrase("could not be taken over in a migration"),
     "reload": Phrase("could not reload"),
+}
+_REPORTED = {
+    "start": Phrase("reported an error while starting"),
+    "stop": Phrase("reported an error while stopping"),
+    "monitor": Phrase("reported an error in a monitor"),
 }
 # Words that name a cause.  What an agent logs after that is mostly a consequence.
 _CAUSE = when_used(
@@ -39,6 +45,8 @@ _EMPTY = ("[findif] failed", "environment is invalid, resource considered stoppe
 
 def attempted(failure: Failure) -> str:
     """Return what failed: "could not start", "failed its monitor"."""
+    if not failure.has_result:
+        return _REPORTED.get(failure.first.operation) or Phrase("reported an error")
     if not failure.knows_operation:
         return Phrase("failed")
     if failure.is_probe:

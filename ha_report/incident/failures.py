@@ -20,7 +20,7 @@ from ha_report.incident.event_lookups import END_OF_TIME, IncidentKey, between, 
 from ha_report.incident.message_clarity import without_chatter
 from ha_report.incident.model import COMPLETE, RUNNING, TIMED_OUT, Event, Evidence, FailedOperation, OcfRc, Source
 from ha_report.incident.phrases import clean
-from ha_report.incident.reported_failures import UNKNOWN_OPERATION, reported_operations
+from ha_report.incident.reported_failures import UNKNOWN_OPERATION, has_result, reported_operations
 from ha_report.incident.resource_names import base_name, looks_like_fence_device
 from ha_report.incident.unnamed_lines import lines_of_renamed, lines_on_same_path
 from ha_report.times import SECOND, microseconds
@@ -69,6 +69,7 @@ class Failure:
     operations: tuple[FailedOperation, ...]  # in order of time
     agent: str | None
     of_remote_node: bool = False  # its resource is the connection to a Pacemaker Remote node
+    has_result: bool = True  # False: only the agent's messages are known, and the operation may have succeeded
 
     @property
     def first(self) -> FailedOperation:
@@ -104,11 +105,6 @@ class Failure:
     def agent_type(self) -> str | None:
         """Return the last part of the agent's name: "IPaddr2"."""
         return agent_type(self.agent)
-
-    @property
-    def is_reported_only(self) -> bool:
-        """Say whether only error messages of the agent are known, and no result."""
-        return self.first.rc is None and self.first.status is None and self.first.rc_text is None
 
     @property
     def timed_out(self) -> bool:
@@ -189,7 +185,12 @@ def _folded(key: IncidentKey) -> tuple[Failure, ...]:
     nodes = {event.node for event in events_of(incident, "node-state", "remote-node-lost")} | set(known_nodes(incident))
     nodes |= {state.node for state in incident.resources}  # a status does not list a guest node that is down
     found = [
-        Failure(tuple(run), agent_of(incident, run[0].resource, run[0].agent), run[0].resource in nodes)
+        Failure(
+            tuple(run),
+            agent_of(incident, run[0].resource, run[0].agent),
+            run[0].resource in nodes,
+            has_result(incident, run[0]),
+        )
         for runs in groups.values()
         for run in _runs(runs)
     ]

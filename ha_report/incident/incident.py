@@ -10,10 +10,12 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.incident.canonical_names import name_clone_members, name_nodes_alike
 from ha_report.incident.cib_tree import CibReader
-from ha_report.incident.cluster_from_logs import cluster_of, in_order, nodes_of, resources_of
+from ha_report.incident.cluster_from_logs import cluster_of, in_order
 from ha_report.incident.dataframes import to_frame
-from ha_report.incident.leftover_nodes import without_leftovers
+from ha_report.incident.history.listing import last_status, listed_nodes, listed_resources
+from ha_report.incident.leftover_nodes import strangers_among, without_leftovers
 from ha_report.incident.line_map import LineMap, in_original_lines
 from ha_report.incident.model import (
     ClusterFacts,
@@ -25,6 +27,7 @@ from ha_report.incident.model import (
     OperationRecord,
     ResourceState,
     Snapshot,
+    Source,
 )
 from ha_report.incident.operations.attribute_agent_lines import attributed
 from ha_report.incident.operations.failed_operations import failed_operations
@@ -89,6 +92,7 @@ class Incident:
     snapshots: list[Snapshot]
     inputs: list[InputFile]
     facts: list[FileFacts] = field(default_factory=list)  # in order of time, those without a time first
+    strangers: dict[str, Source] = field(default_factory=dict)  # nodes that a status lists and corosync does not have
     window_us: tuple[int | None, int | None] = (None, None)  # first and last time in the files
     zone: timezone = timezone.utc  # in which most lines give their times
     notes: list[str] = field(default_factory=list)  # what the reader should know: missing years, zones, ...
@@ -135,11 +139,11 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
 
     The window applies to the time of a failure, and not to its reports: the scheduler repeats a failure much later.
     """
+    name_nodes_alike(readings)
     snapshots = sorted(readings.snapshots, key=_by_age)
     for snapshot in snapshots:
         snapshot.nodes, snapshot.leftovers = without_leftovers(snapshot.nodes)
         snapshot.fencings = [event for event in snapshot.fencings if window.holds(event.time_us)]
-    state = _latest(snapshots)
     agents = {resource: agent for snapshot in snapshots for resource, agent in snapshot.agents.items()}
     ordered = in_order(readings.events)
     cluster = _cluster(
@@ -156,17 +160,17 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         for operation in failed_operations(readings.records, agents, recovery_times(readings.events))
         if window.holds(None if operation.time is None else microseconds(operation.time))
     ]
-    return Incident(
+    incident = Incident(
         sources=sources,
         event_rows=sorted(
             (event for event in attributed(readings.events, agents) if window.holds(event.time_us)), key=_by_time
         ),
         failed_operations=failed,
         cluster=cluster,
-        nodes=state.nodes if state and state.nodes else nodes_of(ordered, cluster.dc),
-        resources=state.resources if state and state.resources else resources_of(ordered, agents),
+        nodes=[],
+        resources=[],
         fail_counts=_last_fail_counts(snapshots),
-        attributes=(state.attributes if state else {}) or _last_attributes(snapshots),
+        attributes={},
         snapshots=snapshots,
         inputs=readings.inputs,
         facts=sorted(readings.facts, key=lambda file: (file.time_us is not None, file.time_us or 0, file.file)),
@@ -178,6 +182,20 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         cibs=readings.cibs,
         line_maps=readings.line_maps,
     )
+    _add_last_state(incident, agents)
+    return incident
+
+
+def _add_last_state(incident: Incident, agents: dict[str, str]) -> None:
+    """Set the nodes, resources and attributes of an incident to what its history has for the end of the files."""
+    name_clone_members(incident)
+    incident.strangers = strangers_among(incident)
+    for snapshot in incident.snapshots if incident.strangers else ():
+        snapshot.nodes = [node for node in snapshot.nodes if node.name not in incident.strangers]
+    status = last_status(incident)
+    incident.attributes = (status.snapshot.attributes if status else {}) or _last_attributes(incident.snapshots)
+    incident.nodes = listed_nodes(incident)
+    incident.resources = listed_resources(incident, agents)
 
 
 def with_original_lines(incident: Incident) -> Incident:
@@ -206,16 +224,6 @@ def _by_age(snapshot: Snapshot) -> tuple[bool, int, int, str]:
     best_last = ("cib", "crm_mon-text", "crm_mon-xml")
     place = best_last.index(snapshot.format) if snapshot.format in best_last else 0
     return snapshot.time_us is not None, snapshot.time_us or 0, place, snapshot.file
-
-
-def _latest(snapshots: list[Snapshot]) -> Snapshot | None:
-    """Return the snapshot with the last known state: that of crm_mon, as a CIB shows the state only indirectly."""
-    shown = [snapshot for snapshot in snapshots if snapshot.nodes and snapshot.format != "cib"]
-    return (
-        shown[-1]
-        if shown
-        else next((snapshot for snapshot in reversed(snapshots) if snapshot.nodes or snapshot.resources), None)
-    )
 
 
 def _last_attributes(snapshots: list[Snapshot]) -> dict[str, dict[str, str]]:

@@ -1,4 +1,4 @@
-"""Old entries of nodes: the cluster lists a name twice, since its node got another id.
+"""Old entries of nodes: a name that is listed twice, since its node got another id, or that corosync.conf does not have.
 
 Source: `pe_create_node()` of Pacemaker's scheduler.  corosync makes an id of the node's address if corosync.conf has no nodeid.
 """
@@ -9,15 +9,16 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.incident.canonical_names import aliases_among
 from ha_report.incident.configuration import StackFacts
+from ha_report.incident.configuration_lookups import node_list
 from ha_report.incident.event_lookups import quote
-from ha_report.incident.model import Evidence, NodeState, Source
+from ha_report.incident.model import MEMBER, Evidence, NodeState, Source
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import Snapshot
 
-_ACTIVE = ("online", "standby", "maintenance")
 _LONGEST_STATUS = 400  # lines of a status in which the entry is searched
 
 
@@ -38,7 +39,30 @@ def without_leftovers(nodes: Sequence[NodeState]) -> tuple[list[NodeState], list
 
 
 def _is_active(node: NodeState) -> bool:
-    return (node.state or "").lower().startswith(_ACTIVE)
+    return (node.state or "").lower().startswith(MEMBER)
+
+
+def strangers_among(incident: Incident) -> dict[str, Source]:
+    """Return the nodes that the last status lists as offline and corosync.conf does not have, each with that status.
+
+    Debian's sample configuration leaves such a node, node1.  corosync.conf may have only the ids and addresses of nodes.
+    """
+    members = node_list(incident)
+    last = next(
+        (snapshot for snapshot in reversed(incident.snapshots) if snapshot.shows_state and snapshot.nodes), None
+    )
+    if not members or last is None:
+        return {}
+    nodes = [node for node in last.nodes if {"remote", "guest"}.isdisjoint(node.roles)]
+    ids = {name: number for snapshot in incident.snapshots for name, number in snapshot.node_ids.items()}
+    words = {word for member in members for word in (member.name, str(member.id), *member.addresses) if word}
+    words |= aliases_among((node.name for node in nodes), words).keys()
+    listed = [node for node in nodes if _is_active(node) or not words.isdisjoint((node.name, ids.get(node.name)))]
+    if len(listed) < len(members):  # some entry of corosync.conf may be theirs
+        return {}
+    machines = {file.node for file in incident.inputs} | {file.node for file in incident.facts}
+    unlisted = (node for node in nodes if node not in listed and node.name not in machines)
+    return {node.name: Source(last.file, 1) for node in unlisted if node.state == "offline"}
 
 
 def leftover_nodes(incident: Incident) -> list[LeftoverNode]:

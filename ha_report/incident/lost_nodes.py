@@ -12,7 +12,8 @@ from collections.abc import Iterator
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.event_lookups import IncidentKey, between, distinct_events, events_of
+from ha_report.incident.event_lookups import IncidentKey, between, distinct_events, events_of, written_by
+from ha_report.incident.fencing import fencings
 from ha_report.incident.members_left import changes_of_members, node_names
 from ha_report.incident.model import Event
 from ha_report.times import SECOND
@@ -77,11 +78,12 @@ def _goings(incident: Incident) -> Iterator[tuple[list[Event], int | None]]:
     for event in sorted([*reported, *changes_of_members(incident, reported)], key=lambda event: event.time_us or 0):
         if event.node and event.node != event.writer and event.time_us is not None and "remote_cache" not in event.text:
             by_node[event.node].append(event)
-    for events in by_node.values():
+    for node, events in by_node.items():
+        starts = written_by(incident, node, ("stack-started",))
         reports: list[Event] = []
         for event in events:
             if event.value in _GONE and "previous=unknown" not in event.text:
-                if reports and (event.time_us or 0) - (reports[0].time_us or 0) > _LONGEST_SHUTDOWN:
+                if reports and _is_another(reports, event, starts):
                     yield reports, None
                     reports = []
                 reports.append(event)
@@ -92,12 +94,19 @@ def _goings(incident: Incident) -> Iterator[tuple[list[Event], int | None]]:
             yield reports, None
 
 
+def _is_another(reports: list[Event], event: Event, starts: list[Event]) -> bool:
+    """Say whether `event` reports a later departure than `reports`: much later, or after the node had started again."""
+    time_us, last_us = event.time_us or 0, reports[-1].time_us or 0
+    has_restarted = time_us - last_us > _TOGETHER and bool(between(starts, last_us, time_us - _RECENT))
+    return has_restarted or time_us - (reports[0].time_us or 0) > _LONGEST_SHUTDOWN
+
+
 def _departure(incident: Incident, events: list[Event], back_us: int | None) -> Departure | None:
     node, time_us = events[0].node, events[0].time_us
     if node is None or time_us is None:
         return None
     shutdown = _shutdown(incident, node, time_us)
-    if shutdown:
+    if shutdown and not _was_fenced_meanwhile(incident, node, shutdown[0].time_us or time_us, time_us):
         return Departure(node, time_us, "shutdown", tuple(events), tuple(shutdown), back_us)
     if _left_remotely(incident, events):
         return Departure(node, time_us, "shutdown", tuple(events), tuple(events[:1]), back_us)
@@ -140,7 +149,7 @@ def _shutdown(incident: Incident, node: str, time_us: int) -> list[Event]:
         for event in between(
             events_of(incident, "node-shutdown-requested", "node-shutdown-planned"), begin, time_us + _ALIVE
         )
-        if node in (event.node, event.writer) and (event.node == node or event.kind == "node-shutdown-requested")
+        if event.node == node
     ]
     status = [
         event
@@ -149,6 +158,17 @@ def _shutdown(incident: Incident, node: str, time_us: int) -> list[Event]:
         and (event.value == "shutting down" or (event.reason == "shutdown" and event.value not in (None, "0")))
     ]
     return distinct_events([*events, *requests, *status])
+
+
+def _was_fenced_meanwhile(incident: Incident, node: str, begin_us: int, time_us: int) -> bool:
+    """Say whether the cluster had a node fenced while it shut down, as after a failed stop, or just before."""
+    requests = between(
+        events_of(incident, "fencing-scheduled", "fencing-requested"), begin_us - _TOGETHER, time_us + _RECENT
+    )
+    return any(event.node == node for event in requests) and any(
+        fencing.node == node and fencing.done and begin_us - _TOGETHER <= fencing.end_us <= time_us + _LONGEST_TOKEN
+        for fencing in fencings(incident)
+    )
 
 
 def _left_remotely(incident: Incident, events: list[Event]) -> bool:

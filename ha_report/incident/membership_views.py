@@ -40,16 +40,17 @@ def separate_memberships(incident: Incident) -> tuple[MembershipView, Membership
 
 @lru_cache(maxsize=2)
 def _separate_memberships(key: IncidentKey) -> tuple[MembershipView, MembershipView] | None:
-    members = {node.name for node in key.incident.nodes if (node.state or "").lower().startswith(("online", "standby"))}
-    for view, other in combinations(_last_views(key.incident), 2):
+    shown = next((snapshot.nodes for snapshot in reversed(key.incident.snapshots) if snapshot.nodes), [])
+    members = {node.name for node in shown if (node.state or "").lower().startswith(("online", "standby"))}
+    for view, other in combinations(_last_views(key.incident, [node.name for node in shown]), 2):
         if view.is_separate_from(other) and not {view.node, other.node} <= members:
             return view, other
     return None
 
 
-def _last_views(incident: Incident) -> tuple[MembershipView, ...]:
+def _last_views(incident: Incident, shown: list[str]) -> tuple[MembershipView, ...]:
     """Return the last output of each node whose name is known."""
-    names = known_nodes(incident)
+    names = list(dict.fromkeys([*shown, *known_nodes(incident)]))
     views: dict[str, MembershipView] = {}
     for file in incident.facts:
         for seen in file.facts.members_seen if isinstance(file.facts, StackFacts) else ():

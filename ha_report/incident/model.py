@@ -4,6 +4,7 @@ Names are those of Pacemaker's documentation.  Times of frequent rows are intege
 (`*_us`); times of rare rows are aware `datetime`s in UTC.  Unknown is None, never a guess.
 """
 
+import re
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import IntEnum
@@ -42,8 +43,11 @@ COMPLETE, TIMED_OUT, CANCELLED, PENDING = "complete", "Timed Out", "Cancelled", 
 PROMOTED = ("Promoted", "Master")
 UNPROMOTED = ("Unpromoted", "Slave")
 RUNNING = ("Started", *PROMOTED, *UNPROMOTED)
+# How the state of a node begins while it is an active member.
+MEMBER = ("online", "standby", "maintenance")
 
 
+SCHEDULER_INPUT = re.compile(r"pe-(?:input|warn|error)-\d{1,9}")
 # Format of a status output that reports only that no cluster runs on its node.
 CLUSTER_STOPPED = "cluster-stopped"
 
@@ -149,6 +153,7 @@ class ResourceState(NamedTuple):
     failed: bool | None = None
     blocked: bool | None = None
     orphaned: bool | None = None
+    disabled: bool | None = None  # target-role keeps it stopped
 
     @property
     def runs(self) -> bool:
@@ -169,6 +174,14 @@ class FailCount(NamedTuple):
     def ban_threshold(self) -> str | None:
         """The migration-threshold; None if the resource is never banned from a node for its failures."""
         return None if self.threshold in ("0", "1000000", "INFINITY") else self.threshold
+
+
+class LastAction(NamedTuple):
+    """The last start, stop or change of role of a resource on a node, as a CIB records it."""
+
+    time_us: int
+    operation: str
+    source: Source
 
 
 @dataclass(frozen=True)
@@ -198,9 +211,22 @@ class Snapshot:
     fail_counts: list[FailCount] = field(default_factory=list)
     fencings: list[Event] = field(default_factory=list)  # how fencing ended, as far as crm_mon lists it
     agents: dict[str, str] = field(default_factory=dict)  # resource id -> agent
-    parameters: dict[str, dict[str, str]] = field(default_factory=dict)  # resource id -> instance attributes (CIB)
-    properties: dict[str, str] = field(default_factory=dict)  # cluster properties (CIB)
+    node_ids: dict[str, str] = field(default_factory=dict)  # node -> id (CIB)
+    # By resource and node, of all that the history of a CIB has; None: it was only probed.
+    last_actions: dict[tuple[str, str], LastAction | None] = field(default_factory=dict)
+    last_operation_us: int | None = None  # the time of the latest entry in its history (CIB)
     undecoded: list[Source] = field(default_factory=list)  # lines that no rule of the reader understood
+
+    @property
+    def input_name(self) -> str | None:
+        """The name under which the scheduler saved it, such as "pe-input-12"; None for any other file."""
+        name = SCHEDULER_INPUT.search(self.file.rpartition("/")[2])
+        return name[0] if name and self.format == "cib" else None
+
+    @property
+    def shows_state(self) -> bool:
+        """Whether it has the state of any node or resource; a CIB without a status section does not."""
+        return any(node.state for node in self.nodes) or any(row.role or row.failed for row in self.resources)
 
 
 _NOT_LOGS = (

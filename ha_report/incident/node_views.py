@@ -10,6 +10,7 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.event_lookups import IncidentKey
+from ha_report.incident.model import MEMBER
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -20,7 +21,7 @@ _TOGETHER = 3600 * SECOND  # people save the status of one node after the other
 
 
 class View(NamedTuple):
-    """An output of crm_mon, and the node on which it was made."""
+    """An output of crm_mon, or without any a gathered CIB, and the node on which it was made."""
 
     node: str
     snapshot: Snapshot
@@ -34,7 +35,12 @@ class View(NamedTuple):
     @property
     def is_of_member(self) -> bool:
         """Whether the node shows itself as an active member."""
-        return (self.state_of(self.node) or "").startswith(("online", "standby", "maintenance"))
+        return (self.state_of(self.node) or "").startswith(MEMBER)
+
+    @property
+    def members(self) -> tuple[str, ...]:
+        """The nodes that it shows as active members."""
+        return tuple(node.name for node in self.snapshot.nodes if (node.state or "").lower().startswith(MEMBER))
 
     def contradicts(self, other: View) -> bool:
         """Return whether this view shows the node of `other` offline, while that node sees itself as a member.
@@ -57,6 +63,9 @@ def _last_views(key: IncidentKey) -> tuple[View, ...]:
     printed = [
         snapshot for snapshot in key.incident.snapshots if snapshot.format.startswith("crm_mon") and snapshot.nodes
     ]
+    printed = printed or [
+        cib for cib in key.incident.snapshots if not (cib.time_us or cib.input_name) and cib.shows_state
+    ]
     # Lists of nodes that were copied without the heading have no time: then all count as one.
     shown = [snapshot for snapshot in printed if snapshot.time_us is not None] or printed
     end = max((snapshot.time_us or 0 for snapshot in shown), default=0)
@@ -78,8 +87,3 @@ def _viewpoint(snapshot: Snapshot) -> str | None:
     """Return the node that printed an output: the DC, or the only node that is online."""
     online = [node.name for node in snapshot.nodes if "offline" not in (node.state or "").lower()]
     return snapshot.cluster.dc or (online[0] if len(online) == 1 else None)
-
-
-def sees_itself_up(incident: Incident, node: str) -> bool:
-    """Say whether the node's own last status shows it as an active member."""
-    return any(view.node == node and view.is_of_member for view in last_views(incident))

@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-from bisect import bisect_left, bisect_right
 from functools import lru_cache
-from operator import itemgetter
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.configuration_lookups import known_nodes, properties_of
+from ha_report.incident.configuration_lookups import properties_of
 from ha_report.incident.event_lookups import IncidentKey, between, distinct_events, events_of
 from ha_report.incident.lost_nodes import Departure, departures
 from ha_report.incident.model import Event
-from ha_report.incident.placement import Stay, doubles
+from ha_report.numerals import natural
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -28,7 +26,6 @@ class Partition(NamedTuple):
     begin_us: int
     end_us: int | None
     without_quorum: tuple[str, ...]  # nodes that lost quorum
-    double_stays: tuple[tuple[Stay, Stay], ...]  # what ran on both sides at once
     active_twice_events: tuple[Event, ...]  # the scheduler's reports that a resource is active twice
 
     @property
@@ -48,6 +45,17 @@ def seen_only_by_cut_off(incident: Incident, departure: Departure) -> bool:
         abs(partition.begin_us - departure.time_us) <= _TOGETHER and writers <= set(partition.cut_off)
         for partition in partitions(incident)
     )
+
+
+def departures_from_cluster(incident: Incident) -> list[Departure]:
+    """Return the nodes that left; where the cluster split into unequal parts, only those of the smaller part."""
+    stayed = {
+        id(departure)
+        for partition in partitions(incident)
+        for departure in partition.departures
+        if partition.cut_off and departure.node not in partition.cut_off
+    }
+    return [departure for departure in departures(incident) if id(departure) not in stayed]
 
 
 def partitions(incident: Incident) -> tuple[Partition, ...]:
@@ -81,11 +89,10 @@ def _partition(incident: Incident, group: tuple[Departure, ...]) -> Partition:
     regained = _regained_at_once(incident, lost, begin)
     return Partition(
         departures=group,
-        sides=_sides(incident, group),
+        sides=_sides(group),
         begin_us=begin,
         end_us=end,
         without_quorum=tuple(name for name in lost if name not in regained),
-        double_stays=_double_stays(incident, begin, end),
         active_twice_events=tuple(distinct_events(between(events_of(incident, "active-twice"), begin, until))),
     )
 
@@ -100,13 +107,12 @@ def _regained_at_once(incident: Incident, names: tuple[str, ...], begin_us: int)
     }
 
 
-def _sides(incident: Incident, group: tuple[Departure, ...]) -> tuple[tuple[str, ...], ...]:
+def _sides(group: tuple[Departure, ...]) -> tuple[tuple[str, ...], ...]:
     """Return the nodes in groups that did not lose each other."""
     lost_pairs = {
         frozenset((departure.node, event.writer)) for departure in group for event in departure.reports if event.writer
     }
-    names = list(dict.fromkeys([*known_nodes(incident), *(name for pair in lost_pairs for name in sorted(pair))]))
-    names = [name for name in names if any(name in pair for pair in lost_pairs)]
+    names = sorted({name for pair in lost_pairs for name in pair}, key=natural)
     sides: list[list[str]] = []
     for name in names:
         side = next((side for side in sides if all(frozenset((name, other)) not in lost_pairs for other in side)), None)
@@ -115,20 +121,6 @@ def _sides(incident: Incident, group: tuple[Departure, ...]) -> tuple[tuple[str,
         else:
             side.append(name)
     return tuple(sorted((tuple(side) for side in sides), key=len, reverse=True))
-
-
-def _double_stays(incident: Incident, begin_us: int, end_us: int | None) -> tuple[tuple[Stay, Stay], ...]:
-    """Return the resources that began to run on a second node from `begin_us` to `end_us`, in the order of `doubles`."""
-    ordered, begins = _doubles_by_begin(IncidentKey(incident))
-    last = len(begins) if end_us is None else bisect_right(begins, end_us)
-    return tuple(pair for _, pair in sorted(ordered[bisect_left(begins, begin_us - SECOND) : last], key=itemgetter(0)))
-
-
-@lru_cache(maxsize=2)
-def _doubles_by_begin(key: IncidentKey) -> tuple[list[tuple[int, tuple[Stay, Stay]]], list[int]]:
-    """Return the doubles with their numbers in order of the later stay, and when that began."""
-    ordered = sorted(enumerate(doubles(key.incident)), key=lambda numbered: numbered[1][1].begin_us)
-    return ordered, [pair[1].begin_us for _, pair in ordered]
 
 
 def stops_without_quorum(incident: Incident) -> bool:

@@ -10,6 +10,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
 
+from ha_report.incident.event_lookups import events_about
 from ha_report.incident.haresources import is_of_script
 from ha_report.incident.model import TIMED_OUT, Event, FailedOperation, Source
 from ha_report.incident.resource_names import base_name
@@ -37,6 +38,16 @@ def reported_operations(incident: Incident) -> Iterator[FailedOperation]:
         timed_out = node not in with_ends and any(event.kind == "agent-timeout" for event in run)
         if timed_out or node not in controlled or _is_of(run, unfinished.get(name)) or any(map(_is_counted, run)):
             yield _operation(run)
+
+
+def has_result(incident: Incident, operation: FailedOperation) -> bool:
+    """Say whether a result or a raised fail count proves that an operation failed: agents also log errors when they succeed."""
+    if operation.rc is not None or operation.status is not None or operation.rc_text is not None:
+        return True
+    name = base_name(operation.resource)
+    return (
+        any(map(_is_counted, events_about(incident, [name], "fail-count"))) or operation in incident.failed_operations
+    )
 
 
 def _is_of(run: list[Event], begun: Event | None) -> bool:

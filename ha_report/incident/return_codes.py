@@ -60,3 +60,12 @@ def failed(
     if operation == "monitor" and rc in (OcfRc.OK, OcfRc.RUNNING_PROMOTED):
         return expected_rc is not None
     return rc not in _HARMLESS_RC
+
+
+def is_masked_probe(operation: str, interval_ms: int | None, rc: int | None, status: str | None) -> bool:
+    """Say whether Pacemaker takes a probe for one that found the resource stopped, and does not list it as failed.
+
+    The node lacks the agent or what it needs.  Source: `pcmk_xe_mask_probe_failure()` in lib/common/probes.c.
+    """
+    is_missing = rc in (OcfRc.NOT_INSTALLED, OcfRc.INVALID_PARAM) or status == "Not installed"
+    return operation == "monitor" and interval_ms == 0 and is_missing

@@ -15,15 +15,17 @@ from ha_report.incident.event_lookups import distinct_events, events_of
 from ha_report.incident.failure_wording import answer_text, reported_reason
 from ha_report.incident.failures import Failure, agent_message, failures, lines_of_agent, sources_of
 from ha_report.incident.fencing import Fencing, fencings, worked
+from ha_report.incident.history.gaps import DOWN, Gap, downtime
+from ha_report.incident.history.model import Cause
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.stays import doubles_during, moves, placement
 from ha_report.incident.lost_nodes import Departure, departures
 from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.partitions import partitions
 from ha_report.incident.phrases import clock, listed
-from ha_report.incident.placement import Gap, downtime, moves_between_snapshots, placement
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.story_order import in_order
 from ha_report.incident.story_step import Step
-from ha_report.incident.whereabouts import whereabouts
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -56,6 +58,7 @@ def _failure_steps(incident: Incident) -> Iterator[Step]:
 
 def _failed(incident: Incident, failure: Failure) -> Step:
     key = "timed-out" if failure.timed_out else "failed-often" if failure.count > 1 else "failed"
+    key = key if failure.has_result else "agent-error"
     words = {
         "node": failure.node or "?",
         "operation": failure.operation,
@@ -89,13 +92,13 @@ def _result_steps(incident: Incident) -> Iterator[Step]:
     """Yield successful starts, stops and changes of role."""
     keys = {"start": "started", "stop": "stopped", "promote": "promoted", "demote": "demoted"}
     ran = {(stay.resource, stay.node) for stay in placement(incident)}
-    for event in distinct_events(events_of(incident, "operation-result")):
-        if event.rc != OcfRc.OK or event.operation not in keys or not event.resource or not event.node:
+    for result in history_of(incident).results:
+        if result.cause == Cause.FAILURE or result.operation not in keys:
             continue
-        name = base_name(event.resource)
-        if event.operation == "stop" and (name, event.node) not in ran:
+        if result.operation == "stop" and (result.resource, result.node) not in ran:
             continue  # the cluster also stops resources that never ran there
-        yield _step(event, keys[event.operation], {"resource": name, "node": event.node})
+        words = {"resource": result.resource, "node": result.node}
+        yield Step(result.time_us, result.node, keys[result.operation], words, result.source)
 
 
 def _step(event: Event, key: str, words: dict[str, str]) -> Step:
@@ -103,18 +106,23 @@ def _step(event: Event, key: str, words: dict[str, str]) -> Step:
 
 
 def _unlogged_moves(incident: Incident) -> Iterator[Step]:
-    """Yield the moves that only snapshots show, with the time before and after them."""
-    for before, after in moves_between_snapshots(incident):
-        times = {"begin": clock(before.end_us or before.begin_us), "end": clock(after.begin_us)}
-        words = {"resource": after.resource, "source": before.node, "node": after.node} | times
-        yield Step(after.begin_us, after.node, "seen-elsewhere", words, after.source)
+    """Yield the starts and moves that no log shows: as a CIB records them, or between two statuses."""
+    logged = {result.source for result in history_of(incident).results}
+    for name in history_of(incident).periods:
+        for before, after in moves(incident, name):
+            words = {"resource": name, "source": before.node, "node": after.node}
+            if not after.first.is_exact:
+                times = {"begin": clock(before.end_us or before.begin_us), "end": clock(after.begin_us)}
+                yield Step(after.begin_us, after.node, "seen-elsewhere", words | times, after.source)
+            elif after.source not in logged:
+                yield Step(after.begin_us, after.node, "moved", words, after.source)
 
 
 def _downtime_steps(incident: Incident) -> Iterator[Step]:
     """Yield how long resources were down."""
     for gap in downtime(incident):
         if gap.end_us is None:
-            key = "down-for-good" if whereabouts(incident, gap.resource).nowhere else "not-seen"
+            key = "down-for-good" if gap.kind == DOWN else "not-seen"
             yield Step(gap.begin_us, None, key, {"resource": gap.resource}, None)
         else:
             yield Step(gap.end_us, None, "down", {"resource": gap.resource, "seconds": _seconds(gap)}, gap.ended_by)
@@ -172,7 +180,7 @@ def _partition_steps(incident: Incident) -> Iterator[Step]:
         yield Step(partition.begin_us, None, "split", {"sides": sides}, None)
         if partition.end_us is not None and not partition.cut_off:
             yield Step(partition.end_us, None, "whole", {}, None)
-        for first, second in partition.double_stays:
+        for first, second in doubles_during(incident, partition):
             words = {"resource": first.resource, "source": first.node, "node": second.node}
             yield Step(second.begin_us, second.node, "double", words, second.source)
 

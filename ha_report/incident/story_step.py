@@ -10,7 +10,7 @@ if TYPE_CHECKING:
     from ha_report.incident.model import Source
 
 GRAVE = frozenset({
-    "failed", "failed-often", "timed-out", "lost", "cut-off", "not-fenced", "not-fenced-often", "split", "double",
+    "failed", "failed-often", "agent-error", "timed-out", "lost", "cut-off", "not-fenced", "not-fenced-often", "split", "double",
     "down-for-good", "stopped-for-good", "not-seen",
 })  # fmt: skip
 GOOD = frozenset({"started", "restarted", "promoted", "back", "whole", "fenced"})
@@ -19,6 +19,7 @@ SENTENCES = {
     "start-up": "Start-up: {resources}",
     "failed": "{node}: {operation} of {resource} failed ({why})",
     "failed-often": "{node}: {operation} of {resource} failed {count} times ({why})",
+    "agent-error": "{node}: the agent of {resource} reported an error ({why})",
     "timed-out": "{node}: {operation} of {resource} timed out",
     "barred": "{node}: {resource} may not run here until a clean-up",
     "barred-for-a-time": "{node}: {resource} may not run here until a clean-up, or until failure-timeout ({time}) has passed",

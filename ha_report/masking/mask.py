@@ -95,7 +95,7 @@ def _settings_in(incident: Incident) -> Iterator[tuple[str, str]]:
     """Yield name and value of each parameter, attribute and property, also of earlier configurations."""
     tables: list[Mapping[str, str]] = []
     for snapshot in incident.snapshots:
-        tables += [snapshot.properties, *snapshot.parameters.values(), *snapshot.attributes.values()]
+        tables += snapshot.attributes.values()
     for configuration in configurations(incident):
         tables += [configuration.properties, configuration.rsc_defaults, configuration.op_defaults]
         tables += configuration.nodes.values()

@@ -62,6 +62,7 @@ class Node:
     unclean_reason: str | None = None
     shutdown: bool = False
     standby: bool = False
+    standby_on_fail: bool = False  # an operation with on-fail=standby failed on it
     pending: bool = False
     maintenance: bool = False
     expected_up: bool = False

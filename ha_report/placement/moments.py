@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from datetime import datetime
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.cib_tree import Element
+from ha_report.incident.configuration_lookups import primitives_in
 from ha_report.incident.event_lookups import IncidentKey
+from ha_report.incident.history.last_state import whereabouts
 from ha_report.placement.cib.elements import child, children
 from ha_report.placement.cib.values import whole_number
-from ha_report.placement.reasons.reason import Situation
+from ha_report.placement.reasons.reason import Answer, Reason, Situation, Verdict
 from ha_report.placement.schedule import evaluate
 from ha_report.times import instant
+from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
@@ -111,3 +115,20 @@ def latest(incident: Incident) -> Evaluated | None:
 def _latest(same: IncidentKey) -> Evaluated | None:
     state = latest_state(same.incident)
     return evaluated(same.incident, state) if state is not None else None
+
+
+def up_to_date(incident: Incident, answers: Iterable[Answer]) -> list[Answer]:
+    """Return the answers for the newest CIB, corrected where the history shows that a resource has stopped since."""
+    return [_stopped(answer) if _has_stopped(incident, answer) else answer for answer in answers]
+
+
+def _has_stopped(incident: Incident, answer: Answer) -> bool:
+    names = primitives_in(incident, answer.resource)
+    return answer.verdict == Verdict.RUNS and any(answer.node in whereabouts(incident, name).stopped for name in names)
+
+
+def _stopped(answer: Answer) -> Answer:
+    if not answer.stays:  # the reasons for which the cluster took it away
+        return replace(answer, verdict=Verdict.MAY_NOT_RUN, role=None)
+    reason = Reason("stopped-since", Phrase("It has stopped there since the last CIB in these files was saved"))
+    return replace(answer, verdict=Verdict.UNKNOWN, role=None, stays=False, reasons=(reason,))

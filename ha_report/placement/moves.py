@@ -6,7 +6,9 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.incident.configuration_lookups import primitives_in
 from ha_report.incident.event_lookups import distinct_events, events_of
+from ha_report.incident.history.stays import moves as moves_of_history
 from ha_report.incident.model import Event, Source
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.story import steps
@@ -27,6 +29,7 @@ _ENDS = ("lost", "cut-off", "shutdown", "left", "fenced", "fenced-alive", "stand
 _FAILURES = ("failed", "failed-often", "timed-out")
 _MOST = 200  # inputs that are evaluated where no log tells in which of them something changed
 _CHANGES = ("Start", "Stop", "Move", "Migrate", "Recover")
+_NO_DECISION = Phrase("The DC's log and the scheduler's input of this time are missing")
 _ROLES = re.compile(r"\b(?:Started|Stopped|Master|Slave|Promoted|Unpromoted|FAILED|blocked)\b|->")
 
 
@@ -48,25 +51,38 @@ def moves(incident: Incident, name: str) -> list[Move]:
         times = [event.time_us or 0 for event in planned]
         inputs = [input_us for input_us in inputs if any(-SECOND <= time_us - input_us <= _NEAR for time_us in times)]
     found = [move for time_us in inputs[-_MOST:] for move in _decided(incident, name, time_us)]
-    story = steps(incident) if planned else []
+    story = steps(incident)
     found += [
         move
         for event in planned
         if (move := _from_log(story, name, event))
         and not any(abs(move.time_us - known.time_us) <= _NEAR for known in found)
     ]
+    found += _unplanned(incident, name, story, found)
     return sorted(found, key=lambda move: move.time_us)
+
+
+def _unplanned(incident: Incident, name: str, story: Sequence[Step], decided: Sequence[Move]) -> list[Move]:
+    """Return the moves that the history has and no decision explains, as the DC's files are missing."""
+    first = next(iter(primitives_in(incident, name)), name)
+    found = []
+    for before, after in moves_of_history(incident, first):
+        end_us = before.end_us or before.begin_us
+        if not any(
+            move.after == after.node and before.begin_us <= move.time_us <= after.begin_us + _NEAR for move in decided
+        ):
+            cause = _cause(story, {name, first}, before.node, end_us + _NEAR)
+            reason = Reason("event", cause.sentence) if cause else Reason("log", _NO_DECISION)
+            source = (cause and cause.source) or after.source
+            found.append(
+                Move(end_us if after.first.is_exact else after.begin_us, before.node, after.node, (reason,), source)
+            )
+    return found
 
 
 def _planned(incident: Incident, name: str) -> list[Event]:
     """Return what the scheduler's log says of changes of a resource, or of what it holds."""
-    names = {name} | {
-        member
-        for file in incident.facts
-        for resource in getattr(file.facts, "resources", ())
-        if resource.id == name
-        for member in resource.children
-    }
+    names = {name, *primitives_in(incident, name)}
     events = distinct_events(events_of(incident, "action-planned"))
     return [
         event

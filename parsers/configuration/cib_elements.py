@@ -3,6 +3,7 @@
 import re
 from typing import NamedTuple
 
+from ha_report.incident import cib_tree
 from ha_report.incident.model import Source
 from parsers.configuration.builder import ConfigurationBuilder
 from parsers.text.xml_tree import Element
@@ -26,11 +27,6 @@ class CibDocument(NamedTuple):
         return self.by_id.get(element.get("id-ref") or "", element)
 
 
-def attribute(element: Element, name: str) -> str | None:
-    """Return an attribute, also under its name in heartbeat 2, which had underscores."""
-    return element.get(name) or element.get(name.replace("-", "_"))
-
-
 def number(text: str | None) -> int | None:
     """Return an integer; None for other text and for more than 15 digits."""
     return int(text) if text and re.fullmatch(r"[+-]?\d{1,15}", text) else None
@@ -41,7 +37,7 @@ def is_true(text: str | None) -> bool:
     return (text or "").lower() in TRUE
 
 
-def agent_of(element: Element) -> str | None:
+def agent_of(element: cib_tree.Element) -> str | None:
     """Return class:provider:type, or class:type if there is no provider."""
-    parts = [element.get(name) for name in ("class", "provider", "type")]
+    parts = [element.attrib.get(name) for name in ("class", "provider", "type")]
     return ":".join(part for part in parts if part) if parts[0] and parts[2] else None

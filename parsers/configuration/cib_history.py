@@ -5,11 +5,12 @@ may be in it twice.  Source of the attributes: Pacemaker's lib/pengine/unpack.c 
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
-from ha_report.incident.model import FailCount, OperationRecord, ResourceState, Source
-from parsers.configuration.cib_elements import agent_of, attribute, number
-from parsers.configuration.cib_nodes import Nodes
+from ha_report.incident.model import FailCount, LastAction, OcfRc, OperationRecord, Source
+from ha_report.incident.resource_names import base_name
+from ha_report.incident.return_codes import is_masked_probe
+from parsers.configuration.cib_elements import number
 from parsers.status.failed_actions import reason_of
 from parsers.status.history import INFINITY, fail_count
 from parsers.status.operation_results import is_failure, split_key, status_text
@@ -21,6 +22,7 @@ _FAIL_ATTRIBUTE = re.compile(
 )
 # action:transition:expected result:uuid of the DC; heartbeat 2 and before had no expected result.
 _TRANSITION_KEY = re.compile(r"-?\d+:-?\d+:(?P<expected>-?\d{1,6}):[0-9a-zA-Z-]+")
+_ACTIONS = ("start", "stop", "promote", "demote", "migrate_from")
 
 
 def fail_counts(attributes: dict[str, dict[str, str]], thresholds: dict[str, str]) -> list[FailCount]:
@@ -48,41 +50,56 @@ def _sum(values: list[str]) -> str:
     return INFINITY if INFINITY in values else str(sum(map(int, values)))
 
 
-def removed_resources(root: Element, configured: set[str]) -> Iterator[ResourceState]:
-    """Yield resources that have a history but are no longer configured."""
-    entries = {entry.attrib["id"]: entry for entry in root.iter("lrm_resource") if entry.get("id")}
-    for name, entry in entries.items():
-        if name.partition(":")[0] not in configured:
-            yield ResourceState(name, agent_of(entry), orphaned=True)
+def _entries(root: Element, names: Mapping[str, str]) -> Iterator[tuple[Element, Element, str | None]]:
+    """Yield each entry of the history with its resource and node; `names` has the nodes' names by their ids."""
+    for state in root.iter("node_state"):
+        node = state.get("uname") or names.get(state.get("id") or "")
+        for resource in state.iter("lrm_resource"):
+            yield from ((entry, resource, node) for entry in resource.findall("lrm_rsc_op"))
 
 
-def failed_operations(nodes: Nodes, file: str) -> list[OperationRecord]:
+def failed_operations(root: Element, names: Mapping[str, str], file: str) -> list[OperationRecord]:
     """Return a record for each failure in the history."""
-    return [
-        record
-        for state in nodes.root.iter("node_state")
-        for resource in state.iter("lrm_resource")
-        for entry in resource.findall("lrm_rsc_op")
-        if (record := _record(entry, resource, nodes.name_of(state), file)) is not None
-    ]
+    return [record for entry in _entries(root, names) if (record := _record(*entry, file)) is not None]
+
+
+def last_actions(root: Element, names: Mapping[str, str], file: str) -> dict[tuple[str, str], LastAction | None]:
+    """Return the last start, stop or change of role that succeeded, for each resource and node in the history."""
+    found: dict[tuple[str, str], LastAction | None] = {}
+    for entry, resource, node in _entries(root, names):
+        place, operation = (base_name(resource.get("id") or ""), node or ""), entry.get("operation") or ""
+        known = found.setdefault(place, None)
+        if operation in _ACTIONS and number(entry.get("rc-code")) == OcfRc.OK:
+            time_us = epoch_us(entry.get("last-rc-change"))
+            if time_us is not None and (known is None or time_us >= known.time_us):
+                found[place] = LastAction(time_us, operation, Source(file, entry.line))
+    return found
+
+
+def last_operation_us(root: Element) -> int | None:
+    """Return the time of the latest entry in the history."""
+    latest = max((number(entry.get("last-rc-change")) or 0 for entry in root.iter("lrm_rsc_op")), default=0)
+    return epoch_us(str(latest))
 
 
 def _record(entry: Element, resource: Element, node: str | None, file: str) -> OperationRecord | None:
     """Return the record of a failure; None for any other result."""
     name, operation, interval_ms = _operation(entry, resource)
-    rc, status, expected = number(attribute(entry, "rc-code")), number(attribute(entry, "op-status")), _expected(entry)
+    rc, status, expected = number(entry.get("rc-code")), number(entry.get("op-status")), _expected(entry)
     if not operation or not is_failure(operation, interval_ms, rc, status, expected):
         return None
+    if is_masked_probe(operation, interval_ms, rc, status_text(status)):
+        return None
     return OperationRecord(
-        node, name, operation, interval_ms, number(attribute(entry, "call-id")), rc, None, status_text(status),
-        reason_of(entry.get("exit-reason")), epoch_us(attribute(entry, "last-rc-change")), number(attribute(entry, "exec-time")),
+        node, name, operation, interval_ms, number(entry.get("call-id")), rc, None, status_text(status),
+        reason_of(entry.get("exit-reason")), epoch_us(entry.get("last-rc-change")), number(entry.get("exec-time")),
         expected, "cib", Source(file, entry.line),
     )  # fmt: skip
 
 
 def _expected(entry: Element) -> int | None:
     """Return the result that the transition expected."""
-    key = attribute(entry, "transition-key") or (attribute(entry, "transition-magic") or "").partition(";")[2]
+    key = entry.get("transition-key") or (entry.get("transition-magic") or "").partition(";")[2]
     found = _TRANSITION_KEY.fullmatch(key)
     return int(found["expected"]) if found and int(found["expected"]) >= 0 else None
 

@@ -1,124 +1,87 @@
-"""Reads the state of the cluster from a CIB: nodes, resources, properties, and the failures in its history.
+"""Makes a status of a CIB: what crm_mon would show for the same file.
 
-parsers.configuration.cib_configuration reads the configuration of the same document.  Sources: Pacemaker's xml/*.rng for
-0.6 to 3.0; lib/pengine/complex.c (get_rsc_attributes) for the precedence of values.  Heartbeat 2 has `<attributes>`
-between a set and its nvpairs, and underscores where later versions have dashes.
+`ha_report.placement` works out the state of nodes and resources as Pacemaker's scheduler does, for the report and for
+`why` alike.  parsers.configuration.cib_configuration reads the configuration of the same document.
 """
 
-import re
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
+from datetime import datetime, timezone
 
-from ha_report.incident.model import ClusterFacts, ResourceState, Snapshot
-from parsers.configuration.builder import MOST_IMPORTANT_SET
-from parsers.configuration.cib_elements import agent_of, attribute, is_true
-from parsers.configuration.cib_history import fail_counts, failed_operations, removed_resources
-from parsers.configuration.cib_nodes import Nodes, read_nodes
+from ha_report.incident.model import ClusterFacts, NodeState, ResourceState, Snapshot
+from ha_report.incident.resource_names import base_name
+from ha_report.placement.cib.elements import Document
+from ha_report.placement.cib.options import option
+from ha_report.placement.cib.resources import target_role
+from ha_report.placement.model import Kind, Moment, Node, Resource, Role
+from ha_report.placement.schedule import read_moment
+from ha_report.times import utc
+from parsers.configuration import cib_history, cib_tree
+from parsers.configuration.cib_elements import agent_of, is_true
+from parsers.status.nodes import NodeFlags
+from parsers.status.printed_times import epoch_us
 from parsers.text.xml_tree import Element
 
 FORMAT = "cib"
 
-_HOLDERS = ("group", "clone", "master", "master_slave", "bundle")  # master_slave: heartbeat 2
-
-
-@dataclass
-class ResourceSettings:
-    """Looks up the settings of resources, including those of templates, groups and clones."""
-
-    by_id: dict[str, Element]
-    defaults: dict[str, str]  # rsc_defaults
-
-    def templates(self, resource: Element) -> list[Element]:
-        """Return the resource and its template, in the order of precedence."""
-        template = self.by_id.get(resource.get("template") or "")
-        return [resource] if template is None else [resource, template]
-
-    def pairs(self, holder: Element, set_tag: str) -> dict[str, str]:
-        """Return the settings in the sets `set_tag` of an element; the first of two values is used."""
-        pairs: dict[str, str] = {}
-        for child in holder.findall(set_tag):
-            for name, value in _pairs(self._resolve(child), self.by_id):
-                pairs.setdefault(name, value)
-        return pairs
-
-    def merged(self, resource: Element, holders: tuple[Element, ...], set_tag: str) -> dict[str, str]:
-        """Return a resource's settings with those of its template and of the groups and clones around it."""
-        settings: dict[str, str] = {}
-        for element in (*self.templates(resource), *reversed(holders)):
-            settings = self.pairs(element, set_tag) | settings
-        return settings
-
-    def _resolve(self, element: Element) -> Element:
-        return self.by_id.get(element.get("id-ref") or "", element)
+# The role that crm_mon shows while an operation has not ended.
+_PENDING = {
+    "start": "Starting",
+    "stop": "Stopping",
+    "promote": "Promoting",
+    "demote": "Demoting",
+    "migrate_to": "Migrating",
+    "migrate_from": "Migrating",
+}
 
 
 def read(root: Element, file: str) -> Snapshot:
     """Return the snapshot in a CIB or a part of it, such as its status section."""
-    resource_settings = _resource_settings(root)
-    properties = _properties(root, resource_settings)
-    snapshot = Snapshot(file, FORMAT, _execution_time(root), properties=properties)
-    nodes = read_nodes(root, _connections(root), properties)
-    snapshot.cluster = _facts(nodes)
-    snapshot.nodes, snapshot.attributes = nodes.states(), nodes.attributes
-    if _is_only_configuration(root):
-        snapshot.nodes = [node._replace(state=None) for node in snapshot.nodes]
-        snapshot.cluster = replace(snapshot.cluster, quorum=None)
-    _add_resources(root, resource_settings, snapshot)
-    _add_removed(nodes, snapshot)
-    snapshot.fail_counts = fail_counts(nodes.attributes, _thresholds(root, resource_settings))
-    snapshot.operations = failed_operations(nodes, file)
-    return snapshot
+    snapshot = Snapshot(file, FORMAT, epoch_us(root.get("execution-date")))
+    document = Document(cib_tree.completed(root))
+    snapshot.last_operation_us = cib_history.last_operation_us(root)
+    moment = read_moment(document, utc(snapshot.time_us or snapshot.last_operation_us) or datetime.now(timezone.utc))
+    snapshot.cluster = _facts(moment, root)
+    snapshot.nodes = [_node(node) for node in moment.nodes if _is_listed(node)]
+    snapshot.node_ids = {node.name: node.id for node in moment.nodes}
+    snapshot.attributes = {node.name: pairs for node in moment.nodes if (pairs := _attributes(node))}
+    primitives = [part for top in moment.resources for part in top.walk() if part.kind == Kind.PRIMITIVE]
+    snapshot.agents = {base_name(part.id): agent for part in primitives if (agent := agent_of(part.element))}
+    if document.section("configuration", "resources") is not None:
+        snapshot.resources = list(dict.fromkeys(state for part in primitives for state in _states(part)))
+    snapshot.fail_counts = cib_history.fail_counts(snapshot.attributes, _thresholds(primitives))
+    names = {node.id: node.name for node in moment.nodes}
+    snapshot.operations = cib_history.failed_operations(root, names, file)
+    snapshot.last_actions = cib_history.last_actions(root, names, file)
+    return snapshot if next(root.iter("node_state"), None) else _without_state(snapshot)
 
 
-def _is_only_configuration(root: Element) -> bool:
-    """Say whether a CIB shows no state: Pacemaker writes cib.xml to the disk without its status section.
+def _without_state(snapshot: Snapshot) -> Snapshot:
+    """Return the snapshot of a CIB without a status section, as Pacemaker writes it to the disk.
 
     A running cluster has a `node_state` at least for the node that was asked.
     """
-    return next(root.iter("node_state"), None) is None
-
-
-def _resource_settings(root: Element) -> ResourceSettings:
-    resource_settings = ResourceSettings(
-        {element.attrib["id"]: element for element in root.iter() if "id" in element.attrib}, {}
+    unknown = (state._replace(role=None, failed=None, blocked=None) for state in snapshot.resources)
+    return replace(
+        snapshot,
+        cluster=replace(snapshot.cluster, quorum=None),
+        nodes=[node._replace(state=None) for node in snapshot.nodes],
+        resources=list(unknown),
     )
-    for section in root.iter("rsc_defaults"):
-        resource_settings.defaults |= resource_settings.pairs(section, "meta_attributes")
-    return resource_settings
 
 
-def _execution_time(root: Element) -> int | None:
-    """Return when the scheduler used this CIB; only saved inputs of the scheduler contain it."""
-    date = root.get("execution-date")
-    return int(date) * 1_000_000 if date and re.fullmatch(r"\d{1,11}", date) else None
-
-
-def _pairs(holder: Element, by_id: dict[str, Element]) -> Iterator[tuple[str, str]]:
-    for element in holder.iter("nvpair"):
-        pair = by_id.get(element.get("id-ref") or "", element)
-        name, value = element.get("name") or pair.get("name"), pair.get("value")
-        if name and value is not None:
-            yield name, value
-
-
-def _properties(root: Element, resource_settings: ResourceSettings) -> dict[str, str]:
-    """Return the cluster's properties; one set takes precedence over all others."""
-    sets = [child for section in root.iter("crm_config") for child in section.findall("cluster_property_set")]
-    properties: dict[str, str] = {}
-    for element in sorted(sets, key=lambda element: element.get("id") != MOST_IMPORTANT_SET):
-        for name, value in _pairs(element, resource_settings.by_id):
-            properties.setdefault(name.replace("_", "-") if name in ("dc_version", "cluster_name") else name, value)
-    return properties
-
-
-def _facts(nodes: Nodes) -> ClusterFacts:
-    quorum, version = attribute(nodes.root, "have-quorum"), nodes.properties.get("dc-version")
+def _facts(moment: Moment, root: Element) -> ClusterFacts:
+    name, stack, version = (
+        None if (value := option(moment.options, key)) is None else str(value)
+        for key in ("cluster-name", "cluster-infrastructure", "dc-version")
+    )
+    quorum = root.get("have-quorum")
     return ClusterFacts(
-        name=nodes.properties.get("cluster-name"),
-        stack=nodes.properties.get("cluster-infrastructure"),
-        dc=nodes.dc,
+        name=name,
+        stack=stack,
+        dc=next((node.name for node in moment.nodes if _is_dc(node)), None),
         quorum=None if quorum is None else is_true(quorum),
-        versions={_program(nodes.root, version): version} if version else {},
+        versions={_program(root, version): version} if version else {},
     )
 
 
@@ -129,81 +92,67 @@ def _program(root: Element, version: str) -> str:
     return "heartbeat" if feature_set.startswith(("1.", "2.")) and version.startswith("2.") else "pacemaker"
 
 
-def primitives(root: Element) -> Iterator[tuple[Element, tuple[Element, ...]]]:
-    """Yield each primitive of the resource_settings, with the groups, clones and bundles around it."""
-    to_read: list[tuple[Element, tuple[Element, ...]]] = [(section, ()) for section in root.iter("resources")]
-    while to_read:
-        element, holders = to_read.pop(0)
-        if element.tag == "primitive" and element.get("id"):
-            yield element, holders
-        inner_holders = (*holders, element) if element.tag in _HOLDERS else holders
-        to_read[:0] = [(child, inner_holders) for child in element.children if child.tag in ("primitive", *_HOLDERS)]
+def _is_dc(node: Node) -> bool:
+    return node.attributes.get("#is_dc") == "true"
 
 
-def _add_resources(root: Element, resource_settings: ResourceSettings, snapshot: Snapshot) -> None:
-    for primitive, holders in primitives(root):
-        name = primitive.attrib["id"]
-        agent = next(
-            (agent for element in resource_settings.templates(primitive) if (agent := agent_of(element))), None
-        )
-        snapshot.resources.append(_resource(primitive, holders, agent, resource_settings, snapshot.properties))
-        snapshot.parameters[name] = resource_settings.merged(primitive, holders, "instance_attributes")
-        snapshot.agents |= {name: agent} if agent else {}
+def _is_listed(node: Node) -> bool:
+    """Say whether crm_mon lists a node: a guest exists only while the resource runs that contains it."""
+    return node.online or not node.is_guest
 
 
-def _add_removed(nodes: Nodes, snapshot: Snapshot) -> None:
-    """Add resources that only the history contains, except connections to guests and parts of bundles."""
-    if not snapshot.parameters:
+def _node(node: Node) -> NodeState:
+    flags = NodeFlags(node.online, node.unclean, node.pending, node.standby, node.maintenance, node.standby_on_fail)
+    kind = ("guest" if node.is_guest else "remote",) if node.is_remote else ()
+    return NodeState(node.name, flags.state, ("DC", *kind) if _is_dc(node) else kind)
+
+
+def _attributes(node: Node) -> dict[str, str]:
+    """Return the attributes of a node, without those that the scheduler derives, such as #uname."""
+    return {
+        name: str(value)
+        for name, value in node.attributes.items()
+        if not name.startswith("#") or name.startswith("#health")
+    }
+
+
+def _name(resource: Resource) -> str:
+    """Return the id that crm_mon shows: instances of an anonymous clone have no number."""
+    return resource.id if resource.unique else resource.element.attrib["id"]
+
+
+def _states(resource: Resource) -> Iterator[ResourceState]:
+    """Yield a state for each node on which a primitive is active, or one for a primitive that is stopped."""
+    if resource.removed and not resource.active_on:
         return
-    bundles = tuple(f"{bundle.get('id')}-" for bundle in nodes.root.iter("bundle") if bundle.get("id"))
-    for state in removed_resources(nodes.root, {*snapshot.parameters, *nodes.roles}):
-        if not state.id.startswith(bundles):
-            snapshot.resources.append(state)
-            snapshot.agents |= {state.id: state.agent} if state.agent else {}
+    holder = resource.outermost if resource.is_bundled else resource.parent
+    state = ResourceState(
+        id=_name(resource),
+        agent=agent_of(resource.element),
+        role=_role(resource),
+        parent=None if holder is None else holder.element.attrib["id"],
+        managed=resource.managed,
+        failed=resource.failed,
+        blocked=resource.blocked,
+        orphaned=resource.removed,
+        disabled=target_role(resource) == Role.STOPPED,
+    )
+    yield from [state._replace(node=node.name) for node in resource.active_on] or [state]
 
 
-def _resource(
-    primitive: Element,
-    holders: tuple[Element, ...],
-    agent: str | None,
-    resource_settings: ResourceSettings,
-    properties: dict[str, str],
-) -> ResourceState:
-    settings = resource_settings.defaults | resource_settings.merged(primitive, holders, "meta_attributes")
-    in_maintenance = is_true(settings.get("maintenance", properties.get("maintenance-mode")))
-    managed = is_true(settings.get("is-managed", properties.get("is-managed-default", "true")))
-    holder = holders[-1].get("id") if holders else None
-    return ResourceState(primitive.attrib["id"], agent, parent=holder, managed=managed and not in_maintenance)
+def _role(resource: Resource) -> str:
+    if not resource.active_on:
+        return "Stopped"
+    role = max(resource.role, Role.STARTED)
+    if role == Role.STARTED and resource.top.promotable:
+        role = Role.UNPROMOTED
+    return _PENDING.get(resource.pending_action or "", role.name.capitalize())
 
 
-def _thresholds(root: Element, resource_settings: ResourceSettings) -> dict[str, str]:
+def _thresholds(primitives: list[Resource]) -> dict[str, str]:
     """Return resource id -> migration-threshold, where it is set."""
-    thresholds: dict[str, str] = {}
-    for primitive, holders in primitives(root):
-        settings = resource_settings.defaults | resource_settings.merged(primitive, holders, "meta_attributes")
-        if "migration-threshold" in settings:
-            thresholds[primitive.attrib["id"]] = settings["migration-threshold"]
-    return thresholds
-
-
-def _connections(root: Element) -> dict[str, str]:
-    """Return node name -> "remote" or "guest", for the nodes that the cluster runs as resources."""
-    roles: dict[str, str] = {}
-    for primitive, holders in primitives(root):
-        if agent_of(primitive) == "ocf:pacemaker:remote":
-            roles[primitive.attrib["id"]] = "remote"
-        pairs = (pair for meta in primitive.findall("meta_attributes") for pair in meta.iter("nvpair"))
-        roles |= {
-            pair.attrib["value"]: "guest" for pair in pairs if pair.get("name") == "remote-node" and pair.get("value")
-        }
-        for bundle in (holder for holder in holders if holder.tag == "bundle"):
-            roles |= {f"{bundle.get('id')}-{number}": "guest" for number in range(_replicas(bundle))}
-    return roles
-
-
-def _replicas(bundle: Element) -> int:
-    """Return how many nodes a bundle has at most, limited to 1000."""
-    counts = [
-        child.get("replicas") or child.get("promoted-max") or child.get("masters") or "" for child in bundle.children
-    ]
-    return next((min(int(count), 1000) for count in counts if re.fullmatch(r"\d{1,9}", count)), 1)
+    return {
+        part.element.attrib["id"]: str(part.meta["migration-threshold"])
+        for part in primitives
+        if "migration-threshold" in part.meta
+    }

@@ -1,16 +1,24 @@
-"""Reads the elements of a CIB again, from a file of its own or from the middle of another text."""
+"""Reads the elements of a CIB from a file of its own or from the middle of another text, and completes a part of one."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
 from ha_report.files.compression import DAMAGE, opened
+from ha_report.incident.cib_tree import Element
+from ha_report.placement.cib.elements import Implied
 from parsers.text import xml_tree
 
 _END = b"</cib>"
+_SECTIONS = ("crm_config", "nodes", "resources", "constraints", "rsc_defaults", "op_defaults", "tags")
+# Attributes in which Heartbeat 2 has an underscore.
+_RENAMED = {
+    name.replace("-", "_"): name
+    for name in ("have-quorum", "dc-uuid", "call-id", "rc-code", "op-status", "transition-key", "transition-magic")
+}
 
 
-def read(path: Path) -> xml_tree.Element | None:
+def read(path: Path) -> Element | None:
     """Return the root of the first CIB in a file; None if there is none, or the file can no longer be read."""
     try:
         with opened(path) as stream:
@@ -22,4 +30,26 @@ def read(path: Path) -> xml_tree.Element | None:
         end = data.find(_END, begin)
         data = b"\n" * data.count(b"\n", 0, begin) + data[begin : end + len(_END) if end >= 0 else None]
     root = xml_tree.parse(data).root
-    return root if root is not None and root.tag == "cib" else None
+    return completed(root) if root is not None and root.tag == "cib" else None
+
+
+def completed(root: xml_tree.Element) -> Element:
+    """Return a CIB of any version, or a part of one, in the shape that the scheduler reads.
+
+    The attributes of Heartbeat 2 also get their later names, in `root` itself.
+    """
+    for element in root.iter("cib", "lrm_rsc_op"):
+        if not _RENAMED.keys().isdisjoint(element.attrib):
+            element.attrib |= {new: element.attrib[old] for old, new in _RENAMED.items() if old in element.attrib}
+    sections: dict[str, Element] = {section.tag: section for section in reversed(list(root.iter(*_SECTIONS)))}
+    states: list[Element] = list(root.iter("node_state"))
+    if "nodes" not in sections:
+        sections["nodes"] = Implied("nodes", {}, root.line, [_node_of(state) for state in states])
+    status = next(root.iter("status"), None) or Implied("status", {}, root.line, states)
+    configuration = Implied("configuration", {}, root.line, list(sections.values()))
+    return Implied("cib", root.attrib if root.tag == "cib" else {}, root.line, [configuration, status])
+
+
+def _node_of(state: Element) -> Element:
+    attributes = {name: state.attrib[name] for name in ("id", "uname") if name in state.attrib}
+    return Implied("node", attributes | ({"type": "remote"} if "remote_node" in state.attrib else {}), state.line)

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Iterable, Sequence
 
+from ha_report.incident.canonical_names import aliases_among
 from parsers.logs.parsed_log import ParsedLog
 
 
@@ -29,12 +29,4 @@ def node_aliases(logs: Iterable[ParsedLog]) -> dict[str, str]:
     for log in logs:
         hosts |= log.hosts.keys()
         nodes |= {event.node for event in log.event_fields if event.node is not None}
-    return {
-        host: same_label.pop()
-        for host in hosts - nodes
-        if len(same_label := {node for node in nodes if _first_label(node) == _first_label(host)}) == 1
-    }
-
-
-def _first_label(name: str) -> str:
-    return name if re.fullmatch(r"[\d.:]+", name) else name.partition(".")[0].lower()
+    return aliases_among(hosts, nodes)

@@ -2,11 +2,17 @@
 
 Sources: `cib_process_request()` in cib/callbacks.c of Pacemaker 1.0 and 1.1, `log_op_result()` in daemons/based/based_callbacks.c of
 2.0 to 3.0; the client's name is that of its program, as shells (crm, pcs, hawk) change the CIB with cibadmin, crm_attribute and
-crm_resource.  lib/cib/cib_file.c and cib/io.c for the file on disk.  Changes by the cluster itself, and diffs, are ignored.
-In these rows `value` is the program, `node` where it ran, `reason` the section.
+crm_resource.  lib/cib/cib_file.c and cib/io.c for the file on disk.  Changes by the cluster itself are ignored.  Of the diffs
+(lib/common/patchset_display.c), only those count that add, delete, disable or enable a resource.
+In the rows of changes by people `value` is the program, `node` where it ran, `reason` the section.
 """
 
 from parsers.logs.message_pattern import Pattern
+
+_LINE = r"^\s*(?:\w+:\s+)*"  # before 2.0, the function comes first
+_RESOURCE = r"(?:primitive|group|clone|master|bundle)"
+# crm_resource, crmsh and pcs all name the attribute after its resource.
+_TARGET_ROLE = r"['\"](?P<resource>[\w.:-]{1,200})-meta_attributes(?:-\d+)?-target-role['\"]"
 
 PATTERNS = (
     Pattern(
@@ -91,6 +97,47 @@ PATTERNS = (
         regex=r"Forwarding (?P<operation>cib_\w+) operation for section (?P<reason>.+?) to (?:all|master|\S+) \(origin=(?P<node>[^/]+)/(?P<value>cibadmin)/",
         example="Forwarding cib_modify operation for section configuration to all (origin=node01/cibadmin/3)",
         expect={"operation": "cib_modify", "reason": "configuration", "node": "node01", "value": "cibadmin"},
+    ),
+    Pattern(
+        kind="target-role-changed",
+        era="1.0 - 3.0",
+        anchor="-target-role",
+        regex=rf"{_LINE}\+\+? (?=.*value=\"?(?P<value>\w+)).*?{_TARGET_ROLE}",
+        example="+  /cib/configuration/resources/primitive[@id='r_ip']/meta_attributes[@id='r_ip-meta_attributes']"
+        "/nvpair[@id='r_ip-meta_attributes-target-role']:  @value=Stopped",
+        expect={"resource": "r_ip", "value": "Stopped"},
+    ),
+    Pattern(
+        kind="target-role-changed",
+        era="1.1.12 - 3.0, deleted",
+        anchor="-target-role",
+        regex=rf"{_LINE}-- /cib/.*?{_TARGET_ROLE}",
+        example="-- /cib/configuration/resources/group[@id='g_svc']/meta_attributes[@id='g_svc-meta_attributes']"
+        "/nvpair[@id='g_svc-meta_attributes-target-role']",
+        expect={"resource": "g_svc"},
+    ),
+    Pattern(
+        kind="resource-deleted",
+        era="1.1.12 - 3.0",
+        anchor="-- /cib/configuration/res",
+        regex=rf"{_LINE}-- /cib/configuration/resources/(?:\S*/)?{_RESOURCE}\[@id='(?P<resource>[^']+)'\](?: \(\d+\))?\s*$",
+        example="-- /cib/configuration/resources/group[@id='g_svc']/primitive[@id='r_ip']",
+        expect={"resource": "r_ip"},
+    ),
+    Pattern(
+        kind="resource-added",
+        era="1.1.12 - 3.0",
+        anchor="<primitive ",
+        regex=rf"{_LINE}\+\+ [^<]*<primitive [^>]*?\bid=\"(?P<resource>[^\"]+)\"",
+        example='++ /cib/configuration/resources:  <primitive id="r_ip" class="ocf" provider="heartbeat" type="IPaddr2"/>',
+        expect={"resource": "r_ip"},
+    ),
+    Pattern(
+        kind="cib-empty",
+        era="1.0 - 3.0",
+        anchor="an empty configuration",
+        regex=r"Continuing with an empty configuration",
+        example="readCibXmlFile: Continuing with an empty configuration.",
     ),
     Pattern(
         kind="cib-unsigned",

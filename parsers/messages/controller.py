@@ -66,6 +66,22 @@ PATTERNS = (
         expect={"resource": "mysql", "operation": "start", "interval_ms": "0", "node": "node02"},
     ),
     Pattern(
+        kind="action-confirmed",
+        era="1.0 - 2.0.2",
+        anchor=") confirmed on ",
+        regex=rf"Action {OPERATION_KEY} \(\d+\) confirmed on (?P<node>\S+) \(rc=(?P<rc>-?\d+)",
+        example="match_graph_event: Action r_ip_start_0 (7) confirmed on node02 (rc=0)",
+        expect={"resource": "r_ip", "operation": "start", "interval_ms": "0", "node": "node02", "rc": "0"},
+    ),
+    Pattern(
+        kind="action-confirmed",
+        era="2.0.3 - 3.0",
+        anchor=") confirmed: ",
+        regex=rf"action \d+ \({OPERATION_KEY} on (?P<node>\S+)\) confirmed: [^|]*\| rc=(?P<rc>-?\d+) call-id=(?P<call>\d+)",
+        example="Transition 3 action 7 (r_ip_start_0 on node02) confirmed: ok | rc=0 call-id=6",
+        expect={"resource": "r_ip", "operation": "start", "interval_ms": "0", "node": "node02", "rc": "0", "call": "6"},
+    ),
+    Pattern(
         kind="action-failed",
         era="1.0 - 2.0.3",
         anchor="failed (target:",

@@ -15,6 +15,7 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import FailCount, OcfRc, OperationRecord, Source
+from ha_report.incident.return_codes import is_masked_probe
 from parsers.status.operation_results import PENDING_RCS, is_failure
 from parsers.status.printed_times import duration_ms, read_time
 
@@ -130,7 +131,12 @@ def with_history(
     listed = [
         record if record.call is not None else record._replace(call=calls.get(_execution(record))) for record in records
     ]
-    return listed + [record for record in failed if _execution(record) not in in_list]
+    return listed + [
+        record
+        for record in failed
+        if _execution(record) not in in_list
+        and not is_masked_probe(record.operation, record.interval_ms, record.rc, record.status)
+    ]
 
 
 def _execution(record: OperationRecord) -> tuple[str | None, str, str, int | None]:

@@ -53,6 +53,31 @@ class NodeLine(NamedTuple):
     roles: tuple[str, ...]
 
 
+class NodeFlags(NamedTuple):
+    """What the scheduler knows of a node."""
+
+    online: bool
+    unclean: bool
+    pending: bool
+    standby: bool
+    maintenance: bool
+    standby_on_fail: bool
+
+    @property
+    def state(self) -> str:
+        """The state that crm_mon prints as text (lib/pengine/pe_output.c, node_text_status)."""
+        if self.unclean:
+            return f"UNCLEAN ({'online' if self.online else 'pending' if self.pending else 'offline'})"
+        if self.pending:
+            return "pending"
+        if self.standby_on_fail and self.online:
+            return "standby (on-fail)"
+        if self.standby or self.maintenance:
+            mode = "standby" if self.standby else "maintenance"
+            return mode if self.online else f"offline ({mode})"
+        return "online" if self.online else "offline"
+
+
 def read_list(bare: str) -> list[NodeState] | None:
     """Read `Online: [ a b ]`; None if the line is no list of nodes."""
     found = _LIST.fullmatch(bare)

@@ -77,8 +77,9 @@ def read_members(bare: str, parent: Parent) -> list[ResourceState] | None:
     if found is None:
         return None
     role = _ROLE.get(found["role"], found["role"])
-    managed = not UNMANAGED & (parent.flags | _flags(f"({found['flags'] or ''})"))
-    return [_member(name, role, parent, managed) for name in found["names"].split()]
+    flags = parent.flags | _flags(f"({found['flags'] or ''})")
+    members = (_member(name, role, parent, not UNMANAGED & flags) for name in found["names"].split())
+    return [member._replace(disabled="disabled" in flags or None) for member in members]
 
 
 def _member(name: str, role: str, parent: Parent, managed: bool) -> ResourceState:
@@ -105,7 +106,7 @@ def read_resource(bare: str, parent: Parent | None, node: str | None) -> list[Re
     state = ResourceState(
         id=found["id"], agent=_agent(found), role=_role(rest["role"], failed, nodes, parent), node=None,
         parent=parent.id if parent else None, managed=not UNMANAGED & flags, failed=failed, blocked="blocked" in flags,
-        orphaned=bool(found["orphan"] or rest["orphan"]),
+        orphaned=bool(found["orphan"] or rest["orphan"]), disabled="disabled" in flags or None,
     )  # fmt: skip
     return [state._replace(node=name) for name in nodes]
 

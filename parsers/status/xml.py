@@ -19,6 +19,7 @@ from ha_report.incident.return_codes import status_of
 from parsers.status.failed_actions import reason_of
 from parsers.status.fencing import fencing_events
 from parsers.status.history import HistoryEntry, fail_count, with_history
+from parsers.status.nodes import NodeFlags
 from parsers.status.operation_results import split_key
 from parsers.status.printed_times import duration_ms, epoch_us, read_time
 from parsers.status.resources import without_duplicates
@@ -94,20 +95,8 @@ def _node(node: Element) -> NodeState:
 
 
 def _state(node: Element) -> str | None:
-    """Return the state that crm_mon prints as text for these flags (lib/pengine/pe_output.c, node_text_status)."""
-    online = _flag(node, "online")
-    if online is None:
-        return None
-    if _flag(node, "unclean"):
-        return f"UNCLEAN ({'online' if online else 'pending' if _flag(node, 'pending') else 'offline'})"
-    if _flag(node, "pending"):
-        return "pending"
-    if _flag(node, "standby_onfail") and online:
-        return "standby (on-fail)"
-    for flag in ("standby", "maintenance"):
-        if _flag(node, flag):
-            return flag if online else f"offline ({flag})"
-    return "online" if online else "offline"
+    flags = ("online", "unclean", "pending", "standby", "maintenance", "standby_onfail")
+    return None if _flag(node, "online") is None else NodeFlags(*(bool(_flag(node, flag)) for flag in flags)).state
 
 
 def _resources(root: Element) -> Iterator[ResourceState]:
@@ -131,6 +120,7 @@ def _resource(element: Element, parent: str | None, node: str | None) -> Iterato
             id=element.attrib.get("id", ""), agent=(element.get("resource_agent") or "").replace("::", ":") or None,
             role=element.get("role"), node=name, parent=parent, managed=_flag(element, "managed"), failed=_flag(element, "failed"),
             blocked=_flag(element, "blocked"), orphaned=_flag(element, "orphaned") if removed is None else removed,
+            disabled=(element.get("target_role") or "").lower() == "stopped" or None,
         )  # fmt: skip
 
 

@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.configuration import VersionFacts
 from ha_report.incident.model import RUNNING
-from ha_report.incident.placement import placement
 from ha_report.incident.resource_names import base_name
 from ha_report.times import utc
 from reports.configuration_table import settings_of
@@ -258,12 +257,8 @@ def state_words(instances: Sequence[ResourceState]) -> set[str]:
 
 
 def current_nodes(incident: Incident) -> Values:
-    """Return where each resource ran last: as the snapshot shows, or without one as the logs do."""
+    """Return where each resource ran last."""
     nodes: dict[str, set[str]] = defaultdict(set)
-    if incident.resources:
-        for resource in incident.resources:
-            nodes[base_name(resource.id)] |= {resource.node} if resource.node and resource.role in RUNNING else set()
-    else:
-        for stay in placement(incident):
-            nodes[stay.resource] |= {stay.node} if stay.end is None else set()
+    for resource in incident.resources:
+        nodes[base_name(resource.id)] |= {resource.node} if resource.node and resource.role in RUNNING else set()
     return {(name, "runs on"): ", ".join(sorted(names)) or NOWHERE for name, names in sorted(nodes.items())}

@@ -12,10 +12,11 @@ from string import ascii_uppercase
 from typing import TYPE_CHECKING
 
 from ha_report.incident.configuration_lookups import known_nodes
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.stays import placement
 from ha_report.incident.model import Evidence
 from ha_report.incident.partitions import partitions
 from ha_report.incident.phrases import listed
-from ha_report.incident.placement import placement
 from ha_report.numerals import natural
 from ha_report.times import instant, microseconds
 from reports.formatting import message_text
@@ -33,12 +34,12 @@ from reports.timeline.marks import (
     transition_marks,
 )
 from reports.timeline.missing_lines import missing_lines
-from reports.timeline.node_lanes import node_bars
+from reports.timeline.node_lanes import node_bars, node_spans
 from reports.timeline.outages import outage_bars
 from reports.timeline.resource_lanes import LaneData, resource_lanes
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Sequence
+    from collections.abc import Callable, Iterable, Mapping, Sequence
     from datetime import datetime
 
     from ha_report.incident.incident import Incident
@@ -62,7 +63,7 @@ def build_timeline(incident: Incident, event_rows: Sequence[EventRow], names: Se
     if begin is None or end is None or begin >= end:
         return None
     end_us = microseconds(end)
-    nodes = _node_lanes(incident, names, end_us)
+    nodes = _node_lanes(incident, names, event_rows, end_us)
     resources = resource_lanes(incident, _lane_data(incident, event_rows, end_us))
     cluster = _cluster_lanes(incident, end)
     if not nodes and not resources and not any(lane.marks for lane in cluster):
@@ -120,17 +121,25 @@ def _lane_data(incident: Incident, event_rows: Sequence[EventRow], end_us: int) 
     for by_resource in (failures, decision_marks(incident, failures), cleanup_marks(incident)):
         for name, more in by_resource.items():
             marks[name] = sorted([*marks[name], *more], key=lambda mark: mark.time)
-    lines = {source: Evidence(*source, message_text(row.text)[:LONGEST_QUOTE]) for source, row in rows.items()}
+    lines = _lines(rows)
     return LaneData(marks, lines, end_us, outage_bars(incident, lines, end_us))
 
 
-def _node_lanes(incident: Incident, names: Sequence[str], end_us: int) -> list[Lane]:
+def _node_lanes(incident: Incident, names: Sequence[str], event_rows: Sequence[EventRow], end_us: int) -> list[Lane]:
     marks, missing = node_marks(incident), missing_lines(incident)
-    bars = node_bars(incident, names, end_us)
-    lanes = [
-        Lane(name, "node", (*bars.get(name, ()), *missing.get(name, ())), tuple(marks.get(name, ()))) for name in names
-    ]
+    periods = history_of(incident).nodes
+    spans = {name: node_spans(incident, name) for name in names}
+    wanted = {entry.source for name in names for entries in (periods.get(name, ()), spans[name]) for entry in entries}
+    lines = _lines({row.source: row for row in event_rows if row.source in wanted})
+    bars = {
+        name: (*node_bars(periods.get(name, ()), spans[name], lines, end_us), *missing.get(name, ())) for name in names
+    }
+    lanes = [Lane(name, "node", bars[name], tuple(marks.get(name, ()))) for name in names]
     return [lane for lane in lanes if lane.bars or lane.marks]
+
+
+def _lines(rows: Mapping[Source, EventRow]) -> dict[Source | None, Evidence]:
+    return {source: Evidence(*source, message_text(row.text)[:LONGEST_QUOTE]) for source, row in rows.items()}
 
 
 def _cluster_lanes(incident: Incident, end: datetime) -> list[Lane]:

@@ -10,8 +10,8 @@ from collections import defaultdict
 from typing import TYPE_CHECKING
 
 from ha_report.incident.event_lookups import distinct_events, events_of
+from ha_report.incident.history.stays import placement
 from ha_report.incident.model import Evidence
-from ha_report.incident.placement import placement
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, instant, microseconds
 from reports.report_data import Mark
@@ -20,8 +20,8 @@ from reports.timeline.marks import LONGEST_QUOTE
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
+    from ha_report.incident.history.stays import Stay
     from ha_report.incident.incident import Incident
-    from ha_report.incident.placement import Stay
 
 _ROLE = re.compile(
     r"\b(?:Started|Stopped|Promoted|Unpromoted|Master|Slave) (?=\S)"

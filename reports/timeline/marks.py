@@ -13,9 +13,8 @@ from typing import TYPE_CHECKING
 from ha_report.incident.dataframes import to_frame
 from ha_report.incident.event_lookups import distinct_events, events_of, file_rank
 from ha_report.incident.fencing import fencings
-from ha_report.incident.lost_nodes import Departure, departures
 from ha_report.incident.model import Event, Evidence, FailedOperation, Source
-from ha_report.incident.partitions import partitions
+from ha_report.incident.partitions import departures_from_cluster
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, instant
 from reports.formatting import operation_text, result_text
@@ -102,21 +101,10 @@ def cleanup_marks(incident: Incident) -> dict[str, list[Mark]]:
     return marks
 
 
-def lost_nodes(incident: Incident) -> Iterator[Departure]:
-    """Yield the nodes that left; where the cluster split into unequal parts, only those of the smaller part."""
-    stayed = {
-        id(departure)
-        for partition in partitions(incident)
-        for departure in partition.departures
-        if partition.cut_off and departure.node not in partition.cut_off
-    }
-    yield from (departure for departure in departures(incident) if id(departure) not in stayed)
-
-
 def node_marks(incident: Incident) -> dict[str, list[Mark]]:
     """Return the marks of lost nodes, fencing and quorum by node, in order of time."""
     marks: dict[str, list[Mark]] = defaultdict(list)
-    for departure in lost_nodes(incident):
+    for departure in departures_from_cluster(incident):
         if departure.kind in ("lost", "cut off"):
             words = {"node": departure.node, "how": departure.kind}
             mark = _mark(departure.reports[0], "lost", words, [*departure.reports, *departure.proof])

@@ -7,13 +7,11 @@ from collections import defaultdict
 from itertools import accumulate
 from typing import TYPE_CHECKING
 
-from ha_report.incident.configuration_lookups import configurations, states_of
-from ha_report.incident.doubtful_stays import doubtful_stays
-from ha_report.incident.placement import doubles, downtime, multi_node_resources, placement, serves
-from ha_report.incident.resource_names import base_name
-from ha_report.incident.service_state import is_disabled
-from ha_report.incident.whereabouts import is_down_now
-from ha_report.times import instant, microseconds
+from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.history.gaps import gaps_of
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.stays import doubles, doubtful_periods
+from ha_report.times import instant
 from reports.report_data import Bar
 
 if TYPE_CHECKING:
@@ -22,7 +20,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import Evidence, Source
 
-    Lines = Mapping[Source, Evidence]
+    Lines = Mapping[Source | None, Evidence]
     NamedBar = tuple[str, Bar]  # the name of the resource, and the bar
 
 
@@ -34,7 +32,6 @@ def outage_bars(incident: Incident, lines: Lines, end_us: int) -> dict[str, list
     bars: dict[str, list[Bar]] = defaultdict(list)
     for found in (
         _gaps(incident, end_us),
-        _never_started(incident, end_us),
         _doubles(incident, lines, end_us),
         _doubtful(incident, lines, end_us),
     ):
@@ -44,51 +41,10 @@ def outage_bars(incident: Incident, lines: Lines, end_us: int) -> dict[str, list
 
 
 def _gaps(incident: Incident, end_us: int) -> Iterator[NamedBar]:
-    for gap in downtime(incident):
-        if gap.begin_us < end_us:
-            end = end_us if gap.end_us is None else min(gap.end_us, end_us)
-            state = "down" if gap.end_us is not None else _last_state(incident, gap.resource)
-            yield gap.resource, Bar(instant(gap.begin_us), instant(end), state)
-
-
-def _last_state(incident: Incident, resource: str) -> str:
-    """Return the state of a resource that did not run again."""
-    if _is_removed(incident, resource):
-        return "removed"
-    if is_disabled(incident, resource):
-        return "disabled"
-    return "down" if is_down_now(incident, resource) else "unsure"
-
-
-def _is_removed(incident: Incident, resource: str) -> bool:
-    """Return whether the last configuration lacks a resource, and no status lists it as configured."""
-    latest = next((configuration for configuration in configurations(incident) if configuration.resources), None)
-    is_configured = latest is None or any(configured.id == resource for configured in latest.resources)
-    return not is_configured and all(state.orphaned for state in states_of(incident, resource))
-
-
-def _never_started(incident: Incident, end_us: int) -> Iterator[NamedBar]:
-    """Yield the times from the first failure of a resource that did not run before to its first successful start.
-
-    A status output shows that a resource runs, but not since when.
-    """
-    begins: dict[str, int] = {}
-    shown = {snapshot.file for snapshot in incident.snapshots}
-    seen = set(multi_node_resources(incident))
-    for stay in placement(incident):
-        begins.setdefault(stay.resource, stay.begin_us)
-        if stay.source.file in shown:
-            seen.add(stay.resource)
-    for failed in sorted(incident.failed_operations, key=lambda failed: (failed.time is None, failed.time)):
-        name = base_name(failed.resource)
-        # A resource that runs later was not yet meant to run when a probe of it failed.
-        if name in seen or failed.time is None or (name in begins and failed.operation != "start"):
-            continue
-        seen.add(name)
-        begin, end = microseconds(failed.time), begins.get(name, end_us)
-        is_down = name in begins or is_down_now(incident, name)
-        if begin < end and is_down is not False and serves(incident, name):
-            yield name, Bar(instant(begin), instant(min(end, end_us)), "down" if is_down else "unsure")
+    for name in history_of(incident).periods.keys() - multi_node_resources(incident):
+        for gap in gaps_of(incident, name):
+            if gap.begin_us < end_us:
+                yield name, Bar(instant(gap.begin_us), instant(min(gap.end_us or end_us, end_us)), gap.kind)
 
 
 def _doubles(incident: Incident, lines: Lines, end_us: int) -> Iterator[NamedBar]:
@@ -103,11 +59,10 @@ def _doubles(incident: Incident, lines: Lines, end_us: int) -> Iterator[NamedBar
 
 
 def _doubtful(incident: Incident, lines: Lines, end_us: int) -> Iterator[NamedBar]:
-    for stay in doubtful_stays(incident):
-        if stay.begin_us < end_us:
-            end = end_us if stay.end_us is None else min(stay.end_us, end_us)
-            evidence = lines.get(stay.source) if stay.source else None
-            yield stay.resource, Bar(instant(stay.begin_us), instant(end), "possibly", stay.node, evidence=evidence)
+    for period in doubtful_periods(incident):
+        if period.begin_us is not None and period.begin_us < end_us:
+            begin, end = instant(period.begin_us), instant(min(period.end_us or end_us, end_us))
+            yield period.resource, Bar(begin, end, "possibly", period.node, evidence=lines.get(period.source))
 
 
 def uncovered(bars: Iterable[Bar], doubts: Sequence[Bar]) -> list[Bar]:
@@ -124,8 +79,9 @@ def uncovered(bars: Iterable[Bar], doubts: Sequence[Bar]) -> list[Bar]:
 
 
 def _without(bar: Bar, doubt: Bar) -> Iterator[Bar]:
-    """Yield the parts of a bar before and after a doubtful time on the same node, or on no node."""
-    if bar.node not in (None, doubt.node) or bar.begin >= doubt.end or bar.end <= doubt.begin:
+    """Yield the parts of a bar before and after another one, unless the two are of different nodes."""
+    is_elsewhere = None not in (bar.node, doubt.node) and bar.node != doubt.node
+    if is_elsewhere or bar.begin >= doubt.end or bar.end <= doubt.begin:
         yield bar
         return
     if bar.begin < doubt.begin:

@@ -6,12 +6,13 @@ and the node that has it promoted.
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections import defaultdict
-from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.configuration_lookups import agent_of, parents_of, states_of
-from ha_report.incident.placement import Stay, multi_node_resources, placement
+from ha_report.incident.configuration_lookups import CLONES, agent_of, parents_of, states_of
+from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.history.stays import Stay, placement
 from ha_report.incident.resource_names import base_name
 from ha_report.times import instant
 from reports.report_data import Bar, Lane, Mark
@@ -26,14 +27,12 @@ if TYPE_CHECKING:
 
     Stays = Mapping[str, Sequence[Stay]]  # by resource
 
-_CLONES = ("clone", "master", "bundle")
-
 
 class LaneData(NamedTuple):
     """What the lanes show besides the stays of resources on nodes."""
 
     marks: Mapping[str, Sequence[Mark]]  # by resource
-    lines: Mapping[Source, Evidence]  # the evidence of stays
+    lines: Mapping[Source | None, Evidence]  # the evidence of stays
     end_us: int  # of the timeline
     outage_bars: Mapping[str, Sequence[Bar]]  # by resource
 
@@ -69,7 +68,7 @@ def _container(incident: Incident, name: str) -> Container:
     """Return the outermost group or clone of a resource, or the resource itself."""
     parents = parents_of(incident, name)
     if parents:
-        return Container(parents[-1].id, "clone" if parents[-1].kind in _CLONES else "group")
+        return Container(parents[-1].id, "clone" if parents[-1].kind in CLONES else "group")
     state = next((instance for instance in states_of(incident, name) if instance.parent), None)
     if state is not None and state.parent is not None:
         return Container(state.parent, "clone" if state.id != name else "group")
@@ -182,44 +181,32 @@ def _group_bars(stays: Sequence[Stay], end_us: int, members: int) -> list[Bar]:
 
 
 def _group_lane_bars(bars: list[Bar], members: Sequence[Lane]) -> list[Bar]:
-    """Return the bars of a group with its outages, and with the times when a member possibly ran on a node."""
+    """Return the bars of a group with its outages, and with the times when a member possibly ran on a node.
+
+    An outage lasts while any member is down; its `number` is 1 if other members ran for a part of it.
+    """
     of_members = [bar for lane in members for bar in lane.bars]
-    doubts = [bar._replace(track=0, tracks=1) for bar in of_members if bar.state == "possibly"]
-    downs = [bar for bar in of_members if bar.state in NOT_RUNNING]
-    if not bars and downs:  # it never ran
-        begin, end = min(bar.begin for bar in downs), max(bar.end for bar in downs)
-        return [Bar(begin, end, min((bar.state for bar in downs), key=NOT_RUNNING.index))]
-    downtime = _group_downtime(bars, downs)
-    outages = _whole_outages(sorted([*bars, *downtime], key=_begin))
-    return sorted([*uncovered(outages, doubts), *doubts], key=_begin)
+    doubts = _unions(bar._replace(track=0, tracks=1) for bar in of_members if bar.state == "possibly")
+    downs = _unions(bar for bar in of_members if bar.state == "down")
+    running = uncovered(bars, downs)
+    parts = sorted(bar.begin for bar in bars if bar.state == "part")
+    outages = [
+        down._replace(number=int(bisect_left(parts, down.begin) < bisect_left(parts, down.end))) for down in downs
+    ]
+    for state in NOT_RUNNING[1:]:
+        outages += uncovered(_unions(bar for bar in of_members if bar.state == state), [*running, *outages])
+    return sorted([*uncovered([*running, *outages], doubts), *doubts], key=_begin)
 
 
-def _group_downtime(bars: Sequence[Bar], downs: Sequence[Bar]) -> list[Bar]:
-    """Return the times between and after `bars` when members were down and none ran."""
+def _unions(bars: Iterable[Bar]) -> list[Bar]:
+    """Return the bars in order, those of one node that overlap or touch as one."""
     found: list[Bar] = []
-    for number, bar in enumerate(bars):
-        until = bars[number + 1].begin if number + 1 < len(bars) else None
-        current = [down for down in downs if down.begin <= bar.end < down.end]
-        ends = [down.end for down in current]
-        end = min(max(ends), until) if ends and until else max(ends, default=bar.end)
-        if end > bar.end:
-            found.append(Bar(bar.end, end, min((down.state for down in current), key=NOT_RUNNING.index)))
-    return found
-
-
-def _whole_outages(bars: Sequence[Bar]) -> list[Bar]:
-    """Return the bars, each outage as one: until the whole group runs again, its parts may start and stop."""
-    found: list[Bar] = []
-    for is_outage, stretch in groupby(bars, key=lambda bar: bar.state in ("down", "part")):
-        parts = list(stretch)
-        downs = [number for number, bar in enumerate(parts) if bar.state == "down"]
-        if is_outage and found and downs:
-            last = len(parts) if parts[-1].end < bars[-1].end else downs[-1] + 1
-            running = sum(bar.state == "part" for bar in parts[:last])
-            found.append(Bar(parts[0].begin, parts[last - 1].end, "down", number=running))
-            parts = parts[last:]
-        found += parts
-    return found
+    for bar in sorted(bars, key=lambda bar: (bar.node or "", bar.begin)):
+        if found and found[-1].node == bar.node and bar.begin <= found[-1].end:
+            found[-1] = found[-1]._replace(end=max(found[-1].end, bar.end))
+        else:
+            found.append(bar)
+    return sorted(found, key=_begin)
 
 
 def _each_decision_once(marks: Sequence[Mark]) -> Iterator[Mark]:

@@ -96,15 +96,15 @@ def test_without_a_status_nodes_and_resources_are_listed_by_name(read):
     assert [(state.id, state.node) for state in incident.resources] == [("db", "red"), ("web", "blue"), ("web", "red")]
 
 
-@pytest.mark.parametrize(("rc", "role"), [(0, "Started"), (7, "Stopped"), (8, "Promoted")])
+@pytest.mark.parametrize(("rc", "role"), [(0, "Started"), (7, None), (8, "Promoted")])
 def test_without_a_status_the_last_monitor_gives_the_role(read, rc, role):
     assert [state.role for state in read(start(0), result(10, "monitor", rc)).resources] == [role]
 
 
 def test_the_latest_result_gives_the_role_wherever_it_stands_in_the_files():
-    results = [("stop", at(9)), ("start", at(1)), ("start", None)]
+    results = [("stop", at(9)), ("start", at(1))]
     events = [START._replace(operation=operation, rc=0, time_us=time_us) for operation, time_us in results]
-    assert [state.role for state in build([], Readings(events=events)).resources] == ["Stopped"]
+    assert [state.role for state in build([], Readings(events=events)).resources if state.runs] == []
 
 
 @pytest.mark.parametrize(

@@ -3,6 +3,7 @@
 import pytest
 
 from ha_report.incident.daemon_deaths import causing_death, deaths, has_caused
+from ha_report.incident.history.stays import doubles_during
 from ha_report.incident.lost_nodes import departures
 from ha_report.incident.members_left import node_names, other_names
 from ha_report.incident.partitions import partitions, seen_only_by_cut_off
@@ -130,8 +131,8 @@ def test_each_partition_has_the_resources_that_began_to_run_twice_in_it(read):
         split(100) + start(110, "ip", "blue") + rejoined(200) + stop(210, "ip", "blue"),
         split(1000) + start(1010, "db", "blue") + start(1020, "web", "blue") + rejoined(1100),
     )
-    found = [[first.resource for first, _ in partition.double_stays] for partition in partitions(log)]
-    assert found == [["ip"], ["web", "db"]]
+    found = [[first.resource for first, _ in doubles_during(log, partition)] for partition in partitions(log)]
+    assert found == [["ip"], ["db", "web"]]
 
 
 def test_deaths_and_restarts_of_daemons_are_in_order_of_time_without_requested_ends(read):

@@ -43,7 +43,6 @@ def messages(incident):
 def test_any_part_of_a_result_is_an_answer(known, text):
     failed = failure(**NO_RESULT | known)
     assert answer_text(failed) == text
-    assert failed.is_reported_only is (not known)
 
 
 @pytest.mark.parametrize(

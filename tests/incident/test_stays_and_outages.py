@@ -2,12 +2,13 @@
 
 import pytest
 
-from ha_report.incident.doubtful_stays import doubtful_stays
-from ha_report.incident.model import NodeState, ResourceState
+from ha_report.incident.history.gaps import downtime
+from ha_report.incident.history.last_state import has_outage, is_down_now, is_node_up, whereabouts
+from ha_report.incident.history.service_state import impaired_resources, service_state
+from ha_report.incident.history.stays import doubles, doubtful_periods, placement
+from ha_report.incident.incident import Readings, build
+from ha_report.incident.model import NodeState, ResourceState, Snapshot
 from ha_report.incident.old_records import may_all_be_recovered
-from ha_report.incident.placement import doubles, downtime, has_outage, placement
-from ha_report.incident.service_state import impaired_resources, service_state
-from ha_report.incident.whereabouts import end_of_cluster, is_down_now, is_node_up, whereabouts
 from ha_report.times import SECOND
 from tests.incident.excerpts import (
     cib,
@@ -27,7 +28,6 @@ from tests.incident.excerpts import (
     status,
     stop,
 )
-from tests.reports.incidents import incident
 
 PRIMITIVES = "primitive ip ocf:heartbeat:IPaddr2\nprimitive web ocf:heartbeat:apache\n"
 GROUP = f"{PRIMITIVES}group site ip web\n"
@@ -55,7 +55,8 @@ def troubles(log):
 )
 def test_an_outage_is_what_is_stopped_failed_blocked_promoted_nowhere_or_offline(instances, node, outage):
     resources = [ResourceState("db", **instance) for instance in instances]
-    assert has_outage(incident(resources=resources, nodes=[NodeState("red", node)])) is outage
+    shown = Snapshot("crm_mon.txt", "crm_mon-text", nodes=[NodeState("red", node)], resources=resources)
+    assert has_outage(build([], Readings(snapshots=[shown]))) is outage
 
 
 def test_stays_are_in_order_of_their_begin_and_a_loss_ends_only_those_before_it(read):
@@ -63,10 +64,10 @@ def test_stays_are_in_order_of_their_begin_and_a_loss_ends_only_those_before_it(
     assert stays(log) == [("db", "red", 0, None), ("web", "blue", 10, 20), ("ip", "blue", 500, None)]
 
 
-def test_a_stay_lasts_from_status_to_status_whatever_a_cib_between_them_has(read):
+def test_a_stay_lasts_from_status_to_status_whatever_a_cib_without_a_status_has(read):
     shown = {f"{second}.txt": status(row("web", "Started red"), second=second) for second in (0, 600)}
     saved = cib(300, resources='<primitive id="web" class="ocf" provider="heartbeat" type="apache"/>')
-    assert stays(read(files=shown | {"cib.xml": saved})) == [("web", "red", 0, 600)]
+    assert stays(read(files=shown | {"cib.xml": saved})) == [("web", "red", 0, None)]
 
 
 def test_the_gaps_of_all_resources_are_in_order_of_time(read):
@@ -92,12 +93,12 @@ def test_a_short_stay_on_a_second_node_is_a_double_and_leaves_no_gap(read):
         pytest.param([stop(40)], [(10, 40)], id="a stop"),
         pytest.param([stop(10.5)], [], id="a stop at once"),
         pytest.param([fenced(40, "red", by="blue")], [(10, 40)], id="fencing"),
-        pytest.param([fenced(10, "red", by="blue"), stop(40)], [(10, 40)], id="fencing that is not later"),
+        pytest.param([fenced(9, "red", by="blue"), stop(40)], [(10, 40)], id="fencing before"),
         pytest.param([result(20, "stop", 1), stop(40)], [(10, 40)], id="another failure"),
     ],
 )
 def test_a_failed_start_leaves_a_doubt_until_something_later_settles_it(read, after, doubts):
-    found = doubtful_stays(read(result(10, "start", 1), *after))
+    found = doubtful_periods(read(result(10, "start", 1), *after))
     assert [(seconds(stay.begin_us), seconds(stay.end_us)) for stay in found] == doubts
 
 
@@ -188,7 +189,7 @@ def test_a_lost_node_is_down_for_sure_if_it_was_fenced_since(read, second, is_up
 
 def test_a_line_without_a_time_does_not_undo_the_end_of_a_cluster(read):
     untimed = "red pacemaker-controld[8]: notice: Result of start operation for web on red: 0 (ok)\n"
-    assert end_of_cluster(read(stack_stopped(0, "red"), files={"red/paste.txt": untimed}), "red").line == 1
+    assert is_node_up(read(stack_stopped(0, "red"), files={"red/paste.txt": untimed}), "red") is False
 
 
 def test_outages_are_in_order_of_their_begin_and_those_without_one_last_by_name(read):
@@ -249,10 +250,10 @@ def test_a_group_was_interrupted_for_as_long_as_any_member_was_down(read):
 
 
 def test_a_partition_that_healed_is_no_split(read):
-    assert not service_state(read(split(0), rejoined(100))).is_split
+    assert not service_state(read(split(0), rejoined(100))).members.is_split
 
 
 @pytest.mark.parametrize(("viewers", "is_split"), [(["red", "blue"], True), (["red"], False)])
 def test_a_partition_without_an_end_is_a_split_while_both_sides_are_known_to_be_up(read, viewers, is_split):
     shown = {f"{node}.txt": status(nodes=f"Online: [ {node} ]", dc=node) for node in viewers}
-    assert service_state(read(split(0), files=shown)).is_split is is_split
+    assert service_state(read(split(0), files=shown)).members.is_split is is_split

@@ -3,11 +3,11 @@
 import pytest
 
 from ha_report.incident.configuration import Address, MembersSeen, Route
+from ha_report.incident.history.service_state import service_state
 from ha_report.incident.membership_views import MembershipView, is_of_node, separate_memberships
 from ha_report.incident.model import Source
 from ha_report.incident.node_network import NodeNetwork, canonical_form, last_networks
-from ha_report.incident.node_views import last_views, sees_itself_up
-from ha_report.incident.service_state import service_state
+from ha_report.incident.node_views import last_views
 from tests.incident.excerpts import start, status
 
 SOURCE = Source("ip.txt", 1)
@@ -23,7 +23,6 @@ def members(node, number):
 def test_a_status_in_the_folder_of_a_node_is_its_view_whoever_is_the_dc(read):
     incident = read(files={"blue/crm_mon.txt": status(), "blue/messages": start(0, node="blue")})
     assert [view.node for view in last_views(incident)] == ["blue"]
-    assert [sees_itself_up(incident, node) for node in ("blue", "red")] == [True, False]
 
 
 @pytest.mark.parametrize(
@@ -41,12 +40,12 @@ def test_any_other_status_is_the_view_of_the_dc_or_of_the_only_node_that_is_onli
 @pytest.mark.parametrize(("state", "is_up"), [("standby", True), ("maintenance", True), ("pending", False)])
 def test_a_node_in_standby_or_maintenance_sees_itself_up(read, state, is_up):
     incident = read(files={"status.txt": status(nodes=f"Node red: {state}\nOnline: [ blue ]")})
-    assert sees_itself_up(incident, "red") is is_up
+    assert last_views(incident)[0].is_of_member is is_up
 
 
 @pytest.mark.parametrize(("of_blue", "is_split"), [(BLUE_ALONE, True), (status(dc="blue"), False)], ids=["both", "one"])
 def test_a_cluster_is_split_only_if_both_nodes_show_the_other_offline(read, of_blue, is_split):
-    assert service_state(read(files={"a.txt": RED_ALONE, "b.txt": of_blue})).is_split is is_split
+    assert service_state(read(files={"a.txt": RED_ALONE, "b.txt": of_blue})).members.is_split is is_split
 
 
 @pytest.mark.parametrize(

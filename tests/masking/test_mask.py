@@ -6,8 +6,10 @@ from typing import NamedTuple
 import pytest
 
 from ha_report.diagnosis.advice import Command
+from ha_report.incident.configuration import Configuration, ConfiguredResource
 from ha_report.incident.finding import Finding
-from ha_report.incident.model import Evidence, InputFile, Snapshot
+from ha_report.incident.incident import FileFacts
+from ha_report.incident.model import Evidence, InputFile, Source
 from ha_report.masking.input_paths import short_names
 from ha_report.masking.mask import Mask
 from ha_report.times import TimeWord
@@ -19,7 +21,8 @@ VALUE = "Kx7.pQ2z-long"
 
 
 def mask_of(password=VALUE):
-    return Mask(incident(snapshots=[Snapshot("cib.xml", "cib", parameters={"fence1": {"passwd": password}})]))
+    device = ConfiguredResource("fence1", None, "primitive", {"passwd": password}, {}, (), (), Source("cib.xml", 1), {})
+    return Mask(incident(facts=[FileFacts("cib.xml", None, None, Configuration("cib", (device,)))]))
 
 
 def test_a_phrase_keeps_its_template_and_its_times():

@@ -8,8 +8,9 @@ from datetime import timezone
 
 import pytest
 
+from ha_report.incident.history.members import Members, NodeOutage
+from ha_report.incident.history.service_state import Outage, Recovery, ServiceState
 from ha_report.incident.model import FailCount, NodeState, ResourceState, Snapshot
-from ha_report.incident.service_state import NodeOutage, Outage, Recovery, ServiceState
 from reports import markdown, terminal
 from reports.answer import Clock, answer_of
 from reports.build_report import build_report
@@ -21,15 +22,14 @@ SECOND = 1_000_000
 CALM = ServiceState(
     time_us=BEGIN_US + 600 * SECOND,
     has_status=True,
-    nodes=2,
-    nodes_down=(),
-    standby=(),
+    members=Members(2, 2),
     resources=3,
     resources_running=3,
     outages=(),
     disabled=(),
     recoveries=(),
 )
+SPLIT = Members(2, 2, sides=(("node01",), ("node02",)))
 
 
 def shown(has_failures=False, **changes):
@@ -89,13 +89,13 @@ def test_a_cluster_with_a_fail_count_is_not_called_healthy():
 
 
 def test_nodes_that_do_not_see_each_other_are_not_called_online():
-    parts = shown(is_split=True, outages=(outage("web", trouble="runs twice"),), has_failures=True)
+    parts = shown(members=SPLIT, outages=(outage("web", trouble="runs twice"),), has_failures=True)
     assert parts[:3] == [
         "Runs on two nodes at once: web, since 02:01:00",
-        "The nodes do not see each other",
+        "The nodes do not see each other: node01 / node02",
         "2 of 2 nodes up",
     ]
-    assert "Nothing is down" not in shown(is_split=True)
+    assert "Nothing is down" not in shown(members=SPLIT)
 
 
 def test_a_fence_device_that_is_down_is_named_and_is_no_service():
@@ -121,7 +121,7 @@ def test_without_a_status_output_the_state_is_not_known():
 
 def test_a_lost_node_is_named_and_one_in_standby_is_not_online():
     lost = NodeOutage("node07", is_known=False, since_us=BEGIN_US)
-    parts = shown(nodes=16, nodes_down=(lost,), standby=("node02",))
+    parts = shown(members=Members(16, 15, (lost,), ("node02",)))
     assert parts[:2] == ["Node lost: node07, since 02:01:00", "15 of 16 nodes online (node02 in standby)"]
 
 

@@ -5,15 +5,16 @@ from datetime import timezone
 
 import pytest
 
+from ha_report.incident.history.members import Members, NodeOutage
+from ha_report.incident.history.service_state import Outage, ServiceState
 from ha_report.incident.model import FailCount, InputFile, NodeState, ResourceState, Snapshot
-from ha_report.incident.service_state import NodeOutage, Outage, ServiceState
 from ha_report.translation import Phrase
 from reports.answer import Clock, answer_of
 from reports.build_report import build_report
 from reports.no_failure import counted_failures, coverage
 from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, agent, event, incident, nic_none, result
 
-CALM = ServiceState(None, has_status=True, nodes=2, nodes_down=(), standby=(), resources=1, resources_running=1,
+CALM = ServiceState(None, has_status=True, members=Members(2, 2), resources=1, resources_running=1,
                     outages=(), disabled=(), recoveries=())  # fmt: skip
 NODES, RESOURCES, NO_FAILURE = "2 of 2 nodes online", "1 of 1 resources running", "nothing failed in this period"
 WEB = ResourceState("web", None, "Started", "node01")
@@ -41,9 +42,9 @@ def verdict(made, *findings):
     [
         ({}, ["Nothing is down", NODES, RESOURCES, NO_FAILURE]),
         ({"resources": 0}, ["Nothing is down", NODES, NO_FAILURE]),
-        ({"nodes": 0}, ["Nothing is down", RESOURCES, NO_FAILURE]),
-        ({"nodes": 0, "resources": 0}, ["Current state not known"]),
-        ({"nodes_down": (NodeOutage("node02", is_known=True, since_us=None),)},
+        ({"members": Members(0, 0)}, ["Nothing is down", RESOURCES, NO_FAILURE]),
+        ({"members": Members(0, 0), "resources": 0}, ["Current state not known"]),
+        ({"members": Members(2, 1, (NodeOutage("node02", is_known=True, since_us=None),))},
          ["Node down: node02", "1 of 2 nodes online", RESOURCES]),
     ],
 )  # fmt: skip
@@ -52,7 +53,7 @@ def test_the_answer_counts_only_what_the_status_shows(changes, expected):
 
 
 def test_resources_of_a_split_cluster_are_not_counted():
-    assert RESOURCES not in [part.whole for part in answer(is_split=True)]
+    assert RESOURCES not in [part.whole for part in answer(members=Members(2, 2, sides=(("a",), ("b",))))]
 
 
 @pytest.mark.parametrize(("trouble", "kind"), [("down", "bad"), ("unsure", "doubtful")])

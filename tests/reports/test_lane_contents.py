@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from ha_report.incident.history.periods import history_of
 from ha_report.incident.model import NodeState, ResourceState, Source
 from reports.event_rows import event_rows
 from reports.report_data import Bar, Mark
@@ -11,7 +12,7 @@ from reports.timeline.affected import with_members
 from reports.timeline.build_timeline import merge_bars
 from reports.timeline.marks import configuration_marks, failure_marks, merge_marks, node_marks, transition_marks
 from reports.timeline.missing_lines import missing_lines
-from reports.timeline.node_lanes import node_bars
+from reports.timeline.node_lanes import node_bars, node_spans
 from reports.timeline.outages import outage_bars, uncovered
 from tests.reports.incidents import BEGIN, BEGIN_US, FAILED_START, NO_ROUTE, START, event, incident, log
 from tests.reports.timelines import bar, kinds, node, second, start, stop, timeline_of
@@ -131,7 +132,8 @@ def test_lines_are_missing_where_a_node_joins_and_none_of_its_logs_says_so(value
 
 
 def bars_of_node01(*events):
-    bars = node_bars(incident(events), ["node01"], END.time_us).get("node01", [])
+    made = incident(events)
+    bars = list(node_bars(history_of(made).nodes.get("node01", ()), node_spans(made, "node01"), {}, END.time_us))
     return [(*span, bar.dc) for span, bar in zip(spans(bars), bars, strict=True)]
 
 

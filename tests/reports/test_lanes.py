@@ -236,9 +236,13 @@ def test_a_node_was_online_only_as_long_as_snapshots_show_it_so(states, expected
     assert times == expected
 
 
-def test_a_node_that_a_log_tells_to_be_up_is_not_offline_because_a_snapshot_of_another_says_so():
+def test_a_node_that_a_status_shows_offline_is_online_again_when_its_controller_writes():
     up = event(1, "Taking over DC status", kind="dc-takeover", node="node01", writer="node01")
     shown = Snapshot("a.txt", "crm_mon-text", BEGIN_US + 30_000_000, nodes=[NodeState("node01", "OFFLINE")])
-    made = incident([up, event(60, "x", kind="quorum")], snapshots=[shown], nodes=shown.nodes)
+    made = incident(
+        [up, event(40, "x", kind="controller-state"), event(60, "x", kind="quorum")],
+        snapshots=[shown],
+        nodes=shown.nodes,
+    )
     [lane] = timeline_of(made).nodes
-    assert {bar.state for bar in lane.bars} == {"online"}
+    assert [bar.state for bar in lane.bars][-2:] == ["offline", "online"]

@@ -114,7 +114,7 @@ def test_what_a_single_snapshot_shows_has_a_width_that_can_be_seen():
     shown = [
         Snapshot(
             f"{on}.txt", "crm_mon-text", BEGIN_US + number * 60_000_000,
-            nodes=[NodeState(on, "online")], resources=[ResourceState("r", None, "Started", on)],
+            nodes=[NodeState(node, "online") for node in ("node01", "node02")], resources=[ResourceState("r", None, "Started", on)],
         )
         for number, on in enumerate(("node01", "node02"))
     ]  # fmt: skip

@@ -5,7 +5,7 @@ import pytest
 from ha_report.incident.configuration import Configuration, ConfiguredResource
 from ha_report.incident.failure_wording import UNKNOWN_WAIT
 from ha_report.incident.incident import FileFacts
-from ha_report.incident.model import FailCount, NodeState, ResourceState, Source
+from ha_report.incident.model import FailCount, NodeState, ResourceState, Snapshot, Source
 from ha_report.translation import Phrase
 from reports.build_report import build_report
 from tests.reports.incidents import (
@@ -150,7 +150,8 @@ def with_target_roles(*resources, stopped, **roles):
     ]
     facts = FileFacts(PLACE.file, None, None, Configuration("cib", tuple(configured)))
     states = [ResourceState(name, role="Stopped") for name in stopped]
-    return incident([event(1, "x")], inputs=[log("a", "n")], resources=states, facts=[facts])
+    shown = Snapshot("crm_mon.txt", "crm_mon-text", resources=states)
+    return incident([event(1, "x")], inputs=[log("a", "n")], resources=states, facts=[facts], snapshots=[shown])
 
 
 PLACE = Source("node01/cib.xml", 9)
@@ -208,7 +209,8 @@ def test_why_something_does_not_run_is_the_verdict_and_advice_on_it_is_not():
 
 def test_why_a_node_is_down_is_the_verdict():
     nodes = [NodeState("node01", "online"), NodeState("node02", "OFFLINE")]
-    away = incident([event(1, "x")], inputs=[log("a", "n")], nodes=nodes)
+    shown = Snapshot("crm_mon.txt", "crm_mon-text", nodes=nodes)
+    away = incident([event(1, "x")], inputs=[log("a", "n")], nodes=nodes, snapshots=[shown])
     shutdown = NO_ROUTE._replace(rule="node-shutdown", severity="notice", title="node02 was shut down", resource=None)
     assert verdict(away, shutdown).sentence == "node02 was shut down"
     assert verdict(away, shutdown._replace(node="node01")).sentence == "No failed operation found in 1 file"

@@ -50,7 +50,7 @@ def test_the_gravest_report_leads(tmp_path):
 
 
 def test_a_longer_log_is_left_to_the_rules(tmp_path):
-    usual = [f"{HEADER}Node node02 is online"] * 40
+    usual = [f"{HEADER}Node node01 is online"] * 40
     found = findings(tmp_path, EXAMPLES["cannot-run"], *usual)
     assert [finding.rule for finding in found] == ["unexplained-errors"]  # quotes it, and claims nothing
 

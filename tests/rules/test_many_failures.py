@@ -11,8 +11,8 @@ import pytest
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.configuration import Configuration
 from ha_report.incident.configuration_lookups import parents_of
+from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.incident import FileFacts
-from ha_report.incident.placement import multi_node_resources
 from reports import json_report
 from reports.build_report import build_report
 from reports.html import page
@@ -89,9 +89,9 @@ def test_a_resource_that_holds_itself_in_a_crafted_configuration_has_an_end(tmp_
     with incident_of(tmp_path) as incident:
         [configuration] = [entry.facts for entry in incident.facts if isinstance(entry.facts, Configuration)]
         own = replace(configuration.resources[0], id="r_a", kind=kind, children=("r_a", "r_a"))
-        incident.facts = [FileFacts("cib.xml", None, None, Configuration("cib", resources=(own,)))]
-        assert parents_of(incident, "r_a") == (own,)
-        assert multi_node_resources(incident) == ({"r_a"} if kind == "clone" else set())
+        crafted = replace(incident, facts=[FileFacts("cib.xml", None, None, Configuration("cib", resources=(own,)))])
+        assert parents_of(crafted, "r_a") == (own,)
+        assert multi_node_resources(crafted) == ({"r_a"} if kind == "clone" else set())
 
 
 def test_the_first_page_of_all_may_have_no_timeline(tmp_path):

@@ -1,7 +1,7 @@
 """What people paste without its surroundings is still understood: parts of a status, runs by hand, logs without times."""
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.service_state import service_state
+from ha_report.incident.history.service_state import service_state
 from tests.rules.incidents import diagnosed, incident_of
 
 RESULT = (
@@ -186,7 +186,7 @@ def test_what_keeps_a_directory_busy_is_looked_for_in_that_directory(tmp_path):
         "Nov 23 02:01:35 node02 lrmd: [2462]: info: RA output: (r_nfs:stop:stderr) umount: /var/lib/nfs: device is busy"
     )
     [found] = findings(tmp_path, line)
-    assert found.title == "r_nfs could not stop on node02: /var/lib/nfs is in use"
+    assert found.title == "r_nfs reported an error while stopping on node02: /var/lib/nfs is in use"
     assert "$ fuser -vm /var/lib/nfs" in found.remedy
 
 

@@ -5,7 +5,7 @@ import shutil
 
 import pytest
 
-from ha_report.incident.placement import placement
+from ha_report.incident.history.stays import placement
 from ha_report.incident.story import steps
 from tests.conftest import SHARED
 from tests.rules.incidents import DATA, copied, diagnosed_copy, errors, incident_of

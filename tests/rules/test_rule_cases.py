@@ -5,7 +5,7 @@ import re
 import pytest
 
 from ha_report.diagnosis.engine import findings_of, rules
-from ha_report.incident.service_state import service_state
+from ha_report.incident.history.service_state import service_state
 from reports.verdict import verdict_of
 from tests.rules.incidents import DATA, copied, diagnosed, diagnosed_copy, errors, incident_of, without_one_line
 

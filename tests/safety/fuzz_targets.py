@@ -245,7 +245,7 @@ def mask(data):
     second = b"".join(redactor.mask_known(io.BytesIO(first).read, Counter()))
     names = Pseudonyms()
     names.learn("cib.xml", second)
-    names.learn_users(second)
+    names.learn_anywhere(second)
     names.replaced(second)
 
 

@@ -10,10 +10,9 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.fixed_commands import databases
-from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.configuration_lookups import parameters_of, states_of
 from ha_report.incident.model import PROMOTED
 from ha_report.incident.phrases import listed
-from ha_report.incident.placement import instances_of
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -22,7 +21,7 @@ if TYPE_CHECKING:
 
 def keep_newest_data(incident: Incident, resource: str) -> Iterator[str]:
     """Yield how to bring back a PostgreSQL primary that crashed, without losing changes."""
-    shown = instances_of(incident, resource)
+    shown = states_of(incident, resource)
     new = [instance.node for instance in shown if instance.role in PROMOTED and not instance.failed and instance.node]
     configured = parameters_of(incident, resource) or {}
     look = databases.POSTGRESQL_DATA.filled({"pgdata": configured.get("pgdata", "")}) or databases.POSTGRESQL_DATA

@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.evidence.dependencies import waiting_for
 from ha_report.diagnosis.evidence.start_refused import named
 from ha_report.diagnosis.evidence.stopped_by_hand import stopped_by_hand
-from ha_report.incident.configuration_lookups import configurations, states_of
+from ha_report.incident.configuration_lookups import configurations, serves, states_of
+from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.phrases import listed
-from ha_report.incident.placement import serves, stopped_everywhere
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

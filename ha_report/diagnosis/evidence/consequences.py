@@ -6,12 +6,10 @@ The sentences are added to the cause of the finding, and the lines that prove th
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass, field
-from functools import lru_cache
-from itertools import takewhile
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import node_command
+from ha_report.diagnosis.evidence.bans_after_failures import Aftermath, add_bans, earliest, last_start
 from ha_report.diagnosis.evidence.blocked_resources import blocked_nodes, until_clean_up
 from ha_report.diagnosis.evidence.dependencies import waiting_for
 from ha_report.diagnosis.evidence.fenced_for_failure import HAVE_OUTCOME, fenced_for
@@ -19,21 +17,22 @@ from ha_report.diagnosis.evidence.promoted_instance import who_is_promoted
 from ha_report.diagnosis.evidence.scheduler_reasons import obstacles, why_no_failover
 from ha_report.diagnosis.evidence.spare_nodes import without_spare
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration_lookups import failure_timeout_of, parents_of, properties_of, resource_of
-from ha_report.incident.event_lookups import IncidentKey, events_about, file_rank, results_of
+from ha_report.incident.configuration_lookups import properties_of, resource_of
+from ha_report.incident.event_lookups import events_about
 from ha_report.incident.failures import Failure, failures, later
 from ha_report.incident.fencing import fencings
-from ha_report.incident.model import Event, OcfRc, Source
+from ha_report.incident.history.gaps import is_history
+from ha_report.incident.history.intentions import REMOVED
+from ha_report.incident.history.last_state import is_down_now, whereabouts
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.stays import stays_of
+from ha_report.incident.model import OcfRc
 from ha_report.incident.old_records import may_all_be_recovered
 from ha_report.incident.phrases import clock, listed
-from ha_report.incident.resource_names import base_name
-from ha_report.incident.whereabouts import is_down_now, whereabouts
-from ha_report.times import SECOND, microseconds
+from ha_report.times import microseconds
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
     from ha_report.incident.incident import Incident
 
 _LEAVES_RUNNING = ("stop", "migrate_to", "migrate_from", "monitor")
@@ -41,18 +40,6 @@ _DATA = when_used(  # agents of storage and databases (resource-agents, drbd-uti
     r"filesystem|lvm|zfs|raid|drbd|crypt|iscsi|nfs|sql|oracle|db2|galera|mariadb|redis|sap|sybase|informix|slapd|virtualdomain",
     re.IGNORECASE,
 )
-_INFINITY = {"INFINITY", "+INFINITY", "1000000"}
-
-
-@dataclass
-class Aftermath:
-    """The consequences of a failure as sentences, with the lines that prove them."""
-
-    sentences: list[str] = field(default_factory=list)
-    sources: list[Source | Event] = field(default_factory=list)
-    fenced: list[str] = field(default_factory=list)  # nodes that had to be fenced for it
-    quick_steps: list[str] = field(default_factory=list)  # bring the resource back at once, though its failure remains
-    remedy: list[str] = field(default_factory=list)  # the same, but only safe when the cause is known
 
 
 def aftermath_of(incident: Incident, failures: list[Failure]) -> Aftermath:
@@ -60,7 +47,9 @@ def aftermath_of(incident: Incident, failures: list[Failure]) -> Aftermath:
     aftermath = Aftermath()
     _add_repeats(failures, aftermath)
     _add_fencing(incident, failures, aftermath)
-    _add_bans(incident, failures, aftermath)
+    if _add_end(incident, failures, aftermath):
+        return aftermath
+    add_bans(incident, failures, aftermath)
     _add_block(incident, failures, aftermath)
     _add_whereabouts(incident, failures[0], aftermath)
     _add_obstacles(incident, failures[0], aftermath)
@@ -95,97 +84,26 @@ def _add_fencing(incident: Incident, failures: list[Failure], aftermath: Afterma
             aftermath.sources += outcome.sources
 
 
+def _add_end(incident: Incident, failures: list[Failure], aftermath: Aftermath) -> bool:
+    """Add that the resource was deleted or ran again, if the failure is not why it is stopped now; say whether it is so."""
+    name, last = failures[0].resource, failures[-1].operations[-1].time
+    if last is None or not is_history(incident, name, microseconds(last)):
+        return False
+    if history_of(incident).unwanted_now(name) == REMOVED:
+        aftermath.sentences.append(Phrase("{resource} has since been deleted from the configuration.", resource=name))
+    else:
+        stay = next(stay for stay in stays_of(incident, name) if stay.begin_us > microseconds(last))
+        words = {"resource": name, "node": stay.node, "time": clock(stay.begin_us)}
+        aftermath.sentences.append(Phrase("{resource} ran again on {node} at {time}.", **words))
+        aftermath.sources.append(stay.source)
+    return True
+
+
 def _add_block(incident: Incident, failures: list[Failure], aftermath: Aftermath) -> None:
     """Add that the cluster leaves the resource alone, as with on-fail=block; of a failed stop its finding reports it."""
     blocked = blocked_nodes(incident, failures[0].resource)
     if blocked and not any(failure.operation in HAVE_OUTCOME for failure in failures):
         aftermath.sentences.append(until_clean_up(blocked))
-
-
-def _add_bans(incident: Incident, failures: list[Failure], aftermath: Aftermath) -> None:
-    """Add from which nodes the resource is banned."""
-    names = {failures[0].resource, *(parent.id for parent in parents_of(incident, failures[0].resource))}
-    since = failures[0].time_us
-    fatal = _best(
-        event for event in later(events_about(incident, names, "restart-prevented"), since) if event.value == "anywhere"
-    )
-    if fatal is not None or _is_fatal(failures):
-        aftermath.sentences.append(Phrase("This error applies to the whole cluster: the cluster tries no other node."))
-        aftermath.sources += [fatal] if fatal is not None else []
-        return
-    _add_bans_from_nodes(incident, failures, names, aftermath)
-
-
-def _add_bans_from_nodes(incident: Incident, failures: list[Failure], names: set[str], aftermath: Aftermath) -> None:
-    """Add the bans, and whether they still apply: a later start on the node shows that failure-timeout ended the ban."""
-    nodes = [
-        failure.node
-        for failure in failures
-        if failure.node and _was_banned(incident, names, failure.node, failures[0].time_us, aftermath)
-    ]
-    restarts = {
-        node: restart
-        for node in nodes
-        if not _is_banned(incident, names, node) and (restart := _restart(incident, failures, node)) is not None
-    }
-    banned = [node for node in nodes if node not in restarts]
-    expiry = failure_timeout_of(incident, failures[0].resource)
-    if banned:
-        aftermath.sentences.append(
-            Phrase.counted(
-                "{resource} is banned from {nodes} until a clean-up{expiry}.",
-                "{resource} is banned from {nodes} until a clean-up{expiry}.",
-                len(set(banned)),
-                resource=failures[0].resource,
-                nodes=listed(banned),
-                expiry=Phrase(", or until failure-timeout ({time}) has passed", time=expiry) if expiry else "",
-            )
-        )
-    often = [
-        node for node in restarts if expiry and any(failure.node == node and failure.count > 1 for failure in failures)
-    ]
-    if often:
-        aftermath.sentences.append(
-            Phrase(
-                "After each failure it was banned from {nodes} until failure-timeout ({time}) had passed, and then tried again.",
-                nodes=listed(often),
-                time=expiry,
-            )
-        )
-    for node, restart in restarts.items():
-        if node not in often:
-            aftermath.sentences.append(
-                Phrase("It was banned from {node} until {time}.", node=node, time=clock(restart.time_us))
-            )
-        aftermath.sources.append(restart)
-
-
-def _is_fatal(failures: list[Failure]) -> bool:
-    return any(failure.rc == OcfRc.NOT_CONFIGURED for failure in failures)
-
-
-def _was_banned(incident: Incident, names: set[str], node: str, since: int | None, aftermath: Aftermath) -> bool:
-    """Say whether the resource was banned from `node`, and add the line that proves it."""
-    bans = later(events_about(incident, names, "banned-by-failures", "restart-prevented"), since)
-    line = _best(event for event in bans if event.node == node)
-    if line is not None:
-        aftermath.sources.append(line)
-        return True
-    return _is_banned(incident, names, node)
-
-
-def _is_banned(incident: Incident, names: set[str], node: str) -> bool:
-    """Say whether the last snapshot has an infinite fail count of the resource on `node`."""
-    banned = _infinite_fail_counts(IncidentKey(incident))
-    return any((name, node) in banned for name in names)
-
-
-@lru_cache(maxsize=2)
-def _infinite_fail_counts(key: IncidentKey) -> frozenset[tuple[str, str]]:
-    """Return the resources and nodes with an infinite fail count in the last snapshot."""
-    return frozenset(
-        (base_name(count.resource), count.node) for count in key.incident.fail_counts if count.value in _INFINITY
-    )
 
 
 def _add_unmanaged(incident: Incident, failure: Failure, aftermath: Aftermath) -> None:
@@ -202,18 +120,6 @@ def _add_unmanaged(incident: Incident, failure: Failure, aftermath: Aftermath) -
         )
 
 
-def _restart(incident: Incident, failures: list[Failure], node: str) -> Event | None:
-    """Return the first successful start on `node` after the last of the failures there."""
-    ends = [failure.operations[-1].time for failure in failures if failure.node == node]
-    last = max((microseconds(end) for end in ends if end is not None), default=None)
-    return None if last is None else _started(incident, failures[0].resource, last + SECOND, node)
-
-
-def _best(events: Iterable[Event]) -> Event | None:
-    """Return the earliest event of the most detailed log."""
-    return min(events, key=lambda event: (file_rank(event.file), event.time_us or 0, event.line), default=None)
-
-
 def _add_whereabouts(incident: Incident, failure: Failure, aftermath: Aftermath) -> None:
     """Add where the resource runs or may run at the end; nothing if that is not known."""
     if (promoted := who_is_promoted(incident, failure)) is not None:
@@ -223,7 +129,7 @@ def _add_whereabouts(incident: Incident, failure: Failure, aftermath: Aftermath)
         return
     places = whereabouts(incident, failure.resource)
     if places.running:
-        started = _last_start(incident, failure.resource, failure.time_us, places.running[0])
+        started = last_start(incident, failure.resource, failure.time_us, places.running[0])
         since = Phrase(" since {time}", time=clock(started.time_us)) if started is not None else ""
         aftermath.sentences.append(
             Phrase(
@@ -252,7 +158,7 @@ def _add_whereabouts(incident: Incident, failure: Failure, aftermath: Aftermath)
         aftermath.sentences.append(
             Phrase("{resource} may still run on {node}.", resource=failure.resource, node=failure.node)
         )
-    elif nowhere := _best(later(events_about(incident, [failure.resource], "cannot-run"), failure.time_us)):
+    elif nowhere := earliest(later(events_about(incident, [failure.resource], "cannot-run"), failure.time_us)):
         aftermath.sentences.append(
             Phrase("The cluster finds no node that {resource} may run on.", resource=failure.resource)
         )
@@ -328,40 +234,6 @@ def _is_on_shared_data(failure: Failure) -> bool:
 def _is_on_fail(incident: Incident, name: str) -> bool:
     """Say whether the cluster itself put a node in standby, because of on-fail=standby."""
     return any(node.name == name and "on-fail" in (node.state or "") for node in incident.nodes)
-
-
-def _last_start(incident: Incident, resource: str, since: int | None, node: str) -> Event | None:
-    """Return the last successful start on `node` after `since`, from the most detailed log."""
-    worked = later(_starts(IncidentKey(incident), resource, node), since)
-    return _best_file(later(worked, worked[-1].time_us)) if worked else None
-
-
-@lru_cache(maxsize=256)
-def _starts(key: IncidentKey, resource: str, node: str | None) -> list[Event]:
-    """Return the successful starts on `node`, or if that is None, on any node, in order of time."""
-    return [
-        event
-        for event in results_of(key.incident, resource)
-        if event.operation == "start"
-        and event.rc == OcfRc.OK
-        and node in (None, event.node)
-        and event.time_us is not None
-    ]
-
-
-def _best_file(events: Iterable[Event]) -> Event | None:
-    return min(events, key=lambda event: file_rank(event.file), default=None)
-
-
-def _started(incident: Incident, resource: str, since: int | None, node: str | None) -> Event | None:
-    """Return the first successful start after `since` on `node`, or on any node, from the most detailed log."""
-    worked = iter(later(_starts(IncidentKey(incident), resource, node), since))
-    first = next(worked, None)
-    if first is None:
-        return None
-    end = (first.time_us or 0) + SECOND
-    same = takewhile(lambda event: (event.time_us or 0) <= end, worked)
-    return _best_file((first, *same))
 
 
 def _add_dependents(incident: Incident, failures: list[Failure], aftermath: Aftermath) -> None:

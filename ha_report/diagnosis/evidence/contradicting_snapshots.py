@@ -14,17 +14,18 @@ from ha_report.diagnosis.advice import COROSYNC_FILES, LINKS, copy_corosync_file
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.inactive_cluster import needs_quorum
 from ha_report.diagnosis.evidence.start_refused import named
+from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.event_lookups import IncidentKey, events_of, quotes
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
 from ha_report.incident.membership_views import separate_memberships
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.node_network import Ip, ip_of
 from ha_report.incident.node_views import View, last_views
 from ha_report.incident.partitions import partitions, stops_without_quorum
 from ha_report.incident.phrases import clock, listed
-from ha_report.incident.placement import multi_node_resources, serves, stopped_everywhere
 from ha_report.incident.resource_names import base_name
-from ha_report.incident.whereabouts import is_down_now
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 

@@ -11,13 +11,21 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.evidence.ended_units import ends_of_units
 from ha_report.diagnosis.evidence.pasted_lines import is_excerpt, pasted_lines
-from ha_report.incident.event_lookups import END_OF_TIME, LONGEST, IncidentKey, between, events_of, file_rank
+from ha_report.incident.event_lookups import (
+    END_OF_TIME,
+    LONGEST,
+    IncidentKey,
+    between,
+    events_of,
+    file_rank,
+    written_by,
+)
 from ha_report.incident.lost_nodes import departures
 from ha_report.incident.members_left import label_of, node_names
 from ha_report.incident.model import Event
 from ha_report.incident.phrases import without_loose_end
 from ha_report.knowledge.base import cached_by_site, daemon_symptoms, site
-from ha_report.knowledge.model import Symptom
+from ha_report.knowledge.model import DAEMON_DOWN, Symptom
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -30,6 +38,7 @@ _STATEMENTS = ("unexplained", "daemon-warning")
 _TOGETHER = 600 * SECOND  # between the reports of a cause and its consequences
 _EXPECTED = 120 * SECOND  # after a start or stop, until the nodes of a healthy cluster have noticed it
 _JOINED = 300 * SECOND  # a cluster that started is in a membership within this time
+_AT_ONCE = 30 * SECOND
 _NO_DIGITS = str.maketrans("", "", "0123456789")
 _SERVANT = re.compile(r"\s*(/\S+?):\s")
 _CHATTER = re.compile(r"\b(?:info|debug|trace)\b")
@@ -162,7 +171,7 @@ def _is_usual(incident: Incident, problem: DaemonProblem) -> bool:
     symptom = problem.symptom
     near = events_of(incident, *symptom.expected_near) if symptom.expected_near else []
     left = [event for event in problem.events if not _is_near(near, event)]
-    if len(left) < symptom.least:
+    if len(left) < symptom.least or (symptom.down == DAEMON_DOWN and _went_on(incident, problem.events[-1])):
         return True
     return symptom.departure and any(
         abs(departure.time_us - event.time_us) <= _EXPECTED
@@ -170,6 +179,16 @@ def _is_usual(incident: Incident, problem: DaemonProblem) -> bool:
         for event in problem.events
         if event.time_us is not None
     )
+
+
+def _went_on(incident: Incident, report: Event) -> bool:
+    """Say whether the process that reported its own end joined the cluster at once, and stayed."""
+    if report.time_us is None or report.pid is None:
+        return False
+    kinds = ("membership", "dc-set", "stack-stopped")
+    soon = between(written_by(incident, report.writer or "", kinds), report.time_us, report.time_us + _AT_ONCE)
+    later = [event for event in soon if event.file == report.file and event.line > report.line]
+    return any(event.pid == report.pid for event in later) and all(event.kind != "stack-stopped" for event in later)
 
 
 def _is_near(events: list[Event], event: Event) -> bool:

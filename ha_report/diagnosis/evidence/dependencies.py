@@ -14,9 +14,8 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.incident.configuration_lookups import configurations, parents_of, resource_of
 from ha_report.incident.event_lookups import IncidentKey
 from ha_report.incident.failures import failures
-from ha_report.incident.placement import stopped_everywhere
+from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
 from ha_report.incident.resource_names import base_name
-from ha_report.incident.whereabouts import is_down_now
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

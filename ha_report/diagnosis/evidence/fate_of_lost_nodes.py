@@ -6,8 +6,9 @@ from typing import TYPE_CHECKING
 
 from ha_report.incident.configuration_lookups import properties_of
 from ha_report.incident.fence_devices import fencing_is_off
+from ha_report.incident.history.gaps import downtime
+from ha_report.incident.history.stays import placement
 from ha_report.incident.phrases import clock, listed
-from ha_report.incident.placement import downtime, placement
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 

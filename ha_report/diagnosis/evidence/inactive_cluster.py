@@ -13,16 +13,22 @@ from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.start_refused import RULE, line_of, named, not_started, stop_of_all
 from ha_report.diagnosis.evidence.waiting_for_members import nodes_that_wait, start_others, waits_for_members
 from ha_report.incident.configuration import StackFacts
-from ha_report.incident.configuration_lookups import known_nodes, properties_of, property_source
+from ha_report.incident.configuration_lookups import known_nodes, properties_of, property_source, serves
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.failures import failures
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.last_state import (
+    absence_of,
+    has_stopped_cluster,
+    is_down_now,
+    is_node_up,
+    stopped_everywhere,
+)
+from ha_report.incident.history.model import Membership, NodePeriod
 from ha_report.incident.model import CLUSTER_STOPPED, Event, Evidence, Source
 from ha_report.incident.node_views import last_views
 from ha_report.incident.partitions import partitions
 from ha_report.incident.phrases import clock, listed
-from ha_report.incident.placement import serves, stopped_everywhere
-from ha_report.incident.whereabouts import end_of_cluster, is_down_now, is_node_up
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -33,12 +39,12 @@ if TYPE_CHECKING:
 def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:
     """Yield that the cluster is stopped on all nodes, if the files of each node prove it."""
     nodes = known_nodes(incident)
-    ends = {node: end for node in nodes if (end := end_of_cluster(incident, node)) is not None}
+    ends = {node: away[0] for node in nodes if (away := absence_of(incident, node)) and _has_stopped(incident, away)}
     if len(nodes) < 2 or len(ends) < len(nodes) or any(view.is_of_member for view in last_views(incident)):  # noqa: PLR2004 - of one node's log nothing follows for the cluster
         return
-    times = [end.time_us for end in ends.values() if isinstance(end, Event) and end.time_us is not None]
+    times = [end.begin_us for end in ends.values() if end.is_exact and end.begin_us is not None]
     where = [
-        Phrase("{node} since {time}", node=node, time=clock(end.time_us)) if isinstance(end, Event) else node
+        Phrase("{node} since {time}", node=node, time=clock(end.begin_us)) if end.is_exact else node
         for node, end in ends.items()
     ]
     down = [name for name in stopped_everywhere(incident) if serves(incident, name)]
@@ -51,10 +57,15 @@ def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:
         + (Phrase(" Down since then: {resources}.", resources=named(down)) if down else ""),
         resource=down[0] if down else None,
         time=utc(max(times, default=None)),
-        evidence=quotes(incident, ends.values()),
+        evidence=quotes(incident, (end.source for end in ends.values())),
         remedy=(Phrase("Start the cluster on each node:"), start_cluster(incident)),
         verify=(watch(incident),),
     )
+
+
+def _has_stopped(incident: Incident, absence: list[NodePeriod]) -> bool:
+    """Say whether a node's cluster was shut down, or a collector found it stopped."""
+    return absence[-1].state == Membership.SHUT_DOWN or has_stopped_cluster(incident, absence[-1].node)
 
 
 def not_running(incident: Incident) -> Iterator[Finding]:

@@ -8,6 +8,7 @@ from ha_report.diagnosis.advice import has_pacemaker, is_1_0, networking, show_l
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
 from ha_report.diagnosis.evidence.ipaddr2_starts import ADDRESS_AGENTS
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
+from ha_report.incident.history.stays import doubles_during
 from ha_report.incident.phrases import clock, listed
 from ha_report.translation import Phrase
 
@@ -49,7 +50,7 @@ def _choose_side(incident: Incident, partition: Partition, names: list[str]) -> 
         " clients use, unless the other has newer data.",
         names=listed(names) if names else Phrase("the same resources"),
     )
-    for _, later in partition.double_stays:
+    for _, later in doubles_during(incident, partition):
         if agent_type(agent_of(incident, later.resource)) in ADDRESS_AGENTS:
             # A start announces the address to the network: run_arp_sender in heartbeat/IPaddr2 of resource-agents.
             yield Phrase(

@@ -11,12 +11,12 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import look_closer, watch
 from ha_report.diagnosis.evidence.bans import bans_of, left_behind, lift_bans
 from ha_report.diagnosis.evidence.start_refused import RULE, line_of
+from ha_report.incident.configuration_lookups import states_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.failures import failures
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import PROMOTED
 from ha_report.incident.phrases import listed
-from ha_report.incident.placement import instances_of
 from ha_report.incident.resource_names import base_name
 from ha_report.translation import Phrase
 
@@ -31,7 +31,7 @@ def missing_replicas(incident: Incident) -> Iterator[Finding]:
     up = _nodes_up(incident)
     promoted = {base_name(state.id): state for state in incident.resources if state.role in PROMOTED and state.node}
     for name, instance in promoted.items():
-        others = [state for state in instances_of(incident, name) if state.node != instance.node]
+        others = [state for state in states_of(incident, name) if state.node != instance.node]
         stopped = [state.node for state in others if state.role == "Stopped" and state.node in up]
         if name in failed or not stopped or any(state.runs for state in others):
             continue

@@ -22,11 +22,11 @@ from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.fence_devices import failed_devices, waiting_resources
 from ha_report.incident.fencing import fencings
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.lost_nodes import departures
 from ha_report.incident.members_left import other_names
 from ha_report.incident.model import Event, Evidence, NodeState, Snapshot, Source
 from ha_report.incident.phrases import clock, listed
-from ha_report.incident.whereabouts import is_node_up
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

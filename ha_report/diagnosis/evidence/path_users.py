@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 
 from ha_report.incident.configuration import MachineFacts, OpenFile
 from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.membership_views import is_of_node
 from ha_report.incident.phrases import listed
-from ha_report.incident.whereabouts import whereabouts
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.configuration_lookups import agent_type, configurations, parents_of
-from ha_report.incident.whereabouts import is_node_up
+from ha_report.incident.history.last_state import is_node_up
 
 if TYPE_CHECKING:
     from ha_report.incident.configuration import Constraint

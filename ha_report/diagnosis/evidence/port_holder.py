@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from ha_report.incident.configuration import MachineFacts
-from ha_report.incident.whereabouts import whereabouts
+from ha_report.incident.history.last_state import whereabouts
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import keep_newest_data
+from ha_report.incident.configuration_lookups import states_of
 from ha_report.incident.event_lookups import results_of
 from ha_report.incident.model import PROMOTED, UNPROMOTED, OcfRc
 from ha_report.incident.phrases import listed
-from ha_report.incident.placement import instances_of
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -22,7 +22,7 @@ _POSTGRESQL = ("pgsql", "pgsqlms")
 
 def who_is_promoted(incident: Incident, failure: Failure) -> str | None:
     """Return the sentence on the promoted instance at the end of the files; None if the resource has no such role."""
-    shown = [instance for instance in instances_of(incident, failure.resource) if instance.node]
+    shown = [instance for instance in states_of(incident, failure.resource) if instance.node]
     promoted = [instance for instance in shown if instance.role in PROMOTED]
     healthy = [instance.node or "" for instance in promoted if not instance.failed]
     replicas = [instance.node or "" for instance in shown if instance.role in UNPROMOTED and not instance.failed]
@@ -53,7 +53,7 @@ def _was_promoted(incident: Incident, failure: Failure) -> bool:
     """Say whether the failed instance was the promoted one: by its answer, the status, or its last promotion."""
     if failure.rc in (OcfRc.RUNNING_PROMOTED, OcfRc.FAILED_PROMOTED):
         return True
-    shown = instances_of(incident, failure.resource)
+    shown = states_of(incident, failure.resource)
     if any(instance.role in PROMOTED and instance.failed and instance.node == failure.node for instance in shown):
         return True
     changes = [

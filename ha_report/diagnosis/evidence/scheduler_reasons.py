@@ -12,9 +12,8 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.diagnosis.evidence.start_refused import not_started
 from ha_report.diagnosis.placement_remedies import is_after_failure, remedies
 from ha_report.incident.event_lookups import IncidentKey, quotes
+from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
 from ha_report.incident.model import Source
-from ha_report.incident.placement import stopped_everywhere
-from ha_report.incident.whereabouts import is_down_now
 from ha_report.placement.moments import latest
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.reason import Reason, Verdict

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.incident.configuration_lookups import failure_timeout_of, parents_of, properties_of
 from ha_report.incident.failures import failures
-from ha_report.incident.whereabouts import is_node_up, whereabouts
+from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

@@ -17,9 +17,9 @@ from ha_report.incident.configuration_lookups import properties_of, property_sou
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.failures import failures
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.gaps import downtime
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.phrases import clock, listed
-from ha_report.incident.placement import downtime
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

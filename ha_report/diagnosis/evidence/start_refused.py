@@ -8,9 +8,9 @@ from ha_report.diagnosis.advice import watch
 from ha_report.incident.configuration_lookups import properties_of, property_source
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.gaps import downtime
 from ha_report.incident.model import Evidence, NodeState, Source
 from ha_report.incident.phrases import listed
-from ha_report.incident.placement import downtime
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

@@ -25,10 +25,10 @@ from ha_report.incident.configuration_lookups import (
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.failures import failures
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.last_state import is_down_now
 from ha_report.incident.model import PROMOTED, UNPROMOTED, Event, ResourceState, Source
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
-from ha_report.incident.whereabouts import is_down_now
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

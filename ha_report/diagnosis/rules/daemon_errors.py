@@ -21,6 +21,7 @@ from ha_report.diagnosis.symptom_match import sentence
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.failures import failures
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
 from ha_report.incident.model import Event
 from ha_report.incident.partitions import partitions
 from ha_report.incident.phrases import clock
@@ -41,9 +42,21 @@ def daemon_error(incident: Incident) -> Iterator[Finding]:
 
     The daemon's error message is enough: no operation needs to have failed.
     """
+    set_up_us = end_of_set_up(incident)
     for problem in daemon_problems(incident):
         if not _is_explained(incident, problem.names.get("resource")):
-            yield _finding(incident, problem)
+            finding = _finding(incident, problem)
+            is_past = problem.symptom.down != FAULT and is_of_set_up(problem.last_us, set_up_us)
+            yield _of_set_up(finding, set_up_us) if is_past else finding
+
+
+def _of_set_up(finding: Finding, end_us: int | None) -> Finding:
+    """Return a finding as a notice: the set-up during which it happened is finished."""
+    over = Phrase("That was while the cluster was set up. Its first service started at {time}.", time=clock(end_us))
+    title = Phrase("During the set-up: {title}", title=finding.title)
+    return finding._replace(
+        severity="notice", title=title, cause=Phrase.joined([finding.cause, over]), remedy=(), verify=()
+    )
 
 
 def _is_explained(incident: Incident, resource: str | None) -> bool:

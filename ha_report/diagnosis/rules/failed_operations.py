@@ -231,8 +231,8 @@ def _possibly_running(failure: Failure) -> Iterator[Phrase]:
 
 def _answered(failure: Failure, reason: str | None) -> Phrase:
     """Return the sentence on the agent's return code and reason."""
-    if reason and failure.is_reported_only:
-        return Phrase("The agent reports: {said}. No line in these files shows how the operation ended.", said=reason)
+    if reason and failure.rc is None and failure.first.rc_text is None and failure.first.status is None:
+        return Phrase("The agent reports: {said}.", said=reason)
     if reason:
         return Phrase("The agent returned {answer} with the message: {said}.", answer=answer_text(failure), said=reason)
     return Phrase("The agent returned {answer} without a reason.", answer=answer_text(failure))

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, look_closer, watch
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, related_failures, where
+from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.fenced_for_failure import Outcome, fenced_for
 from ha_report.diagnosis.rule import Rule
@@ -54,7 +54,7 @@ def _is_blocked(incident: Incident, failure: Failure) -> bool:
         base_name(instance.id) in names and (instance.blocked or (instance.failed and instance.managed is False))
         for instance in incident.resources
     )
-    return shown or fencing_is_off(incident)
+    return shown or (failure.has_result and fencing_is_off(incident))
 
 
 def stop_failed(incident: Incident) -> Iterator[Finding]:
@@ -81,12 +81,7 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
         else "certain"
         if first.rc in _REFUSES_CONFIGURATION
         else OPEN_CAUSE,
-        title=Phrase(
-            "{resource} could not stop{where}: {reason}",
-            resource=first.resource,
-            where=where(failures),
-            reason=reason or Phrase("its agent returned {answer}", answer=answer_text(first)),
-        ),
+        title=failure_title(failures, reason or Phrase("its agent returned {answer}", answer=answer_text(first))),
         cause=after.sentence if after else Phrase("The agent returned {answer}.", answer=answer_text(first)),
         outcome=(after.sentence,) if after else (),
         sources=after.sources if after else (),

@@ -32,9 +32,11 @@ from ha_report.incident.failures import failures
 from ha_report.incident.fence_devices import fence_devices, fences_by_watchdog, fencing_is_off, waiting_resources
 from ha_report.incident.fencing import Fencing, fencings
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.lost_nodes import Departure, departures
 from ha_report.incident.model import Event, Evidence
 from ha_report.incident.phrases import clock, listed
+from ha_report.incident.resource_names import base_name
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -62,8 +64,9 @@ def fencing_unconfigured(incident: Incident) -> Iterator[Finding]:
     for node in waiting:
         yield _cannot_fence(incident, node, refused.get(node), proof)
     if not waiting and proof is not None and not _has_started_any(incident):
-        stopped = [instance.id for instance in incident.resources if instance.role == "Stopped"]
-        is_waiting = len(stopped) == len(incident.resources) and not any(
+        tried = {failure.resource for failure in failures(incident) if not failure.is_probe}
+        stopped = [name for name in stopped_everywhere(incident) if name not in tried]
+        is_waiting = set(stopped) == {base_name(instance.id) for instance in incident.resources} and not any(
             stopped_by_hand(incident, resource) for resource in stopped
         )
         if stopped and is_waiting:

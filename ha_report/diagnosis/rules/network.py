@@ -29,15 +29,16 @@ from ha_report.diagnosis.evidence.start_refused import line_of
 from ha_report.diagnosis.evidence.watched_interfaces import watched_interfaces
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.split_brain import is_split, links_lost, paused, stood_still
-from ha_report.incident.configuration_lookups import property_source
+from ha_report.incident.configuration_lookups import property_source, serves
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
 from ha_report.incident.fencing import Fencing, fencings
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.gaps import downtime
+from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.lost_nodes import Departure, departures
 from ha_report.incident.model import Event, Source
 from ha_report.incident.partitions import Partition, partitions
 from ha_report.incident.phrases import clock, listed
-from ha_report.incident.placement import downtime, serves, stopped_everywhere
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 

@@ -24,6 +24,7 @@ from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.contradicting_snapshots import separated_nodes
 from ha_report.diagnosis.evidence.fate_of_lost_nodes import how_it_was_fenced, moves_from
+from ha_report.diagnosis.evidence.fenced_for_failure import fenced_for
 from ha_report.diagnosis.evidence.kernel_and_service_logs import system_lines
 from ha_report.diagnosis.evidence.lonely_nodes import cut_off, lonely_nodes
 from ha_report.diagnosis.evidence.network_cards import card_fault
@@ -38,13 +39,16 @@ from ha_report.incident.failures import failures, result_lines
 from ha_report.incident.fence_devices import fencing_is_off
 from ha_report.incident.fencing import Fencing, fencings
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.gaps import downtime
+from ha_report.incident.history.last_state import is_node_up
+from ha_report.incident.history.model import Membership
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.stays import placement
 from ha_report.incident.lost_nodes import UNKNOWN_FAULT, Departure, departures
 from ha_report.incident.members_left import name_of
 from ha_report.incident.model import Event, Source
 from ha_report.incident.partitions import seen_only_by_cut_off
 from ha_report.incident.phrases import clock, listed
-from ha_report.incident.placement import downtime, placement
-from ha_report.incident.whereabouts import is_node_up
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
@@ -208,11 +212,12 @@ def _lost_quorum(incident: Incident, departure: Departure) -> Event | None:
 
 
 def _had_failure(incident: Incident, departure: Departure) -> bool:
-    """Say whether an operation failed on the node just before, so that the fencing is part of that finding."""
+    """Say whether the node was fenced for an operation that failed on it, so that the fencing is part of that finding."""
     return any(
         failure.node == departure.node
         and failure.time_us is not None
         and departure.time_us - _SOON <= failure.time_us <= departure.time_us
+        and fenced_for(incident, failure) is not None
         for failure in failures(incident)
     )
 
@@ -308,6 +313,16 @@ def node_shutdown(incident: Incident) -> Iterator[Finding]:
             yield _shut(incident, departure)
 
 
+def _time_of_shutdown(incident: Incident, departure: Departure) -> int | None:
+    """Return when the history has a node shut down: its own log can show that before the others notice."""
+    before = [
+        period
+        for period in history_of(incident).nodes.get(departure.node, ())
+        if (period.begin_us or 0) <= departure.time_us
+    ]
+    return before[-1].begin_us if before and before[-1].state == Membership.SHUT_DOWN else departure.time_us
+
+
 def _shut(incident: Incident, departure: Departure) -> Finding:
     events = [event for event in departure.proof if event.kind in ("stack-stopping", "stack-stopped")]
     back = Phrase(" It was back at {time}.", time=clock(departure.back_us)) if departure.back_us is not None else ""
@@ -333,7 +348,7 @@ def _shut(incident: Incident, departure: Departure) -> Finding:
         title=Phrase(
             "{node} was shut down cleanly at {time}",
             node=departure.node,
-            time=clock((departure.proof or departure.reports)[0].time_us),
+            time=clock(_time_of_shutdown(incident, departure)),
         ),
         cause=Phrase(
             "An administrator, or the system's shutdown, stopped {program} on it.{went}{back}",

@@ -42,14 +42,13 @@ from ha_report.diagnosis.evidence.stopped_by_hand import ByHand, stopped_by_hand
 from ha_report.diagnosis.evidence.tickets_and_promotion import waiting
 from ha_report.diagnosis.evidence.unmanaged_running import unmanaged_running
 from ha_report.diagnosis.rule import Rule
-from ha_report.incident.configuration_lookups import configurations, parents_of
+from ha_report.incident.configuration_lookups import configurations, parents_of, serves
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.failures import failures
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.last_state import is_down_now, is_node_up, stopped_everywhere
 from ha_report.incident.phrases import listed
-from ha_report.incident.placement import serves, stopped_everywhere
 from ha_report.incident.resource_names import base_name
-from ha_report.incident.whereabouts import is_down_now, is_node_up
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

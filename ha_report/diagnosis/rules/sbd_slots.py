@@ -15,7 +15,7 @@ from ha_report.incident.configuration import MachineFacts, SbdSetting, SbdSlot
 from ha_report.incident.configuration_lookups import sbd_settings
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
-from ha_report.incident.whereabouts import is_node_up
+from ha_report.incident.history.last_state import is_node_up
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

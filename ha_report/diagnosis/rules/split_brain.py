@@ -20,6 +20,7 @@ from ha_report.incident.event_lookups import between, distinct_events, events_of
 from ha_report.incident.fence_devices import fencing_is_off
 from ha_report.incident.fencing import fencings
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.stays import doubles_during
 from ha_report.incident.model import Event, Source
 from ha_report.incident.partitions import Partition, partitions, stops_without_quorum
 from ha_report.incident.phrases import clock, listed
@@ -34,7 +35,7 @@ _NEAR = 20 * SECOND
 
 def is_split(incident: Incident, partition: Partition) -> bool:
     """Say whether both parts kept running resources: something ran twice, or neither quorum nor fencing stopped a part."""
-    if partition.double_stays or partition.active_twice_events:
+    if doubles_during(incident, partition) or partition.active_twice_events:
         return not (partition.without_quorum and stops_without_quorum(incident))
     fenced = {fencing.node for fencing in fencings(incident) if fencing.done and fencing.begin_us >= partition.begin_us}
     return (
@@ -60,18 +61,18 @@ def _double_resources(incident: Incident, partition: Partition) -> tuple[list[st
     None: something still runs twice at the end of the files.
     """
     names = sorted(
-        dict.fromkeys(pair[0].resource for pair in partition.double_stays),
+        dict.fromkeys(pair[0].resource for pair in doubles_during(incident, partition)),
         key=lambda name: (agent_type(agent_of(incident, name)) not in ADDRESS_AGENTS, name),
     )
     ends = [
         [end for stay in pair if (end := stay.end_us or partition.end_us) is not None]
-        for pair in partition.double_stays
+        for pair in doubles_during(incident, partition)
     ]
     if any(not known for known in ends):
         return names, None
     spans = [
         min(known) - max(stay.begin_us for stay in pair)
-        for known, pair in zip(ends, partition.double_stays, strict=True)
+        for known, pair in zip(ends, doubles_during(incident, partition), strict=True)
         if known
     ]
     return names, max([0, *spans]) / SECOND
@@ -104,7 +105,7 @@ def _split(incident: Incident, partition: Partition) -> Finding:
     return Finding(
         rule="split-brain",
         severity="warning" if partition.end_us is not None and any(stopped_on_all_nodes(incident)) else "error",
-        confidence="certain" if partition.double_stays or partition.active_twice_events else "likely",
+        confidence="certain" if doubles_during(incident, partition) or partition.active_twice_events else "likely",
         title=_split_title(partition, names, seconds),
         cause=Phrase.joined(_split_cause(incident, partition)),
         resource=names[0] if names else None,
@@ -139,7 +140,7 @@ def _split_cause(incident: Incident, partition: Partition) -> Iterator[str]:
         yield Phrase("Fencing is off, so neither part made sure that the other was down.")
     if not stops_without_quorum(incident):
         yield Phrase("Because of no-quorum-policy=ignore, each partition kept running resources without quorum.")
-    if partition.end_us is not None and partition.double_stays:
+    if partition.end_us is not None and doubles_during(incident, partition):
         yield Phrase(
             "When the nodes were connected again, resources that ran twice were stopped and started on one node."
         )
@@ -178,7 +179,7 @@ def _split_sources(incident: Incident, partition: Partition) -> Iterator[Source 
     )[:2]
     yield from paused(incident, partition)[:1]
     yield from partition.active_twice_events[:2]
-    yield from [stay.source for pair in partition.double_stays[:1] for stay in pair]
+    yield from [stay.source for pair in doubles_during(incident, partition)[:1] for stay in pair]
     yield property_source(incident, "fencing-enabled", "stonith-enabled")
     yield property_source(incident, "no-quorum-policy")
 

@@ -55,6 +55,8 @@ def _why(incident: Incident, group: list[Failure]) -> Conclusion:
         else Phrase("it was not running right after its start")
         if first.operation == "start" and first.rc == OcfRc.NOT_RUNNING
         else Phrase("its agent returned {answer}", answer=answer_text(first))
+        if first.has_result
+        else Phrase("its result is not known")
     )
     clue = None if reason else next((clue for failure in group if (clue := clearest_line(incident, failure))), None)
     return Conclusion(

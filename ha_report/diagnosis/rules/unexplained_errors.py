@@ -21,6 +21,7 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.incident.event_lookups import LONGEST, quotes
 from ha_report.incident.failures import agent_message, failures, lines_of_agent
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
 from ha_report.incident.message_clarity import clarity, crashed_script, without_traceback
 from ha_report.incident.model import Event, Source
 from ha_report.incident.phrases import clean, clock, listed
@@ -132,8 +133,10 @@ def _errors(incident: Incident) -> list[Event]:
 
 def _complaints(incident: Incident, explained: set[str]) -> list[Complaint]:
     groups: dict[tuple[str, str | None, str], list[Event]] = defaultdict(list)
+    set_up_us = end_of_set_up(incident)
     for event in _errors(incident):
-        if not _is_harmless(event) and (shape := _shape(event)) not in explained:
+        is_past = is_of_set_up(event.time_us, set_up_us)
+        if not (is_past or _is_harmless(event)) and (shape := _shape(event)) not in explained:
             groups[event.resource or event.program or crashed_script(event.text) or "", event.writer, shape].append(
                 event
             )

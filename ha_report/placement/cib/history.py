@@ -255,7 +255,7 @@ def _apply_failure(
     if effect == OnFail.FENCE_NODE:
         fence(node, "failed-there")
     elif effect == OnFail.STANDBY_NODE:
-        node.standby = True
+        node.standby = node.standby_on_fail = True
         resource.bans.append(Ban(node, "standby-after-failure", line))
     elif effect == OnFail.BLOCK:
         resource.managed, resource.blocked = False, True

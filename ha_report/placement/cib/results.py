@@ -21,6 +21,7 @@ from ha_report.placement.model import Ban, Moment, Node, Place, Resource, Role
 PENDING, DONE, CANCELLED, TIMEOUT, NOT_SUPPORTED, ERROR, HARD, FATAL, NOT_INSTALLED = range(-1, 8)
 _NO_DEVICE, _NO_SECRETS = 10, 11
 _OK, _INVALID, _UNIMPLEMENTED, _NO_PRIVILEGE, _MISSING, _NOT_CONFIGURED, _NOT_RUNNING = 0, 2, 3, 4, 5, 6, 7
+_ERROR = 1
 _PROMOTED, _FAILED_PROMOTED, _DEGRADED, _DEGRADED_PROMOTED = 8, 9, 190, 191
 _TASKS = ("monitor", "start", "stop", "promote", "demote", "migrate_to", "migrate_from", "asyncmon")
 
@@ -79,6 +80,8 @@ def _result(resource: Resource, node: Node, entry: Element) -> Result | None:
     """Return a result as recorded; None for an operation that says nothing about where the resource runs."""
     task = entry.attrib.get("operation")
     status, rc = whole_number(entry.attrib.get("op-status")), whole_number(entry.attrib.get("rc-code"))
+    if status == TIMEOUT and rc is not None and rc < 0:
+        rc = _ERROR  # Pacemaker 1.0 records a timeout with -2
     if task not in _TASKS or status is None or rc is None or status == CANCELLED or rc < 0:
         return None
     return Result(resource, node, entry, task, interval_of(entry), status, rc, expected_rc(entry))

@@ -94,10 +94,6 @@ def test_the_cluster_is_told_by_the_root_and_the_properties():
     assert cluster.versions == {"pacemaker": "2.1.5-a3f44794f94"}
 
 
-def test_the_bootstrap_options_beat_other_properties():
-    assert snapshot(document()).properties["stonith-enabled"] == "false"
-
-
 def test_resources_have_agents_and_what_holds_them():
     found = snapshot(document())
     assert found.agents == {
@@ -114,13 +110,8 @@ def test_resources_have_agents_and_what_holds_them():
     assert [state.id for state in found.resources if state.managed is False] == ["r_ip"]
 
 
-def test_parameters_are_the_resources_own_then_its_templates_then_its_groups():
-    parameters = snapshot(document()).parameters["r_ip"]
-    assert parameters == {"ip": "192.168.200.200", "nic": "eth1", "cidr_netmask": "24", "iflabel": "svc"}
-
-
-def test_a_resource_that_only_the_history_knows_is_an_orphan():
-    found = snapshot(document(resource='id="r_gone:1" class="ocf" provider="pacemaker" type="Dummy"'))
+def test_a_resource_that_runs_and_is_not_configured_is_an_orphan():
+    found = snapshot(document(entry(rc_code=0), resource='id="r_gone:1" class="ocf" provider="pacemaker" type="Dummy"'))
     assert [(state.id, state.agent) for state in found.resources if state.orphaned] == [
         ("r_gone:1", "ocf:pacemaker:Dummy")
     ]
@@ -224,7 +215,7 @@ PROBE = {"operation_key": "r_ip_monitor_0", "operation": "monitor", "expected": 
         (MONITOR | {"rc_code": 1, "op_status": 4}, "Error"),
         (MONITOR | {"rc_code": 0, "expected": 8}, "complete"),
         (MONITOR | {"rc_code": 14}, "complete"),  # a fencing device of 1.0: "status: unknown"
-        (PROBE | {"rc_code": 5, "op_status": 7}, "Not installed"),
+        ({"rc_code": 5, "op_status": 7}, "Not installed"),
         (PROBE | {"rc_code": 1}, "complete"),
         ({"rc_code": -2, "op_status": 2}, "Timed Out"),
         (
@@ -244,6 +235,8 @@ def test_results_that_the_cluster_counts_as_failures(changes, status):
         PROBE | {"rc_code": 7},
         PROBE | {"rc_code": 0},
         PROBE | {"rc_code": 8},
+        PROBE | {"rc_code": 5, "op_status": 7},  # Pacemaker takes these for stopped
+        PROBE | {"rc_code": 2},
         PROBE | {"rc_code": 7, "op_status": 4},  # old executors called this an error
         MONITOR | {"rc_code": 8, "expected": 8},
         MONITOR | {"rc_code": 8, "expected": None},
@@ -283,7 +276,9 @@ HEARTBEAT_2 = """<cib have_quorum="true" dc_uuid="u2" crm_feature_set="2.0">
 def test_heartbeat_2_wrote_underscores_and_an_element_more_and_is_no_pacemaker():
     found = snapshot(HEARTBEAT_2)
     assert (found.cluster.dc, found.cluster.quorum, list(found.cluster.versions)) == ("node2", True, ["heartbeat"])
-    assert found.parameters == {"drbd": {"drbd_resource": "r0"}}
+    assert [(state.id, state.node, state.failed) for state in found.resources if state.runs] == [
+        ("drbd", "node1", True)
+    ]
     [record] = found.operations
     assert (record.resource, record.call, record.rc, record.status) == ("drbd:0", 7, -2, "Timed Out")
 

@@ -1,0 +1,70 @@
+"""Gives each node and each resource one name, where files of one incident have several for it."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.incident.configuration import Configuration
+from ha_report.incident.configuration_lookups import CLONES, primitives_in, resource_of
+from ha_report.incident.model import ResourceState, Snapshot
+from ha_report.incident.resource_names import base_name
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from ha_report.incident.incident import Incident, Readings
+
+_ADDRESS = re.compile(r"[\d.:]+")
+
+
+def aliases_among(hosts: Iterable[str], nodes: Iterable[str]) -> dict[str, str]:
+    """Return the node that each of `hosts` stands for, if it is a short or long name of exactly one, in any case."""
+    by_label: dict[str, set[str]] = defaultdict(set)
+    for node in nodes:
+        by_label[_first_label(node)].add(node)
+    same = {host: by_label.get(_first_label(host), set()) for host in hosts}
+    return {host: min(names) for host, names in same.items() if len(names) == 1 and host not in names}
+
+
+def _first_label(name: str) -> str:
+    return name if _ADDRESS.fullmatch(name) else name.partition(".")[0].lower()
+
+
+def name_nodes_alike(readings: Readings) -> None:
+    """Give the nodes in logs and folders the names that statuses and configurations have for them."""
+    nodes = {node.name for snapshot in readings.snapshots for node in snapshot.nodes}
+    nodes |= {name for file in readings.facts if isinstance(file.facts, Configuration) for name in file.facts.nodes}
+    if not nodes:
+        return
+    hosts = {event.writer for event in readings.events} | {event.node for event in readings.events}
+    names = aliases_among(filter(None, hosts | {file.node for file in readings.inputs}), nodes)
+    if not names:
+        return
+
+    def named(host: str | None) -> str | None:
+        return names.get(host or "", host)
+
+    readings.events = [event._replace(writer=named(event.writer), node=named(event.node)) for event in readings.events]
+    readings.records = [record._replace(node=named(record.node)) for record in readings.records]
+    readings.facts = [file._replace(node=named(file.node)) for file in readings.facts]
+    for file in readings.inputs:
+        file.node = named(file.node)
+
+
+def name_clone_members(incident: Incident) -> None:
+    """Replace the clones in statuses by what they run: crm_mon of Pacemaker 1.0 names only the clone."""
+    for snapshot in incident.snapshots:
+        if snapshot.format == "crm_mon-text":
+            snapshot.resources = [row for state in snapshot.resources for row in _members(incident, snapshot, state)]
+
+
+def _members(incident: Incident, snapshot: Snapshot, state: ResourceState) -> Iterator[ResourceState]:
+    names: Iterable[str] = ()
+    if state.agent is None and (configured := resource_of(incident, state.id)) is None:
+        names = dict.fromkeys(base_name(other.id) for other in snapshot.resources if other.parent == state.id)
+    elif state.agent is None and configured is not None and configured.kind in (*CLONES, "group"):
+        names = primitives_in(incident, configured.id)
+    yield from [state._replace(id=name, parent=state.parent or state.id) for name in names] or [state]

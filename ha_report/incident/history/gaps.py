@@ -1,0 +1,193 @@
+"""When each resource ran nowhere, why, and whether that was meant."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from datetime import datetime
+from functools import lru_cache
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.configuration_lookups import serves
+from ha_report.incident.event_lookups import END_OF_TIME, IncidentKey, between, events_of
+from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.history.intentions import REMOVED
+from ha_report.incident.history.last_state import cluster_nodes, is_down_now
+from ha_report.incident.history.model import AWAY, Cause, Period, Span, State
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.stays import Stay, stays_of
+from ha_report.incident.model import Source
+from ha_report.incident.resource_names import base_name
+from ha_report.times import SECOND, utc
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+DOWN, UNSURE = "down", "unsure"
+_NO_ROUND_TRIP = 120 * SECOND  # too short for a resource to move to a node without a log, and back
+
+
+class Gap(NamedTuple):
+    """A time that a resource ran nowhere."""
+
+    resource: str
+    begin_us: int
+    end_us: int | None  # None: it is not known to run again when the files end
+    ended_by: Source | None
+    kind: str  # "down", "disabled", "removed"; "unsure": it may have run on a node whose log is missing
+    cause: Cause | None
+    ran_before: bool = True  # False: it begins with a failed start, or with a stop that is the first line about it
+
+    @property
+    def begin(self) -> datetime | None:
+        """Return when it stopped running."""
+        return utc(self.begin_us)
+
+    @property
+    def end(self) -> datetime | None:
+        """Return when it ran again; None if it did not."""
+        return utc(self.end_us)
+
+
+def downtime(incident: Incident) -> tuple[Gap, ...]:
+    """Return the times that a service was down after it had run; clones are left out, and so are stops by target-role."""
+    return _downtime(IncidentKey(incident))
+
+
+@lru_cache(maxsize=2)
+def _downtime(key: IncidentKey) -> tuple[Gap, ...]:
+    many = multi_node_resources(key.incident)
+    found = [
+        gap
+        for name, gaps in _gaps(key).items()
+        if name not in many
+        for gap in gaps
+        if gap.ran_before and (gap.kind == DOWN or (gap.kind == UNSURE and gap.end_us is None))
+    ]
+    return tuple(sorted(found, key=lambda gap: (gap.begin_us, stays_of(key.incident, gap.resource)[0].begin_us)))
+
+
+def gaps_of(incident: Incident, resource: str) -> list[Gap]:
+    """Return all times that a service ran nowhere, in order, as far as the files show when they began and ended."""
+    return _gaps(IncidentKey(incident)).get(resource, [])
+
+
+def is_history(incident: Incident, resource: str, time_us: int) -> bool:
+    """Say whether what a resource did at a time is not why it is stopped now.
+
+    It was deleted since, or it ran again and then stopped for another reason than a failure.
+    """
+    name = base_name(resource)
+    if history_of(incident).unwanted_now(name) == REMOVED:
+        return True
+    gaps, stays = gaps_of(incident, name), stays_of(incident, name)
+    is_stopped_otherwise = bool(gaps) and gaps[-1].end_us is None and gaps[-1].cause in (Cause.LOST_NODE, Cause.REQUEST)
+    return (
+        is_stopped_otherwise and bool(stays) and stays[-1].first.operation == "start" and stays[-1].begin_us > time_us
+    )
+
+
+@lru_cache(maxsize=2)
+def _gaps(key: IncidentKey) -> dict[str, list[Gap]]:
+    incident, history = key.incident, history_of(key.incident)
+    return {
+        name: [part for gap in _of_resource(incident, name) for part in _parts(gap, history.unwanted.get(name, ()))]
+        for name in history.periods
+        if serves(incident, name)
+    }
+
+
+def _of_resource(incident: Incident, name: str) -> Iterator[Gap]:
+    stays = stays_of(incident, name)
+    first = _first_sign(incident, name, stays[0].begin_us if stays else END_OF_TIME)
+    if first is not None:
+        yield from _gap(incident, first, stays[0] if stays else None, ran_before=False)
+    latest: Stay | None = None  # the stay so far that ends last
+    for stay in (*stays, None):
+        after = latest.after if latest is not None and latest.has_exact_end else None
+        if after is not None and (stay is None or stay.begin_us > (after.begin_us or 0)):
+            yield from _gap(incident, after, stay, ran_before=True)
+        if stay is not None and (latest is None or (stay.end_us or END_OF_TIME) >= (latest.end_us or END_OF_TIME)):
+            latest = stay
+
+
+def _first_sign(incident: Incident, name: str, before_us: int) -> Period | None:
+    """Return the failure or stop that shows a resource down before its first known stay: the logs may begin after its start."""
+    signs = [
+        period
+        for periods in history_of(incident).periods[name].values()
+        for period in periods
+        if period.is_exact and (period.begin_us or 0) < before_us and _is_sign(period, will_run=before_us < END_OF_TIME)
+    ]
+    return min(signs, key=lambda period: period.begin_us or 0, default=None)
+
+
+def _is_sign(period: Period, *, will_run: bool) -> bool:
+    """A resource that runs later was not yet meant to run when a probe of it failed."""
+    if period.cause == Cause.FAILURE:
+        return period.operation == "start" or not will_run
+    return period.operation == "stop" and period.state == State.STOPPED
+
+
+def _gap(incident: Incident, first: Period, stay: Stay | None, *, ran_before: bool) -> Iterator[Gap]:
+    """Yield the gap from the period `first` to `stay`, unless its end is unknown or the resource turned out to have run on."""
+    name, begin_us = first.resource, first.begin_us or 0
+    if stay is None:
+        is_down = is_down_now(incident, name)
+        if is_down is not False:
+            yield Gap(name, begin_us, None, None, DOWN if is_down else UNSURE, first.cause, ran_before)
+        return
+    has_run_on = first.state == State.POSSIBLY_RUNNING and first.end_us == stay.begin_us and stay.node == first.node
+    if stay.first.is_exact and not (has_run_on and stay.first.operation == "monitor"):
+        kind = DOWN if _is_witnessed(incident, begin_us, stay.begin_us) else UNSURE
+        yield Gap(name, begin_us, stay.begin_us, stay.source, kind, first.cause, ran_before)
+
+
+def _is_witnessed(incident: Incident, begin_us: int, end_us: int) -> bool:
+    """Say whether the logs would show a start on any node: they are those of the DC, or of all nodes that were up."""
+    if end_us - begin_us <= _NO_ROUND_TRIP:
+        return True
+    history = history_of(incident)
+    nodes = cluster_nodes(incident)
+    logged = {node for node in nodes if (history.times.covered_until(node, begin_us) or 0) >= end_us}
+    away = {node for node in nodes if _was_away(incident, node, begin_us, end_us)}
+    always_up = {node for node in logged if not _was_away(incident, node, begin_us, end_us, at_all=True)}
+    if len(logged) == len(nodes) or (always_up and logged | away >= set(nodes)):
+        return True
+    plans = events_of(incident, "transition-calculated", "action-requested")
+    before, after = (between(plans, time_us - _NO_ROUND_TRIP, time_us) for time_us in (begin_us, end_us))
+    return bool(always_up & {plan.writer for plan in before} & {plan.writer for plan in after})
+
+
+def _was_away(incident: Incident, node: str, begin_us: int, end_us: int, *, at_all: bool = False) -> bool:
+    """Say whether a node was no member for all of a time, apart from its edges; with `at_all`, for any of it."""
+    begin_us, end_us = (begin_us, end_us) if at_all else (begin_us + _NO_ROUND_TRIP // 2, end_us - _NO_ROUND_TRIP // 2)
+    during = [
+        period.state in AWAY
+        for period in history_of(incident).nodes.get(node, ())
+        if (period.begin_us or 0) <= end_us and (period.end_us or END_OF_TIME) >= begin_us
+    ]
+    return any(during) if at_all else bool(during) and all(during)
+
+
+def _parts(gap: Gap, unwanted: Sequence[Span]) -> Iterator[Gap]:
+    """Yield a gap in parts: while the resource was meant to run, and while it was disabled or removed.
+
+    The moment that it takes to start a resource that was enabled again belongs to the stop on request.
+    """
+    begin_us, end_us = gap.begin_us, gap.end_us or END_OF_TIME
+    for span in unwanted:
+        if span.end_us <= begin_us or span.begin_us >= end_us:
+            continue
+        is_its_cause = not span.is_exact and gap.cause not in (Cause.FAILURE, Cause.LOST_NODE, Cause.DEPENDENCY)
+        since_us = begin_us if is_its_cause else span.begin_us
+        if since_us >= END_OF_TIME - 1:
+            break
+        if since_us > begin_us:
+            yield gap._replace(begin_us=begin_us, end_us=since_us, ended_by=span.source)
+        is_last = span.end_us >= end_us or (gap.end_us is not None and end_us - span.end_us <= _NO_ROUND_TRIP)
+        until_us = gap.end_us if is_last else span.end_us
+        yield gap._replace(begin_us=max(since_us, begin_us), end_us=until_us, kind=span.what, cause=Cause.REQUEST)
+        if is_last:
+            return
+        begin_us, gap = span.end_us, gap._replace(cause=None)
+    yield gap._replace(begin_us=begin_us)

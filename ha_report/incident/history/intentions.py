@@ -1,0 +1,102 @@
+"""When each resource was not meant to run: target-role kept it stopped, or it was deleted."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.configuration_lookups import is_disabled, primitives_in, resource_of
+from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of
+from ha_report.incident.history.model import Observation, Span, State
+from ha_report.incident.history.statuses import Status, shown_resources, statuses
+from ha_report.incident.model import Source
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+DISABLED, REMOVED = "disabled", "removed"
+_UNDER_WAY = 600 * SECOND  # a start can end this long after the resource was disabled
+
+
+class _Change(NamedTuple):
+    time_us: int
+    resource: str
+    what: str | None  # None: it is meant to run
+    source: Source | None
+    is_start: bool = False
+    is_exact: bool = True
+
+
+def unwanted_times(incident: Incident, results: Iterable[Observation]) -> dict[str, list[Span]]:
+    """Return when each resource was disabled or removed, in order; the latest configuration decides what lasts."""
+    starts = [
+        _Change(result.time_us, result.resource, None, result.source, is_start=True)
+        for result in results
+        if result.operation == "start" and result.time_us is not None
+    ]
+    names = {result.resource for result in results if result.state != State.UNKNOWN}
+    changes = [*_logged(incident), *_shown(incident, names), *starts]
+    spans: dict[str, list[Span]] = defaultdict(list)
+    for change in sorted(changes, key=lambda change: change.time_us):
+        _apply(spans[change.resource], change)
+    for name in names | {name for status in statuses(incident) for name in shown_resources(status)}:
+        if resource_of(incident, name) is not None:
+            _apply_configuration(spans[name], is_disabled_now=is_disabled(incident, name))
+    return {name: of_resource for name, of_resource in spans.items() if of_resource}
+
+
+def _apply(spans: list[Span], change: _Change) -> None:
+    current = spans[-1] if spans and spans[-1].lasts else None
+    if current is not None:
+        if current.what == change.what or (change.is_start and change.time_us - current.begin_us < _UNDER_WAY):
+            return
+        spans[-1] = current._replace(end_us=min(change.time_us, END_OF_TIME - 1))
+        if current.what == REMOVED and change.time_us - current.begin_us <= SECOND:
+            spans.pop()  # a resource that moves into a group is deleted and added in one change
+    if change.what is not None:
+        spans.append(
+            Span(min(change.time_us, END_OF_TIME - 1), END_OF_TIME, change.what, change.source, change.is_exact)
+        )
+
+
+def _apply_configuration(spans: list[Span], *, is_disabled_now: bool) -> None:
+    """Add that the last configuration disables a resource, if nothing shows since when."""
+    if is_disabled_now and not spans:
+        spans.append(Span(END_OF_TIME - 1, END_OF_TIME, DISABLED, is_exact=False))
+
+
+def _logged(incident: Incident) -> Iterator[_Change]:
+    """Yield the changes of the configuration that the logs show."""
+    events = events_of(incident, "target-role-changed", "resource-added", "resource-deleted")
+    for event in distinct_events(events):
+        if event.time_us is not None and event.resource:
+            is_stop = (event.value or "").lower() == "stopped"
+            what = REMOVED if event.kind == "resource-deleted" else DISABLED if is_stop else None
+            source = Source(event.file, event.line)
+            yield from (_Change(event.time_us, name, what, source) for name in primitives_in(incident, event.resource))
+
+
+def _shown(incident: Incident, names: set[str]) -> Iterator[_Change]:
+    """Yield what the statuses show; only a scheduler input shows when something changed."""
+    known = set(names)
+    for status in statuses(incident):
+        shown = shown_resources(status)
+        known |= shown.keys()
+        time_us = END_OF_TIME if status.time_us is None else status.time_us
+        change = _Change(time_us, "", None, status.source, is_exact=status.snapshot.input_name is not None)
+        for name, instances in shown.items():
+            if all(instance.orphaned for instance in instances):
+                yield change._replace(resource=name, what=REMOVED)
+            elif any(instance.disabled for instance in instances):
+                yield change._replace(resource=name, what=DISABLED)
+            elif status.is_cib or any(instance.runs for instance in instances):
+                yield change._replace(resource=name)
+        if _lists_all(status):
+            yield from (change._replace(resource=name, what=REMOVED) for name in known - shown.keys())
+
+
+def _lists_all(status: Status) -> bool:
+    """Say whether a status has every resource that is configured: a part of a CIB has no DC."""
+    return status.is_cib and status.snapshot.cluster.dc is not None and status.time_us is not None

@@ -1,0 +1,145 @@
+"""Where a resource runs and whether a node is up when the files end: known, known not, or unknown."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.configuration import StackFacts
+from ha_report.incident.configuration_lookups import configurations, known_nodes
+from ha_report.incident.fence_devices import fencing_is_off
+from ha_report.incident.history.intentions import REMOVED
+from ha_report.incident.history.model import ANY_NODE, AWAY, DOES_NOT_RUN, RUNS, Membership, NodePeriod, State
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.model import PROMOTED, UNPROMOTED, Source
+from ha_report.incident.node_views import last_views
+from ha_report.incident.resource_names import base_name
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_SAME_END = 60 * SECOND  # between the ends of the logs of one collection
+
+
+class Whereabouts(NamedTuple):
+    """Where a resource runs at the end of the files."""
+
+    running: tuple[str, ...]  # nodes on which it is known to run
+    possibly: tuple[str, ...]  # nodes on which it may run: an operation failed there, or the node was lost
+    stopped: tuple[str, ...]  # nodes on which it is known not to run
+    unknown: tuple[str, ...]  # nodes of which nothing is known
+    every_node_known: bool  # the files list the cluster's nodes
+    sources: tuple[Source, ...]  # the proofs for `running`, `possibly` and `stopped`, in this order
+    runs: bool  # also where a status does not name the node
+
+    @property
+    def nowhere(self) -> bool:
+        """Whether it is proved that the resource runs on no node."""
+        return self.every_node_known and not (self.runs or self.possibly or self.unknown)
+
+
+def whereabouts(incident: Incident, resource: str) -> Whereabouts:
+    """Return where a resource, whatever its instance number, runs, may run, and is known not to run."""
+    last = history_of(incident).last(base_name(resource))
+    running, possibly, stopped = (
+        [node for node, period in last.items() if period.state in states]
+        for states in (RUNS, (State.POSSIBLY_RUNNING,), DOES_NOT_RUN)
+    )
+    known = [*running, *possibly, *stopped]
+    nodes = () if ANY_NODE in stopped else dict.fromkeys([*cluster_nodes(incident), *last])
+    return Whereabouts(
+        running=tuple(filter(None, running)),
+        possibly=tuple(filter(None, possibly)),
+        stopped=tuple(filter(None, stopped)),
+        unknown=tuple(node for node in nodes if node not in known),
+        every_node_known=bool(known) and ANY_NODE not in possibly and (ANY_NODE in stopped or lists_nodes(incident)),
+        sources=tuple(dict.fromkeys(source for node in known if (source := last[node].confirmed_by))),
+        runs=bool(running),
+    )
+
+
+def is_down_now(incident: Incident, resource: str) -> bool | None:
+    """Say whether a resource runs nowhere at the end; None if that is not known.
+
+    A node that is away, and on which the resource was never seen, does not count as a place where it may run.
+    """
+    places = whereabouts(incident, resource)
+    if places.runs:
+        return False
+    if places.possibly or not places.every_node_known:
+        return None
+    return (
+        True if all(absence_of(incident, node) and not is_node_up(incident, node) for node in places.unknown) else None
+    )
+
+
+def stopped_everywhere(incident: Incident) -> list[str]:
+    """Return the configured resources that are stopped wherever their state is known, or that failed to start there."""
+    history = history_of(incident)
+    names = dict.fromkeys(base_name(instance.id) for instance in incident.resources)
+    return [
+        name
+        for name in names
+        if (last := history.last(name).values())
+        and history.unwanted_now(name) != REMOVED
+        and not any(period.role or (period.state == State.POSSIBLY_RUNNING and not period.is_exact) for period in last)
+    ]
+
+
+def has_outage(incident: Incident) -> bool:
+    """Return whether a resource is stopped, failed or promoted nowhere at the end, or a node is offline."""
+    return (
+        bool(stopped_everywhere(incident) or promoted_nowhere(incident))
+        or any(state.failed or state.blocked for state in incident.resources)
+        or any("offline" in (node.state or "").lower() for node in incident.nodes)
+    )
+
+
+def promoted_nowhere(incident: Incident) -> set[str]:
+    """Return the resources that have an unpromoted instance and no promoted one."""
+    unpromoted = {base_name(state.id) for state in incident.resources if state.role in UNPROMOTED}
+    return unpromoted - {base_name(state.id) for state in incident.resources if state.role in PROMOTED}
+
+
+def is_node_up(incident: Incident, node: str) -> bool | None:
+    """Say whether a node is an active member at the end; None if that is not known, as for a lost node."""
+    history = history_of(incident)
+    if node not in history.nodes:
+        return None
+    last = history.nodes[node][-1]
+    if last.state == Membership.CUT_OFF:
+        has_own_status = not last.is_exact or any(
+            view.node == node and view.is_of_member for view in last_views(incident)
+        )
+        return has_own_status or history.times.covers(node, (incident.window_us[1] or 0) - _SAME_END) or None
+    if last.state == Membership.OFFLINE:  # without fencing, a lost node is shown as offline, too
+        return None if fencing_is_off(incident) and not has_stopped_cluster(incident, node) else False
+    return {Membership.ONLINE: True, Membership.SHUT_DOWN: False, Membership.FENCED: False}.get(last.state)
+
+
+def has_stopped_cluster(incident: Incident, node: str) -> bool:
+    """Say whether a collector found the cluster stopped on a node."""
+    return any(file.node == node and file.marks_stopped_cluster for file in incident.inputs)
+
+
+def absence_of(incident: Incident, node: str) -> list[NodePeriod]:
+    """Return the periods since a node was last a member; none if it is not known to be away."""
+    periods = history_of(incident).nodes.get(node, ())
+    present = [number for number, period in enumerate(periods) if period.state not in AWAY]
+    return list(periods[present[-1] + 1 if present else 0 :])
+
+
+def cluster_nodes(incident: Incident) -> list[str]:
+    """Return the nodes that can run resources: not the hosts that Heartbeat pings."""
+    watched = {node.name for node in incident.nodes if "ping" in node.roles}
+    return [name for name in known_nodes(incident) if name not in watched]
+
+
+def lists_nodes(incident: Incident) -> bool:
+    """Say whether any file lists the cluster's nodes; logs name only the nodes that were active."""
+    return (
+        any(snapshot.nodes for snapshot in incident.snapshots)
+        or any(configuration.nodes for configuration in configurations(incident))
+        or any(isinstance(file.facts, StackFacts) and file.facts.nodes for file in incident.facts)
+        or len(cluster_nodes(incident)) > 1
+    )

@@ -1,0 +1,102 @@
+"""The lists of nodes and resources when the files end: the last status, with what the history knows beyond it."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from typing import TYPE_CHECKING
+
+from ha_report.incident.event_lookups import events_of
+from ha_report.incident.history.intentions import REMOVED
+from ha_report.incident.history.last_state import is_down_now
+from ha_report.incident.history.model import AWAY, RUNS, Cause, Membership, Period, State
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.statuses import Status, statuses
+from ha_report.incident.model import NodeState, ResourceState
+from ha_report.incident.resource_names import base_name
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_PING = "ping"  # a host outside the cluster that Heartbeat watches
+
+
+def last_status(incident: Incident) -> Status | None:
+    """Return the status that the lists follow: the last output of crm_mon with nodes, else the last other one."""
+    shown = statuses(incident)
+    printed = [status for status in shown if status.snapshot.nodes and not status.is_cib]
+    dated = [status for status in printed if status.time_us is not None]
+    return (dated or printed or shown)[-1] if shown else None
+
+
+def listed_nodes(incident: Incident) -> list[NodeState]:
+    """Return the nodes with their last state."""
+    status, history = last_status(incident), history_of(incident)
+    if status is not None and status.snapshot.nodes:
+        return [_updated(incident, node, status) for node in status.snapshot.nodes]
+    watched = sorted({event.reason for event in events_of(incident, "ping-node") if event.reason})
+    logged = [
+        NodeState(name, "offline" if periods[-1].state in AWAY else "online", ("DC",) * (name == incident.cluster.dc))
+        for name, periods in sorted(history.nodes.items())
+        if periods[-1].state != Membership.UNKNOWN
+    ]
+    configured = next((snapshot.nodes for snapshot in reversed(incident.snapshots) if snapshot.nodes), [])
+    unseen = [node for node in configured if node.name not in {seen.name for seen in logged}]
+    return [*logged, *unseen, *(NodeState(name, _PING, (_PING,)) for name in watched)]
+
+
+def _updated(incident: Incident, node: NodeState, status: Status) -> NodeState:
+    """Return a node of a status, as offline or online if the logs show that it left or came back afterwards."""
+    periods = history_of(incident).nodes.get(node.name)
+    if not periods or not periods[-1].is_exact or (periods[-1].begin_us or 0) <= status.order_us:
+        return node
+    is_away, was_away = periods[-1].state in AWAY, "offline" in (node.state or "")
+    if is_away == was_away or periods[-1].state in (Membership.UNCLEAN, Membership.STARTING, Membership.UNKNOWN):
+        return node
+    return node._replace(state="offline" if is_away else "online")
+
+
+def listed_resources(incident: Incident, agents: Mapping[str, str]) -> list[ResourceState]:
+    """Return a row for each instance that runs, and one for each resource that does not."""
+    status, history = last_status(incident), history_of(incident)
+    shown = status.snapshot.resources if status is not None else []
+    since_us = status.order_us if status is not None and shown else 0
+    configured = next((snapshot.resources for snapshot in reversed(incident.snapshots) if snapshot.resources), [])
+    rows: dict[str, list[ResourceState]] = defaultdict(list)
+    for instance in shown or configured:
+        rows[base_name(instance.id)].append(instance)
+    later = {result.resource for result in history.results if result.is_logged and (result.time_us or 1) > since_us}
+    for name in sorted(later - rows.keys()):
+        if history.unwanted_now(name) != REMOVED:
+            rows[name] = [ResourceState(name, agents.get(name))]
+    updated = {name: list(_rows(incident, name, known, since_us)) for name, known in rows.items()}
+    if updated == rows and later <= {base_name(instance.id) for instance in shown}:
+        return shown or configured  # in the order of the status
+    return [row for of_resource in updated.values() for row in of_resource]
+
+
+def _rows(incident: Incident, name: str, known: list[ResourceState], since_us: int) -> Iterator[ResourceState]:
+    """Yield the rows of a resource: those of the status that still hold, and one for each other node that runs it."""
+    last = history_of(incident).last(name)
+    kept = [row for row in known if row.runs and _still_holds(last.get(row.node or ""), since_us)]
+    added = [
+        known[0]._replace(
+            id=name, node=node or None, role=period.role, failed=period.state not in RUNS or None, blocked=None
+        )
+        for node, period in sorted(last.items())
+        if period.role and node not in {row.node or "" for row in kept}
+    ]
+    if not added and kept == [row for row in known if row.runs] and (known[0].role or known[0].failed or not last):
+        yield from known
+    elif kept or added:
+        yield from (*kept, *added)
+    else:
+        role = "Stopped" if is_down_now(incident, name) else None
+        yield known[0]._replace(id=name, node=None, role=role, failed=None, blocked=None)
+
+
+def _still_holds(period: Period | None, since_us: int) -> bool:
+    """Say whether nothing has changed on a node since the status that shows a resource there."""
+    if period is None or (period.begin_us or 0) <= since_us:
+        return True
+    return period.state == State.POSSIBLY_RUNNING and period.cause != Cause.LOST_NODE and period.role is None

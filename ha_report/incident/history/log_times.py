@@ -1,0 +1,134 @@
+"""Which times the log of each node covers, and the order of its lines where its clock was wrong after a boot.
+
+A machine can boot with a clock that is hours off, until NTP steps it.  The order of the lines is still right.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
+from typing import TYPE_CHECKING
+
+from ha_report.incident.event_lookups import distinct_events, events_of
+from ha_report.incident.lost_nodes import departures
+from ha_report.incident.model import Event
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+OF_CONTROLLER = (
+    "operation-result",
+    "controller-state",
+    "dc-set",
+    "transition-ended",
+)  # logged only by a node that is up
+_BOOT = "stack-started"
+_STEP = 60 * SECOND  # daemons write their lines out of order by less than this
+
+
+class LogTimes:
+    """The times of the nodes' own logs."""
+
+    def __init__(self, incident: Incident) -> None:
+        self._spans = _spans(incident)
+        self._corrected = dict(_corrections(incident))
+
+    def time_of(self, event: Event) -> tuple[int | None, bool]:
+        """Return when an event happened, and whether that is exact: the time of a wrong clock is only estimated."""
+        corrected = self._corrected.get((event.file, event.line))
+        return (event.time_us, True) if corrected is None else (corrected, False)
+
+    def covered_until(self, node: str, time_us: int) -> int | None:
+        """Return how far the node's own log goes on from a time; None if none has that time."""
+        spans = self._spans.get(node, [])
+        place = bisect_right(spans, time_us, key=lambda span: span[0])
+        return spans[place - 1][1] if place and time_us <= spans[place - 1][1] else None
+
+    def has_log(self, node: str) -> bool:
+        """Say whether any log has lines of the node's controller."""
+        return node in self._spans
+
+    def covers(self, node: str, time_us: int) -> bool:
+        """Say whether the node's own log would show an operation at that time."""
+        return self.covered_until(node, time_us) is not None
+
+
+def _spans(incident: Incident) -> dict[str, list[tuple[int, int]]]:
+    """Return the times of the logs in which each node's controller writes, in order; logs that touch are joined."""
+    files = {file.path: file for file in incident.inputs}
+    spans: dict[tuple[str, str], tuple[int, int]] = {}
+    for event in events_of(incident, *OF_CONTROLLER):
+        if event.writer and event.time_us is not None:
+            key = event.writer, event.file
+            spans[key] = spans[key][0] if key in spans else event.time_us, event.time_us
+    found: dict[str, list[tuple[int, int]]] = defaultdict(list)
+    for (node, path), (first, last) in spans.items():
+        file = files.get(path)
+        begin = file.first_time_us if file is not None and file.node == node else None  # a central log has several
+        found[node].append((min(first, begin or first), max(last, (file and file.last_time_us) or last)))
+    return {node: joined(of_node, _STEP) for node, of_node in found.items()}
+
+
+def joined(spans: Iterable[tuple[int, int]], slack_us: int = 0) -> list[tuple[int, int]]:
+    """Return spans of time in order, those that overlap or are at most `slack_us` apart as one."""
+    found: list[tuple[int, int]] = []
+    for begin, end in sorted(spans):
+        if found and begin <= found[-1][1] + slack_us:
+            found[-1] = found[-1][0], max(found[-1][1], end)
+        else:
+            found.append((begin, end))
+    return found
+
+
+def _corrections(incident: Incident) -> Iterator[tuple[tuple[str, int], int]]:
+    """Yield file and line of each event that was logged with a wrong clock, and an estimate of its time."""
+    if not events_of(incident, _BOOT):
+        return
+    logs: dict[tuple[str, str | None], list[Event]] = defaultdict(list)
+    for event in events_of(incident, *OF_CONTROLLER, _BOOT, "stack-stopped", "action-confirmed"):
+        if event.time_us is not None:
+            logs[event.file, event.writer].append(event)
+    for events in logs.values():
+        if any(earlier.line > later.line for earlier, later in pairwise(events)):
+            in_order = sorted(distinct_events(events), key=lambda event: event.line)
+            yield from (((event.file, event.line), time_us) for event, time_us in _of_log(incident, in_order))
+
+
+def _of_log(incident: Incident, events: Sequence[Event]) -> Iterator[tuple[Event, int]]:
+    """Yield the events of one log that have a wrong time; `events` are in the order of their lines."""
+    boot: int | None = None
+    for number, event in enumerate(events):
+        before = events[number - 1] if number else event
+        step_us = _time(before) - _time(event)
+        if step_us > _STEP and event.kind == _BOOT:
+            yield from _behind(incident, before, events[number:])
+        elif step_us > _STEP and boot is not None and _is_same_run(events[boot:number], event):
+            earliest = _time(events[boot - 1]) if boot else 0
+            yield from ((early, max(_time(early) - step_us - 1, earliest)) for early in events[boot:number])
+            boot = None
+        if event.kind == _BOOT and (boot is None or before.kind != _BOOT):
+            boot = number
+
+
+def _is_same_run(since_boot: Sequence[Event], event: Event) -> bool:
+    """Say whether the controller that logs `event` also ran before it: otherwise two logs were joined in the wrong order."""
+    return any(earlier.pid == event.pid and earlier.kind in OF_CONTROLLER for earlier in since_boot)
+
+
+def _behind(incident: Incident, before: Event, events: Sequence[Event]) -> Iterator[tuple[Event, int]]:
+    """Yield the events after a boot whose clock was behind, from when the other nodes saw the node again."""
+    backs = (departure.back_us for departure in departures(incident) if departure.node == before.writer)
+    back_us = next((time_us for time_us in backs if time_us is not None and time_us > _time(before)), None)
+    end = next((number for number, event in enumerate(events) if _time(event) >= _time(before)), None)
+    if back_us is None and end is None:
+        return  # an older log was appended
+    offset_us = (back_us or _time(before)) - _time(events[0])
+    for event in events[:end]:
+        yield event, _time(event) + offset_us if end is None else min(_time(event) + offset_us, _time(events[end]))
+
+
+def _time(event: Event) -> int:
+    return event.time_us or 0

@@ -1,0 +1,118 @@
+"""The rows of the history: what a line or a status shows at one moment, and the periods that follow from that."""
+
+from __future__ import annotations
+
+from enum import Enum
+from typing import NamedTuple
+
+from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.model import Source
+
+ANY_NODE = ""  # stands for the nodes of a status that names none
+
+
+class State(Enum):
+    """The state of a resource on a node."""
+
+    RUNNING = "running"
+    PROMOTED = "promoted"
+    STOPPED = "stopped"
+    POSSIBLY_RUNNING = "possibly running"  # an operation failed, or the node was lost
+    NOT_CONFIGURED = "not configured"
+    UNKNOWN = "unknown"
+
+
+RUNS = (State.RUNNING, State.PROMOTED)
+MAY_RUN = (*RUNS, State.POSSIBLY_RUNNING)
+DOES_NOT_RUN = (State.STOPPED, State.NOT_CONFIGURED)
+
+
+class Cause(Enum):
+    """Why a period began."""
+
+    FAILURE = "failure"
+    LOST_NODE = "lost node"
+    REQUEST = "request"  # target-role, standby, a ban, a shutdown, or a deletion
+    DEPENDENCY = "dependency"
+    PLACEMENT = "placement"
+
+
+class Observation(NamedTuple):
+    """What a line shows of a resource on a node."""
+
+    time_us: int | None
+    resource: str  # without an instance number
+    node: str
+    state: State
+    source: Source | None
+    operation: str | None = None  # whose result shows it
+    role: str | None = None  # "Started", "Promoted", "Unpromoted"; None: the line does not show one
+    cause: Cause | None = None
+    is_exact: bool = True  # False: the state began at some time before `time_us`
+    is_logged: bool = False  # by the node or the DC when it happened, and not in a later record
+
+
+class Period(NamedTuple):
+    """A time in which a resource was in one state on a node."""
+
+    resource: str
+    node: str
+    state: State
+    begin_us: int | None  # None: its proof has no time
+    end_us: int | None  # None: it lasts when the files end, or what ended it has no time
+    role: str | None = None  # in which it runs, or ran until an operation failed
+    is_exact: bool = False  # False: it began at some time before `begin_us`
+    cause: Cause | None = None  # None: the files do not show it
+    operation: str | None = None  # whose result began it
+    source: Source | None = None  # the line that began it
+    confirmed_us: int | None = None
+    confirmed_by: Source | None = None  # the last line that confirms it
+
+
+class Membership(Enum):
+    """The state of a node."""
+
+    ONLINE = "online"
+    STARTING = "starting"
+    PENDING = "pending"
+    CUT_OFF = "cut-off"  # it runs, apart from the other nodes
+    LOST = "lost"
+    UNCLEAN = "unclean"
+    LEFT = "left"  # it sent a leave message; no line shows a shutdown
+    SHUT_DOWN = "shutdown"
+    FENCED = "fenced"
+    OFFLINE = "offline"  # a status shows it so, and no line shows why
+    UNKNOWN = "unknown"  # the nodes whose logs showed it were down for a time
+
+
+AWAY = frozenset(Membership) - {Membership.ONLINE, Membership.STARTING, Membership.PENDING, Membership.UNKNOWN}
+
+
+class NodePeriod(NamedTuple):
+    """A time in which a node was in one state."""
+
+    node: str
+    state: Membership
+    begin_us: int | None  # None: its proof has no time
+    end_us: int | None  # None: it lasts when the files end
+    is_exact: bool  # False: it began at some time before `begin_us`
+    source: Source | None
+
+
+class Span(NamedTuple):
+    """A time in which something held: a node was the DC or in standby, or a resource was disabled."""
+
+    begin_us: int
+    end_us: int  # END_OF_TIME: it lasts when the files end
+    what: str
+    source: Source | None = None
+    is_exact: bool = True  # False: it began at some time before `begin_us`
+
+    @property
+    def lasts(self) -> bool:
+        """Whether it lasts when the files end."""
+        return self.end_us == END_OF_TIME
+
+    def covers(self, begin_us: int, end_us: int) -> bool:
+        """Say whether it held for all of a time."""
+        return self.begin_us <= begin_us and end_us <= self.end_us

@@ -1,0 +1,285 @@
+"""The history of each node: whether it was a member, in standby or maintenance mode, and the DC.
+
+The log of a node shows when its cluster started and stopped.  That it was lost is in the logs of other nodes.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.event_lookups import END_OF_TIME, events_of
+from ha_report.incident.fencing import fencings
+from ha_report.incident.history.log_times import OF_CONTROLLER, LogTimes, joined
+from ha_report.incident.history.model import AWAY, Membership, NodePeriod, Span
+from ha_report.incident.history.statuses import statuses
+from ha_report.incident.membership_views import separate_memberships
+from ha_report.incident.model import MEMBER, Event, Source
+from ha_report.incident.partitions import departures_from_cluster, partitions
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_THERE = ("member", "active", "up", "online", "standby", "maintenance")  # as peers and the scheduler report a member
+_AFTER_DEPARTURE = {
+    "shutdown": Membership.SHUT_DOWN,
+    "cut off": Membership.CUT_OFF,
+    "fenced": Membership.FENCED,
+    "lost": Membership.LOST,
+    "left": Membership.LEFT,
+}
+_ON_EACH_NODE = ("crmd", "pacemaker-controld", "pacemakerd", "corosync", "openais", "heartbeat", "ccm")
+_MODES = ("standby", "maintenance")
+_LAG = 2 * SECOND  # a status can be older than its time by this much
+_LAST_LINES = 60 * SECOND  # daemons write on for a while after the cluster has stopped
+_DC_GAP = 2 * SECOND  # a DC that is unset and set again within this time was the DC throughout
+# How much a sighting proves, in the order in which those of one instant count.
+_LOGGED, _BACK, _MEMBER, _WRITES, _SHOWN, _OWN_OUTPUT = range(6)
+
+
+class _Sighting(NamedTuple):
+    """What shows the state of a node at one moment."""
+
+    order_us: int
+    witness: int
+    time_us: int | None
+    node: str
+    state: Membership
+    source: Source | None
+
+
+def node_periods(incident: Incident, times: LogTimes) -> dict[str, list[NodePeriod]]:
+    """Return the states of each node in order of time."""
+    recorder = _Recorder(times)
+    for sighting in sorted(_sightings(incident, times), key=lambda sighting: sighting[:2]):
+        recorder.add(sighting)
+    return dict(recorder.periods)
+
+
+def _sightings(incident: Incident, times: LogTimes) -> list[_Sighting]:
+    """Return what shows the state of the cluster's nodes: not of nodes without a name, nor of hosts that Heartbeat pings."""
+    found = [*_by_itself(incident, times), *_by_others(incident), *_by_statuses(incident, times)]
+    found += _by_any_line(incident, {sighting.node for sighting in found})
+    known = {sighting.node for sighting in found} | {name for each in configurations(incident) for name in each.nodes}
+    found += (sighting for sighting in _by_fencing(incident) if sighting.node in known)  # a target may be no node
+    others = {*incident.strangers, *(event.reason for event in events_of(incident, "ping-node"))}
+    return [sighting for sighting in found if sighting.node not in others and " " not in sighting.node]
+
+
+class _Recorder:
+    """Begins and ends the periods of nodes."""
+
+    def __init__(self, times: LogTimes) -> None:
+        self.periods: dict[str, list[NodePeriod]] = defaultdict(list)
+        self._times = times
+        self._last_seen: dict[str, int | None] = {}
+
+    def add(self, sighting: _Sighting) -> None:
+        """Add the next sighting."""
+        periods = self.periods[sighting.node]
+        state = _next_state(periods[-1] if periods else None, sighting)
+        if not periods or state != periods[-1].state:
+            self._begin(sighting._replace(state=state))
+            if state == Membership.STARTING and len(periods) > 1:
+                self._forget_unwatched(sighting)
+        self._last_seen[sighting.node] = sighting.time_us
+
+    def _begin(self, sighting: _Sighting) -> None:
+        periods = self.periods[sighting.node]
+        before = periods[-1].state if periods else Membership.UNKNOWN
+        is_exact = sighting.witness in (_LOGGED, _BACK, _MEMBER) and sighting.time_us is not None
+        if sighting.state == Membership.UNCLEAN and before == Membership.UNKNOWN:
+            is_exact = False  # the scheduler calls a node unclean that it has never seen
+        if periods:
+            is_unseen = sighting.time_us is None or (not is_exact and before == Membership.ONLINE)
+            periods[-1] = periods[-1]._replace(end_us=self._last_seen[sighting.node] if is_unseen else sighting.time_us)
+        periods.append(NodePeriod(sighting.node, sighting.state, sighting.time_us, None, is_exact, sighting.source))
+
+    def _forget_unwatched(self, start: _Sighting) -> None:
+        """Make the nodes without a log unknown when a node starts again, if no other log shows what they did meanwhile."""
+        others = {node: periods[-1] for node, periods in self.periods.items() if node != start.node}
+        logged = {node for node in others if self._times.covers(node, start.order_us)}
+        if start.time_us is not None and all(others[node].state != Membership.ONLINE for node in logged):
+            for node, last in others.items():
+                if last.state != Membership.UNKNOWN and not self._times.has_log(node):
+                    self._begin(start._replace(node=node, state=Membership.UNKNOWN, source=None))
+
+
+def _next_state(before: NodePeriod | None, sighting: _Sighting) -> Membership:
+    """Return the state after a sighting; a node that was lost is online again only if it is seen to be back."""
+    if before is None:
+        return sighting.state
+    old, new, age_us = before.state, sighting.state, sighting.order_us - (before.begin_us or 0)
+    if sighting.witness == _SHOWN:
+        stays = (before.is_exact and age_us <= _LAG) or _is_explained_by(old, new)
+    elif sighting.witness == _WRITES:
+        has_stopped = old in (Membership.SHUT_DOWN, Membership.FENCED) and age_us > _LAST_LINES
+        stays = not (has_stopped and _is_own(before, sighting)) and old != Membership.OFFLINE
+    elif sighting.witness == _OWN_OUTPUT:
+        stays = old not in AWAY
+    elif sighting.witness == _MEMBER:
+        stays = old in AWAY - {Membership.OFFLINE}
+    else:
+        is_again = new == Membership.LOST and age_us > _LAST_LINES  # it was back, though no line shows that
+        stays = (_is_explained_by(old, new) and not is_again) or (
+            sighting.witness == _BACK and old == Membership.STARTING
+        )
+    return old if stays else new
+
+
+def _is_own(before: NodePeriod, sighting: _Sighting) -> bool:
+    """Say whether the log that goes on is the one that ended: the times of two logs may be in different zones."""
+    return before.source is not None and sighting.source is not None and before.source.file == sighting.source.file
+
+
+def _is_explained_by(old: Membership, new: Membership) -> bool:
+    """Say whether `new` is only a vaguer word for `old`."""
+    if new == Membership.OFFLINE:
+        return old in (Membership.SHUT_DOWN, Membership.FENCED, Membership.LEFT, Membership.CUT_OFF)
+    if new == Membership.UNCLEAN:
+        return old in (Membership.SHUT_DOWN, Membership.FENCED, Membership.CUT_OFF)
+    return old == Membership.FENCED and new in (Membership.LOST, Membership.SHUT_DOWN)
+
+
+def _of_event(event: Event, node: str, state: Membership, witness: int, time_us: int | None) -> _Sighting:
+    return _Sighting(time_us or 0, witness, time_us, node, state, Source(event.file, event.line))
+
+
+def _by_itself(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
+    """Yield what the log of each node shows of it; lines without a time count as the oldest."""
+    states = {
+        "stack-started": (Membership.STARTING, _LOGGED),
+        "stack-stopped": (Membership.SHUT_DOWN, _LOGGED),
+        "fencing-of-itself": (Membership.FENCED, _LOGGED),
+        "dc-takeover": (Membership.ONLINE, _MEMBER),
+        "dc-set": (Membership.ONLINE, _MEMBER),
+    }
+    for event in events_of(incident, *states, *OF_CONTROLLER):
+        if event.writer:
+            state, witness = states.get(event.kind, (Membership.ONLINE, _WRITES))
+            yield _of_event(event, event.writer, state, witness, times.time_of(event)[0])
+    latest = {event.writer: event for event in events_of(incident, "membership", "stack-started")}
+    for node, event in latest.items():
+        if node and event.kind == "membership":  # where there is only corosync's log
+            yield _of_event(event, node, Membership.ONLINE, _MEMBER, event.time_us)
+    for file in incident.inputs:
+        if file.node and file.marks_stopped_cluster:
+            yield _Sighting(END_OF_TIME, _SHOWN, None, file.node, Membership.OFFLINE, Source(file.path, 1))
+    for view in separate_memberships(incident) or ():
+        yield _Sighting(END_OF_TIME, _OWN_OUTPUT, None, view.node, Membership.CUT_OFF, view.seen.source)
+
+
+def _by_others(incident: Incident) -> Iterator[_Sighting]:
+    for event in events_of(incident, "node-state", "online-status"):
+        if event.node and event.value in _THERE:
+            yield _of_event(event, event.node, Membership.ONLINE, _MEMBER, event.time_us)
+        elif event.node and event.time_us is None and event.value in ("lost", "dead"):
+            yield _of_event(event, event.node, Membership.LOST, _LOGGED, None)
+    for left in departures_from_cluster(incident):
+        yield _of_event(left.reports[0], left.node, _AFTER_DEPARTURE[left.kind], _LOGGED, left.time_us)
+        if left.back_us is not None:
+            yield _Sighting(left.back_us, _BACK, left.back_us, left.node, Membership.ONLINE, None)
+
+
+def _by_fencing(incident: Incident) -> Iterator[_Sighting]:
+    for event in events_of(incident, "node-unclean"):
+        if event.node and event.time_us is not None:
+            yield _of_event(event, event.node, Membership.UNCLEAN, _LOGGED, event.time_us)
+    for fencing in fencings(incident):
+        if fencing.done:
+            yield _of_event(fencing.results[0], fencing.node, Membership.FENCED, _LOGGED, fencing.end_us)
+
+
+def _by_statuses(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
+    for status in statuses(incident):
+        members = {node for node, text in status.node_states.items() if text.startswith(MEMBER)}
+        cut_off = _cut_off_among(incident, members, status.order_us)
+        for node, text in status.node_states.items():
+            state = Membership.CUT_OFF if node in cut_off else _membership_of(text)
+            is_joining = (
+                state != Membership.ONLINE and status.snapshot.input_name and times.covers(node, status.order_us)
+            )
+            if state and not is_joining:  # the node's own log shows that better than a scheduler input
+                yield _Sighting(status.order_us, _SHOWN, status.time_us, node, state, status.source)
+
+
+def _cut_off_among(incident: Incident, members: set[str], time_us: int) -> set[str]:
+    """Return those members of a status that are cut off at its time, if it shows nobody of the other side."""
+    for partition in reversed(partitions(incident)):
+        if partition.begin_us <= time_us <= (partition.end_us or END_OF_TIME):
+            is_one_side = sum(not members.isdisjoint(side) for side in partition.sides) == 1
+            cut_off = set(partition.cut_off) or {left.node for left in partition.departures}
+            return members & cut_off if is_one_side else set()
+    return set()
+
+
+def _membership_of(text: str) -> Membership | None:
+    """Return the state for what a status prints, in lower case."""
+    if text.startswith(MEMBER):
+        return Membership.ONLINE
+    return next(
+        (state for state in (Membership.UNCLEAN, Membership.OFFLINE, Membership.PENDING) if state.value in text), None
+    )
+
+
+def _by_any_line(incident: Incident, seen: set[str]) -> Iterator[_Sighting]:
+    """Yield that the nodes of which nothing else is known are online: their daemons wrote, or they ran an operation."""
+    for event in incident.event_rows:
+        for node in (
+            event.writer if event.program in _ON_EACH_NODE else None,
+            event.node if event.kind in ("operation-result", "action-confirmed") else None,
+        ):
+            if node and node not in seen:
+                seen.add(node)
+                yield _of_event(event, node, Membership.ONLINE, _WRITES, None)
+
+
+def modes(incident: Incident) -> dict[str, list[Span]]:
+    """Return when each node was in standby or maintenance mode, by the scheduler's log and the statuses."""
+    changes = [
+        (event.time_us, event.node, event.value or "", Source(event.file, event.line))
+        for event in events_of(incident, "online-status")
+        if event.time_us is not None and event.node
+    ]
+    changes += [
+        (min(status.time_us or END_OF_TIME, END_OF_TIME - 1), node, text.partition(" ")[0], status.source)
+        for status in statuses(incident)
+        for node, text in status.node_states.items()
+        if text.startswith(MEMBER)
+    ]
+    found: dict[str, list[Span]] = defaultdict(list)
+    for time_us, node, mode, source in sorted(changes, key=lambda change: change[0]):
+        spans = found[node]
+        if spans and spans[-1].lasts and spans[-1].what != mode:
+            spans[-1] = spans[-1]._replace(end_us=time_us)
+        if mode in _MODES and not (spans and spans[-1].lasts):
+            spans.append(Span(time_us, END_OF_TIME, mode, source))
+    return dict(found)
+
+
+def dc_times(incident: Incident, node: str, periods: Iterable[NodePeriod]) -> list[Span]:
+    """Return when a node was the DC, from its log, or without one from the logs of other nodes."""
+    events = events_of(incident, "dc-takeover", "dc-set", "dc-unset")
+    relevant = [event for event in events if event.writer == node] or [each for each in events if each.kind == "dc-set"]
+    changes: list[tuple[int, Source | None]] = [
+        (event.time_us, Source(event.file, event.line) if _makes_dc(event, node) else None)
+        for event in relevant
+        if event.time_us is not None
+    ]
+    ending = (Membership.STARTING, Membership.SHUT_DOWN, Membership.LEFT, Membership.LOST, Membership.FENCED)
+    changes += [(period.begin_us, None) for period in periods if period.state in ending and period.begin_us]
+    spans: list[Span] = []
+    for time_us, source in sorted(changes, key=lambda change: change[0]):
+        if spans and spans[-1].lasts:
+            spans[-1] = spans[-1]._replace(end_us=END_OF_TIME if source else time_us)
+        elif source:
+            spans.append(Span(time_us, END_OF_TIME, "dc", source))
+    sources = {span.begin_us: span.source for span in reversed(spans)}
+    return [Span(begin, end, "dc", sources[begin]) for begin, end in joined((span[:2] for span in spans), _DC_GAP)]
+
+
+def _makes_dc(event: Event, node: str) -> bool:
+    return event.kind == "dc-takeover" or (event.kind == "dc-set" and event.node == node)

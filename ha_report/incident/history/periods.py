@@ -1,0 +1,301 @@
+"""Turns all observations into the periods of each resource on each node, in one pass; the latest evidence wins.
+
+A failed operation and a lost node leave a resource possibly running.  A log or a status that was not given proves nothing.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Container, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import lru_cache
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.event_lookups import END_OF_TIME, IncidentKey
+from ha_report.incident.history.causes import Causes
+from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.history.intentions import REMOVED, unwanted_times
+from ha_report.incident.history.log_times import LogTimes
+from ha_report.incident.history.model import (
+    ANY_NODE,
+    DOES_NOT_RUN,
+    MAY_RUN,
+    RUNS,
+    Cause,
+    Membership,
+    NodePeriod,
+    Observation,
+    Period,
+    Span,
+    State,
+)
+from ha_report.incident.history.nodes import modes, node_periods
+from ha_report.incident.history.results import result_observations
+from ha_report.incident.history.statuses import (
+    Status,
+    shown_resources,
+    status_observations,
+    statuses,
+    with_recorded_begin,
+)
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_LAG = 2 * SECOND  # a status can be older than its time by this much
+_COLLECTION = 600 * SECOND  # between the ends of logs that were gathered together
+# What a new state of a node means for the resources that ran on it.
+_AFTER_NODE = {
+    Membership.SHUT_DOWN: (State.STOPPED, Cause.REQUEST),
+    Membership.LEFT: (State.STOPPED, None),
+    Membership.FENCED: (State.STOPPED, Cause.LOST_NODE),
+    Membership.LOST: (State.POSSIBLY_RUNNING, Cause.LOST_NODE),
+    Membership.STARTING: (State.POSSIBLY_RUNNING, Cause.LOST_NODE),  # without a stop before
+    Membership.UNKNOWN: (State.UNKNOWN, None),
+}
+
+
+@dataclass(frozen=True)
+class History:
+    """The states of all resources and nodes over time."""
+
+    periods: Mapping[str, Mapping[str, Sequence[Period]]]  # resource -> node -> in order of time
+    nodes: Mapping[str, Sequence[NodePeriod]]
+    modes: Mapping[str, Sequence[Span]]  # when each node was in standby or maintenance mode
+    unwanted: Mapping[str, Sequence[Span]]  # when each resource was disabled or removed
+    results: Sequence[Observation]  # of operations, in order of time
+    times: LogTimes
+
+    def last(self, resource: str) -> dict[str, Period]:
+        """Return the state of a resource on each node when the files end."""
+        return {node: periods[-1] for node, periods in self.periods.get(resource, {}).items()}
+
+    def at(self, resource: str, time_us: int) -> dict[str, Period]:
+        """Return the state of a resource on each node at a time."""
+        found = {
+            node: next((period for period in reversed(periods) if (period.begin_us or END_OF_TIME) <= time_us), None)
+            for node, periods in self.periods.get(resource, {}).items()
+        }
+        return {node: period for node, period in found.items() if period is not None}
+
+    def unwanted_now(self, resource: str) -> str | None:
+        """Return "disabled" or "removed" for a resource that is not meant to run when the files end."""
+        spans = self.unwanted.get(resource)
+        return spans[-1].what if spans and spans[-1].lasts else None
+
+
+def history_of(incident: Incident) -> History:
+    """Return the history of an incident."""
+    return _history(IncidentKey(incident))
+
+
+@lru_cache(maxsize=2)
+def _history(key: IncidentKey) -> History:
+    incident = key.incident
+    times = LogTimes(incident)
+    results = result_observations(incident, times)
+    nodes, node_modes, unwanted = node_periods(incident, times), modes(incident), unwanted_times(incident, results)
+    recorder = _Recorder(incident, times, Causes(incident, unwanted, node_modes))
+    for _, _, evidence in sorted(_evidence(incident, results, nodes, unwanted), key=lambda entry: entry[:2]):
+        recorder.add(evidence)
+    timed = sorted(results, key=lambda result: result.time_us or END_OF_TIME)
+    return History(recorder.periods, nodes, node_modes, unwanted, timed, times)
+
+
+class _Removal(NamedTuple):
+    resource: str
+    span: Span
+    begins: bool
+
+
+_Evidence = Observation | NodePeriod | _Removal | Status
+
+
+def _evidence(
+    incident: Incident,
+    results: Sequence[Observation],
+    nodes: Mapping[str, Sequence[NodePeriod]],
+    unwanted: Mapping[str, Sequence[Span]],
+) -> Iterator[tuple[int, int, _Evidence]]:
+    """Yield all evidence with its time and its order within an instant; a line without a time precedes the last status."""
+    shown = statuses(incident)
+    last_us = max((status.order_us for status in shown if not status.is_cib), default=END_OF_TIME)
+    listed_us = {status.snapshot.file: status.order_us for status in reversed(shown)}  # what it lists is older
+    for result in results:
+        yield result.time_us or listed_us.get(result.source.file if result.source else "", last_us), 0, result
+    for periods in nodes.values():
+        yield from ((period.begin_us, 1, period) for period in periods if period.is_exact and period.begin_us)
+    for name, spans in unwanted.items():
+        for span in (span for span in spans if span.what == REMOVED):
+            yield span.begin_us, 2, _Removal(name, span, begins=True)
+            yield from () if span.lasts else [(span.end_us, -1, _Removal(name, span, begins=False))]
+    yield from ((status.order_us, 3, status) for status in shown)
+
+
+class _Recorder:
+    """Begins, confirms and ends periods."""
+
+    def __init__(self, incident: Incident, times: LogTimes, causes: Causes) -> None:
+        self.periods: dict[str, dict[str, list[Period]]] = {}
+        self._times, self._causes, self._clones = times, causes, multi_node_resources(incident)
+        self._status_files = {snapshot.file for snapshot in incident.snapshots}
+        self._active: dict[str, dict[str, None]] = defaultdict(dict)  # node -> resources that may run there
+        self._removed: set[str] = set()
+
+    def add(self, evidence: _Evidence) -> None:
+        """Add the next piece of evidence."""
+        if isinstance(evidence, Observation):
+            self._add_result(evidence)
+        elif isinstance(evidence, NodePeriod):
+            self._add_node(evidence)
+        elif isinstance(evidence, _Removal):
+            self._add_removal(evidence)
+        else:
+            self._add_status(evidence)
+
+    def _last(self, resource: str, node: str) -> Period | None:
+        periods = self.periods.get(resource, {}).get(node)
+        return periods[-1] if periods else None
+
+    def _add_result(self, result: Observation) -> None:
+        before = self._last(result.resource, result.node)
+        if result.operation == "monitor" and result.state == State.RUNNING and before and before.state in RUNS:
+            result = result._replace(state=before.state)  # the last monitor of the old role can end after a promotion
+        self._observe(result)
+        if result.state in RUNS and result.resource not in self._clones:
+            self._doubt_others(result)
+
+    def _doubt_others(self, result: Observation) -> None:
+        """End what ran on nodes whose log is missing: the cluster most likely stopped it there first."""
+        time_us = result.time_us or 0
+        for node, periods in self.periods[result.resource].items():
+            is_older = periods[-1].state in RUNS and (periods[-1].confirmed_us or 0) < time_us
+            logged_us = self._times.covered_until(node, periods[-1].confirmed_us or 0) or 0
+            if is_older and logged_us + _COLLECTION < time_us and not self._times.covers(node, time_us):
+                self._observe(Observation(time_us, result.resource, node, State.UNKNOWN, None, is_exact=False))
+
+    def _add_node(self, period: NodePeriod) -> None:
+        if period.state in _AFTER_NODE:
+            state, cause = _AFTER_NODE[period.state]
+            for name in list(self._active[period.node]):
+                before = self.periods[name][period.node][-1]
+                is_exact = state != State.UNKNOWN and (period.state != Membership.STARTING or before.is_exact)
+                self._observe(
+                    Observation(
+                        period.begin_us, name, period.node, state, period.source, cause=cause, is_exact=is_exact
+                    )
+                )
+
+    def _add_removal(self, removal: _Removal) -> None:
+        name, span = removal.resource, removal.span
+        (self._removed.add if removal.begins else self._removed.discard)(name)
+        time_us = span.begin_us if removal.begins else span.end_us
+        for node, periods in self.periods.get(name, {}).items():
+            if periods[-1].state not in RUNS:
+                state = State.STOPPED if removal.begins else State.UNKNOWN
+                known_us = time_us if time_us < END_OF_TIME - 1 else None
+                self._observe(Observation(known_us, name, node, state, span.source, cause=Cause.REQUEST))
+
+    def _add_status(self, status: Status) -> None:
+        shown = shown_resources(status)
+        for name, instances in shown.items():
+            observations = list(status_observations(status, name, instances))
+            for observation in observations:
+                self._add_shown(status, observation)
+            if self._last(name, ANY_NODE) and all(observation.node != ANY_NODE for observation in observations):
+                del self.periods[name][ANY_NODE]
+                self._active[ANY_NODE].pop(name, None)
+        for node in status.node_states if shown else ():
+            self._end_unlisted(status, node, shown)
+
+    def _end_unlisted(self, status: Status, node: str, shown: Container[str]) -> None:
+        """End what ran on a node and a status does not list there: it lists all that it knows to be active."""
+        for name in list(self._active[node]):
+            unknown = Observation(status.time_us, name, node, State.UNKNOWN, status.source, is_exact=False)
+            if node not in status.blind_to and name not in shown:
+                self._add_shown(status, unknown)
+            elif node in status.blind_to and self.periods[name][node][-1].state in RUNS:
+                self._add_shown(status, unknown._replace(state=State.POSSIBLY_RUNNING, cause=Cause.LOST_NODE))
+
+    def _add_shown(self, status: Status, observation: Observation) -> None:
+        before = self._last(observation.resource, observation.node)
+        if before is not None and before.state == observation.state:
+            self._observe(observation)
+        elif before is None or not self._is_outdated(status, before, observation):
+            after_us = (before.confirmed_us or 0) if before else 0
+            self._observe(with_recorded_begin(status, observation, after_us))
+
+    def _is_outdated(self, status: Status, before: Period, observation: Observation) -> bool:
+        """Say whether a status does not yet show what a log has: results take a moment to reach the CIB."""
+        if status.time_us is None or not before.is_exact or before.state == State.UNKNOWN:
+            return False
+        if before.state == State.POSSIBLY_RUNNING and observation.state not in RUNS:
+            return False
+        if before.source is not None and before.source.file in self._status_files:
+            return False
+        if status.time_us - (before.begin_us or 0) <= _LAG:
+            return True
+        is_logged = before.operation is not None and before.state != State.POSSIBLY_RUNNING
+        return status.is_cib and is_logged and self._times.covers(before.node, status.time_us)
+
+    def _observe(self, observation: Observation) -> None:
+        name, node = observation.resource, observation.node
+        if observation.state == State.STOPPED and name in self._removed:
+            observation = observation._replace(state=State.NOT_CONFIGURED)
+        periods = self.periods.setdefault(name, {}).setdefault(node, [])
+        before = periods[-1] if periods else None
+        role = _role(before, observation)
+        if before is not None and before.state == observation.state and (role is None) == (before.role is None):
+            time_us = max(before.confirmed_us or 0, observation.time_us or 0) or None
+            periods[-1] = before._replace(role=role, confirmed_us=time_us, confirmed_by=observation.source)
+            return
+        time_us = observation.time_us and max(observation.time_us, (before.begin_us or 0) if before else 0)
+        if before is not None:
+            periods[-1:] = self._ended(before, time_us, is_exact=observation.is_exact)
+        is_exact, source = observation.is_exact and time_us is not None, observation.source
+        cause = self._cause(before, observation)
+        periods.append(
+            Period(name, node, observation.state, time_us, None, role, is_exact, cause, observation.operation, source, time_us, source)
+        )  # fmt: skip
+        if observation.state in MAY_RUN:
+            self._active[node][name] = None
+        else:
+            self._active[node].pop(name, None)
+
+    def _ended(self, period: Period, time_us: int | None, *, is_exact: bool) -> list[Period]:
+        """Return a period with its end; if the time of the change is not known, an unknown period follows."""
+        if is_exact and time_us is not None:
+            return [period._replace(end_us=time_us)]
+        if period.confirmed_us is None or period.state == State.UNKNOWN:
+            return [period._replace(end_us=time_us)]
+        logged_us = self._times.covered_until(period.node, period.confirmed_us) or 0
+        end_us = min(max(period.confirmed_us, logged_us), time_us or END_OF_TIME)
+        unknown = Period(period.resource, period.node, State.UNKNOWN, end_us, time_us)
+        return [period._replace(end_us=end_us), *([unknown] if end_us != time_us else [])]
+
+    def _cause(self, before: Period | None, observation: Observation) -> Cause | None:
+        if before is not None and before.state == State.POSSIBLY_RUNNING and observation.state in DOES_NOT_RUN:
+            return before.cause or observation.cause
+        if observation.cause is not None or observation.operation is None:
+            return observation.cause
+        if observation.operation in ("start", "promote", "migrate_from"):
+            return Cause.PLACEMENT
+        if observation.operation == "monitor":
+            return (
+                Cause.FAILURE if before is not None and before.state in RUNS and observation.state not in RUNS else None
+            )
+        if observation.time_us is None:
+            return None
+        since_us = (before.begin_us or 0) if before else 0
+        return self._causes.of_stop(observation.resource, observation.node, since_us, observation.time_us)
+
+
+def _role(before: Period | None, observation: Observation) -> str | None:
+    """Return the role after an observation; a resource keeps its role while it may have survived a failure."""
+    kept = before.role if before is not None else None
+    if observation.state == State.POSSIBLY_RUNNING:
+        return kept if observation.cause == Cause.FAILURE else observation.role
+    if observation.state == State.RUNNING:
+        return observation.role or (kept if kept != "Promoted" else "Unpromoted") or "Started"
+    return observation.role

@@ -1,0 +1,172 @@
+"""What the results of operations show: those in a node's own log, those that the DC confirmed, and recorded failures.
+
+Source: `pcmk__execute_graph()` of lib/pacemaker/pcmk_graph_consumer.c: a transition ends when no requested action is pending.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from typing import TYPE_CHECKING
+
+from ha_report.incident.event_lookups import distinct_events, events_of
+from ha_report.incident.history.model import Cause, Observation, State
+from ha_report.incident.model import CANCELLED, PENDING, Event, FailedOperation, OcfRc, Source
+from ha_report.incident.old_records import may_be_recovered
+from ha_report.incident.resource_names import base_name
+from ha_report.incident.return_codes import NO_RESULT_YET
+from ha_report.times import SECOND, microseconds
+
+if TYPE_CHECKING:
+    from ha_report.incident.history.log_times import LogTimes
+    from ha_report.incident.incident import Incident
+
+AFTER_SUCCESS: dict[str, tuple[State, str | None]] = {
+    "start": (State.RUNNING, "Started"),
+    "migrate_from": (State.RUNNING, "Started"),
+    "promote": (State.PROMOTED, "Promoted"),
+    "demote": (State.RUNNING, "Unpromoted"),
+    "stop": (State.STOPPED, None),
+    "migrate_to": (State.POSSIBLY_RUNNING, None),  # a separate stop follows
+    "monitor": (State.RUNNING, None),
+}
+_AFTER_MONITOR: dict[int | None, tuple[State, str | None]] = {
+    OcfRc.NOT_RUNNING: (State.STOPPED, None),
+    OcfRc.NOT_INSTALLED: (State.STOPPED, None),
+    OcfRc.RUNNING_PROMOTED: (State.PROMOTED, "Promoted"),
+    OcfRc.DEGRADED: (State.RUNNING, None),
+    OcfRc.DEGRADED_PROMOTED: (State.PROMOTED, "Promoted"),
+}
+_ONLY_AFTER_SUCCESS = {
+    "start": ("monitor", "promote"),
+    "promote": ("monitor",),
+    "migrate_from": ("monitor",),
+    "stop": ("start",),
+}
+_ENDING = ("stop", "demote", "migrate_to")
+_ENDS_OF_WAITING = ("transition-ended", "action-failed", "action-lost", "fail-count", "node-state")
+_WITHOUT_PENDING = ("Complete", "Stopped")  # how a transition ends in which every requested action has a result
+_LAG = 120 * SECOND  # between the lines of two nodes about one operation, if their clocks differ
+_ZONES = 15 * 3600 * SECOND  # the same, if their zones differ
+
+
+def result_observations(incident: Incident, times: LogTimes) -> list[Observation]:
+    """Return what the results of operations show; a node's own log comes first, and other reports fill its gaps."""
+    own = [event for event in distinct_events(events_of(incident, "operation-result")) if _is_result(event)]
+    logged = _Logged(own)
+    confirmed = [
+        event
+        for event in _confirmed(incident)
+        if _is_result(event) and not logged.has(event) and not times.covers(event.node or "", event.time_us or 0)
+    ]
+    return [
+        *(_of_event(event, *times.time_of(event)) for event in (*own, *confirmed)),
+        *(_of_record(incident, failed) for failed in incident.failed_operations if _is_news(failed, logged)),
+    ]
+
+
+def _is_result(result: Event | FailedOperation) -> bool:
+    """Say whether an operation has ended that shows the state of its resource; a notification does not."""
+    has_ended = result.rc not in NO_RESULT_YET and result.status not in (CANCELLED, PENDING)
+    return bool(result.resource and result.node) and has_ended and result.operation in (*AFTER_SUCCESS, "asyncmon")
+
+
+def _shown(operation: str, rc: int | None) -> tuple[State, str | None, Cause | None]:
+    """Return state, role and cause after a result."""
+    if operation == "monitor" and rc in _AFTER_MONITOR:
+        return *_AFTER_MONITOR[rc], None
+    if rc == OcfRc.OK and operation in AFTER_SUCCESS:
+        return *AFTER_SUCCESS[operation], None
+    return State.POSSIBLY_RUNNING, None, Cause.FAILURE
+
+
+def _of_event(event: Event, time_us: int | None, is_exact: bool) -> Observation:
+    is_open = event.kind == "action-requested" and event.rc is None
+    state, role, cause = (State.POSSIBLY_RUNNING, None, None) if is_open else _shown(event.operation or "", event.rc)
+    name, source = base_name(event.resource or ""), Source(event.file, event.line)
+    operation = None if is_open else event.operation
+    return Observation(time_us, name, event.node or "", state, source, operation, role, cause, is_exact, is_logged=True)
+
+
+def _of_record(incident: Incident, failed: FailedOperation) -> Observation:
+    state, role, _ = _shown(failed.operation, failed.rc)
+    return Observation(
+        time_us=None if failed.time is None else microseconds(failed.time),
+        resource=base_name(failed.resource),
+        node=failed.node or "",
+        state=State.POSSIBLY_RUNNING if may_be_recovered(incident, failed) else state,
+        source=next(iter(failed.sources), None),
+        operation=failed.operation,
+        role=role,
+        cause=Cause.FAILURE,
+    )
+
+
+class _Logged:
+    """The results in the nodes' own logs."""
+
+    def __init__(self, results: Sequence[Event]) -> None:
+        self.sources = {Source(event.file, event.line) for event in results}
+        self.places = {(base_name(event.resource or ""), event.node) for event in results}
+        self._times: dict[tuple[object, ...], list[int]] = defaultdict(list)
+        for event in results:
+            for call in {None, event.call}:
+                self._times[self._key(event, call)].append(event.time_us or 0)
+
+    def has(self, event: Event) -> bool:
+        """Say whether the node's own log has the result that another line reports."""
+        return self._is_near(event, None, _LAG) or (event.call is not None and self._is_near(event, event.call, _ZONES))
+
+    def _is_near(self, event: Event, call: int | None, reach_us: int) -> bool:
+        times, time_us = self._times.get(self._key(event, call), []), event.time_us or 0
+        place = bisect_left(times, time_us - reach_us)
+        return place < len(times) and times[place] <= time_us + reach_us
+
+    @staticmethod
+    def _key(event: Event, call: int | None) -> tuple[object, ...]:
+        return base_name(event.resource or ""), event.node, event.operation, call
+
+
+def _is_news(failed: FailedOperation, logged: _Logged) -> bool:
+    """Say whether a failure adds to the node's own log; without call and time it may be an old one that the scheduler repeats."""
+    if not _is_result(failed) or not logged.sources.isdisjoint(failed.sources):
+        return False
+    is_dated = failed.time is not None and failed.call is not None
+    return is_dated or (base_name(failed.resource), failed.node) not in logged.places
+
+
+def _confirmed(incident: Incident) -> Iterator[Event]:
+    """Yield the results that the DC logged, and those that follow from its requests: syslog has only the requests."""
+    pending: dict[tuple[str | None, str, str | None], Event] = {}
+    for event in distinct_events(events_of(incident, "action-requested", "action-confirmed", *_ENDS_OF_WAITING)):
+        place = event.writer, base_name(event.resource or ""), event.node
+        if event.kind == "action-requested":
+            before = None if event.operation == "notify" else pending.pop(place, None)
+            if before is not None and event.operation in _ONLY_AFTER_SUCCESS.get(before.operation or "", ()):
+                yield _succeeded(before, event)
+            if event.operation in AFTER_SUCCESS and event.operation != "monitor":
+                pending[place] = event
+        elif event.kind == "action-confirmed":
+            if place in pending and pending[place].operation == event.operation:
+                del pending[place]
+            yield event
+        elif event.kind != "node-state" or event.value in ("lost", "dead"):
+            ended = [pending.pop(key) for key in list(pending) if _ends(event, key)]
+            if event.kind == "transition-ended" and event.status in _WITHOUT_PENDING:
+                yield from (_succeeded(request, event) for request in ended)
+    yield from (request for request in pending.values() if request.operation not in _ENDING)  # it may be under way
+
+
+def _ends(event: Event, place: tuple[str | None, str, str | None]) -> bool:
+    """Say whether the DC no longer waits for an action after `event`."""
+    writer, resource, node = place
+    if event.kind == "transition-ended":
+        return writer == event.writer
+    return event.node in (node, None) and base_name(event.resource or resource) == resource
+
+
+def _succeeded(request: Event, proof: Event) -> Event:
+    """Return the result of a request: a stop counts from its request, and a start from the line that proves it."""
+    time_us = request.time_us if request.operation in _ENDING else proof.time_us
+    return request._replace(rc=OcfRc.OK.value, time_us=time_us)

@@ -1,0 +1,273 @@
+"""The state of the cluster's services at the end of the files: what is down and since when, and what recovered."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from functools import lru_cache
+from typing import TYPE_CHECKING, Literal, NamedTuple
+
+from ha_report.incident.configuration_lookups import agent_of, group_of, properties_of, resource_of, serves
+from ha_report.incident.event_lookups import IncidentKey
+from ha_report.incident.hidden_resources import hidden_resources
+from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.history.gaps import DOWN, UNSURE, Gap, downtime, gaps_of
+from ha_report.incident.history.intentions import DISABLED
+from ha_report.incident.history.last_state import absence_of, is_down_now, promoted_nowhere, whereabouts
+from ha_report.incident.history.log_times import joined
+from ha_report.incident.history.members import Members, members_of
+from ha_report.incident.history.model import MAY_RUN, Cause
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.statuses import statuses
+from ha_report.incident.history.stays import doubles
+from ha_report.incident.history.weak_services import Degraded, Flapping, degraded_clones, flapping_services
+from ha_report.incident.model import PROMOTED
+from ha_report.incident.resource_names import base_name
+from ha_report.times import microseconds
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from ha_report.incident.incident import Incident
+
+# "unsure": the files do not settle whether it runs.  "not monitored": the cluster is in maintenance mode, and its status
+# shows what ran before.
+Trouble = Literal["down", "runs twice", "not promoted", "not monitored", "unsure"]
+
+_TRUE = ("true", "on", "yes", "y", "1")  # crm_str_to_boolean of Pacemaker
+
+
+class Outage(NamedTuple):
+    """A service that does not run as it should when the files end."""
+
+    name: str  # of a resource, or of the group whose members all have the same trouble
+    trouble: Trouble
+    since_us: int | None
+    failed_us: int | None  # its first failure, where the files do not show that it ran before
+    cause: Cause | None = None
+    group: str | None = None  # that holds it, and is out of service with it
+
+
+class Recovery(NamedTuple):
+    """A service that ran nowhere for some time and runs again."""
+
+    name: str
+    longest_us: int
+    is_requested: bool = False  # each of its stops was: a standby, a move, a shutdown
+
+
+class ServiceState(NamedTuple):
+    """The state of the cluster's services when the files end."""
+
+    time_us: int | None
+    has_status: bool  # a status or a CIB shows it; otherwise it follows from logs
+    members: Members
+    resources: int  # a clone counts as one
+    resources_running: int
+    outages: tuple[Outage, ...]  # the gravest first
+    disabled: tuple[str, ...]  # resources that target-role keeps stopped
+    recoveries: tuple[Recovery, ...]  # the longest first
+    hidden: int = 0  # resource instances that do not run, are not disabled, and are not named by the status
+    fence_devices_down: tuple[str, ...] = ()
+    resources_unknown: int = 0  # of which the files do not show whether they run
+    degraded: tuple[Degraded, ...] = ()
+    flapping: tuple[Flapping, ...] = ()
+
+    @property
+    def has_trouble(self) -> bool:
+        """Whether a service or a node is not as it should be."""
+        return bool(self.outages or self.members.down or self.members.is_split or self.degraded or self.flapping)
+
+
+def service_state(incident: Incident) -> ServiceState:
+    """Return the state of all services when the files end; fence devices are counted, but are no services."""
+    history = history_of(incident)
+    names = {base_name(instance.id) for instance in incident.resources} | down_resources(incident)
+    is_down = {name: is_down_now(incident, name) for name in sorted(names)}
+    stopped = [name for name in is_down if is_down[name]]
+    running = {name for name in names if is_down[name] is False}
+    hidden = hidden_resources(incident)
+    return ServiceState(
+        time_us=incident.window_us[1],
+        has_status=bool(statuses(incident)) or any(snapshot.format != "cib" for snapshot in incident.snapshots),
+        members=members_of(incident),
+        resources=len(names),
+        resources_running=len(running - {*_not_monitored(incident), *_promoted_but_failed(incident)}),
+        outages=_outages(incident),
+        disabled=tuple(_with_groups(incident, (name for name in stopped if history.unwanted_now(name) == DISABLED))),
+        recoveries=_recoveries(incident),
+        hidden=max(hidden.missing - hidden.disabled, 0) if hidden else 0,
+        fence_devices_down=tuple(name for name in stopped if _is_fence_device(incident, name)),
+        resources_unknown=len(names) - len(stopped) - len(running),
+        degraded=degraded_clones(incident),
+        flapping=flapping_services(incident),
+    )
+
+
+def down_resources(incident: Incident) -> frozenset[str]:
+    """Return the services that are meant to run, and are down at the end or were last seen in trouble."""
+    return _down(IncidentKey(incident))
+
+
+@lru_cache(maxsize=2)
+def _down(key: IncidentKey) -> frozenset[str]:
+    incident, history = key.incident, history_of(key.incident)
+    failed = {base_name(operation.resource) for operation in incident.failed_operations}
+    names = {base_name(instance.id) for instance in incident.resources} | failed
+    wanted = (name for name in names if serves(incident, name) and history.unwanted_now(name) is None)
+    return frozenset(
+        name
+        for name in wanted
+        if (is_down := is_down_now(incident, name))
+        or (is_down is None and (name in failed or _was_seen(incident, name)))
+    )
+
+
+def _was_seen(incident: Incident, name: str) -> bool:
+    """Say whether a resource ran or stopped at some time; that a probe did not find it on one node is no trouble."""
+    places = history_of(incident).periods.get(name, {}).values()
+    return any(period.state in MAY_RUN or period.operation != "monitor" for periods in places for period in periods)
+
+
+def impaired_resources(incident: Incident) -> frozenset[str]:
+    """Return the resources that are not known to run, and those that run but have no healthy promoted instance."""
+    return _impaired(IncidentKey(incident))
+
+
+@lru_cache(maxsize=2)
+def _impaired(key: IncidentKey) -> frozenset[str]:
+    incident = key.incident
+    return down_resources(incident) | {*_not_promoted(incident), *_promoted_but_failed(incident)}
+
+
+def _is_fence_device(incident: Incident, name: str) -> bool:
+    """Return whether a resource is a fence device that should run."""
+    is_connection = agent_of(incident, name) == "ocf:pacemaker:remote"
+    return not (serves(incident, name) or is_connection or history_of(incident).unwanted_now(name))
+
+
+def _outages(incident: Incident) -> tuple[Outage, ...]:
+    """Return the services in trouble, by the gravity of it, then by time."""
+    troubles: dict[Trouble, list[str]] = {
+        "down": [name for name in down_resources(incident) if is_down_now(incident, name)],
+        "runs twice": _running_twice(incident),
+        "not promoted": _not_promoted(incident),
+        "not monitored": _not_monitored(incident),
+        "unsure": [
+            *(name for name in down_resources(incident) if is_down_now(incident, name) is None),
+            *_promoted_but_failed(incident),
+        ],
+    }
+    return tuple(
+        outage
+        for trouble, names in troubles.items()
+        for outage in sorted(
+            (
+                _outage(incident, name, trouble, members)
+                for name, members in _with_groups(incident, sorted(names)).items()
+            ),
+            key=lambda outage: (outage.since_us is None, outage.since_us or 0),
+        )
+    )
+
+
+def _running_twice(incident: Incident) -> list[str]:
+    """Return the resources that run on several nodes, though the configuration shows that they are no clones."""
+    names = {base_name(instance.id) for instance in incident.resources} - multi_node_resources(incident)
+    return [
+        name
+        for name in names
+        if resource_of(incident, name) and serves(incident, name) and len(whereabouts(incident, name).running) > 1
+    ]
+
+
+def _not_monitored(incident: Incident) -> list[str]:
+    """Return the resources that the status shows as running, where maintenance mode has stopped all monitors."""
+    if properties_of(incident).get("maintenance-mode", "").lower() not in _TRUE:
+        return []
+    return [
+        name
+        for name in {base_name(instance.id) for instance in incident.resources if instance.runs}
+        if serves(incident, name) and name not in down_resources(incident)
+    ]
+
+
+def _not_promoted(incident: Incident) -> list[str]:
+    """Return the resources that run, but have no promoted instance."""
+    return [name for name in promoted_nowhere(incident) if name not in down_resources(incident)]
+
+
+def _promoted_but_failed(incident: Incident) -> list[str]:
+    """Return the resources whose only promoted instance is shown as failed: other instances do not replace it."""
+    promoted = [instance for instance in incident.resources if instance.role in PROMOTED]
+    healthy = {base_name(instance.id) for instance in promoted if not instance.failed}
+    names = dict.fromkeys(base_name(instance.id) for instance in promoted)
+    return [name for name in names if name not in healthy and name not in down_resources(incident)]
+
+
+def _outage(incident: Incident, name: str, trouble: Trouble, members: list[str]) -> Outage:
+    """Return the trouble of a service since it began for the first of its `members`."""
+    group = group_of(incident, name)
+    outage = Outage(name, trouble, None, None, group=group.id if group else None)
+    if trouble == "runs twice":
+        lasting = (second for first, second in doubles(incident) if first.end_us is second.end_us is None)
+        return outage._replace(
+            since_us=min((stay.begin_us for stay in lasting if stay.resource in members), default=None)
+        )
+    gaps = [gap for member in members for gap in gaps_of(incident, member)[-1:] if _lasts(gap)]
+    first = min(gaps, key=lambda gap: (not gap.ran_before, gap.begin_us), default=None)
+    if first is not None and (first.ran_before or first.cause != Cause.FAILURE):
+        return outage._replace(since_us=first.begin_us, cause=first.cause)
+    lost = [absence_of(incident, node) for member in members for node in whereabouts(incident, member).possibly]
+    if first is None and (losses := [away[0].begin_us or 0 for away in lost if away and away[0].is_exact]):
+        return outage._replace(since_us=min(losses), cause=Cause.LOST_NODE)
+    failures = [time_us for member in members if (time_us := _first_failures(IncidentKey(incident)).get(member))]
+    return outage._replace(failed_us=min(failures, default=None), cause=first and first.cause)
+
+
+def _lasts(gap: Gap) -> bool:
+    return gap.end_us is None and gap.kind in (DOWN, UNSURE)
+
+
+@lru_cache(maxsize=2)
+def _first_failures(key: IncidentKey) -> dict[str, int]:
+    """Return when an operation of each resource failed first."""
+    first: dict[str, int] = {}
+    for failed in key.incident.failed_operations:
+        if failed.time is not None:
+            name, time_us = base_name(failed.resource), microseconds(failed.time)
+            first[name] = min(time_us, first.get(name, time_us))
+    return first
+
+
+def _recoveries(incident: Incident) -> tuple[Recovery, ...]:
+    """Return the services that run again, each with its longest interruption; a group is out while a member is."""
+    out = {(group.id if (group := group_of(incident, name)) else name) for name in down_resources(incident)}
+    gaps: dict[str, list[Gap]] = defaultdict(list)
+    for gap in downtime(incident):
+        group = group_of(incident, gap.resource)
+        if gap.end_us is not None and (group.id if group else gap.resource) not in out:
+            gaps[gap.resource].append(gap)
+    running = sorted(name for name in gaps if is_down_now(incident, name) is False)
+    found = [
+        _recovery(name, [gap for member in members for gap in gaps[member]])
+        for name, members in _with_groups(incident, running).items()
+    ]
+    return tuple(sorted(found, key=lambda recovery: -recovery.longest_us))
+
+
+def _recovery(name: str, gaps: list[Gap]) -> Recovery:
+    """Return the longest interruption of a service; one on request counts only if there was no other."""
+    unplanned = [gap for gap in gaps if gap.cause != Cause.REQUEST]
+    spans = joined((gap.begin_us, gap.end_us or gap.begin_us) for gap in unplanned or gaps)
+    return Recovery(name, max(end - begin for begin, end in spans), is_requested=not unplanned)
+
+
+def _with_groups(incident: Incident, names: Iterable[str]) -> dict[str, list[str]]:
+    """Return the names with themselves as members; a group stands for its members if all of them are in `names`."""
+    wanted = dict.fromkeys(names)
+    found: dict[str, list[str]] = {}
+    for name in wanted:
+        group = group_of(incident, name)
+        is_whole = group is not None and len(group.children) > 1 and set(group.children) <= wanted.keys()
+        found.setdefault(group.id if group is not None and is_whole else name, []).append(name)
+    return found

@@ -1,0 +1,194 @@
+"""The statuses of an incident in order of time: outputs of crm_mon, CIBs and scheduler inputs, and what each shows."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from functools import lru_cache
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.event_lookups import END_OF_TIME, IncidentKey, events_of
+from ha_report.incident.fence_devices import fencing_is_off
+from ha_report.incident.history.model import ANY_NODE, Cause, Observation, State
+from ha_report.incident.history.results import AFTER_SUCCESS
+from ha_report.incident.model import (
+    MEMBER,
+    PROMOTED,
+    RUNNING,
+    SCHEDULER_INPUT,
+    UNPROMOTED,
+    Event,
+    ResourceState,
+    Snapshot,
+    Source,
+)
+from ha_report.incident.node_views import View, last_views
+from ha_report.incident.resource_names import base_name
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_ZONES = 15 * 3600 * SECOND  # the time of a log can be off by this much, if its zone is not known
+_BEST_LAST = ("cib", "crm_mon-text", "crm_mon-xml")
+
+
+class Status(NamedTuple):
+    """A snapshot that shows the state of nodes or resources."""
+
+    snapshot: Snapshot
+    time_us: int | None  # of a CIB that does not show when it was taken: of its latest operation
+    node_states: Mapping[str, str]  # in lower case, without the nodes that are up on the other side of a partition
+    blind_to: frozenset[str]  # nodes of which it cannot know what they run
+
+    @property
+    def source(self) -> Source:
+        """The file, as proof."""
+        return Source(self.snapshot.file, 1)
+
+    @property
+    def order_us(self) -> int:
+        """Its place among log lines: after those of its second, as its time is in whole seconds."""
+        if self.time_us is None:
+            return END_OF_TIME
+        return self.time_us if self.time_us % SECOND else self.time_us + SECOND - 1
+
+    @property
+    def is_cib(self) -> bool:
+        """Whether it is a CIB or a scheduler input."""
+        return self.snapshot.format == "cib"
+
+
+def statuses(incident: Incident) -> tuple[Status, ...]:
+    """Return the statuses in order of time, those without a time last."""
+    return _statuses(IncidentKey(incident))
+
+
+@lru_cache(maxsize=2)
+def _statuses(key: IncidentKey) -> tuple[Status, ...]:
+    incident = key.incident
+    saved, fencing = _saved_inputs(incident), not fencing_is_off(incident)
+    collected = {file.file: file.time_us for file in incident.facts}
+    found = [
+        _status(snapshot, _time_of(snapshot, saved, collected), last_views(incident), is_fencing_on=fencing)
+        for snapshot in incident.snapshots
+        if snapshot.shows_state
+    ]
+    datable = [status for status in found if status.time_us is not None or not status.is_cib]
+    return tuple(sorted(datable or found, key=_order))
+
+
+def _order(status: Status) -> tuple[int, int, int]:
+    """Within a second, the format that shows the state best comes last, and so does the later scheduler input."""
+    snapshot = status.snapshot
+    number = int(snapshot.input_name.rpartition("-")[2]) if snapshot.input_name else END_OF_TIME
+    return status.order_us, _BEST_LAST.index(snapshot.format) if snapshot.format in _BEST_LAST else 0, number
+
+
+def _saved_inputs(incident: Incident) -> dict[str, list[Event]]:
+    """Return the lines in which the scheduler names each of its inputs."""
+    found: dict[str, list[Event]] = defaultdict(list)
+    for event in events_of(incident, "transition-calculated"):
+        if event.time_us is not None and (name := SCHEDULER_INPUT.search(event.text)):
+            found[name[0]].append(event)
+    return found
+
+
+def _time_of(snapshot: Snapshot, saved: Mapping[str, list[Event]], collected: Mapping[str, int | None]) -> int | None:
+    """Return the time of a status; that of a scheduler input as the DC's log has it: old ones have none themselves."""
+    taken_us, name = snapshot.time_us, snapshot.input_name
+    if name is None:
+        is_undated_cib = snapshot.format == "cib" and taken_us is None
+        return collected.get(snapshot.file) or snapshot.last_operation_us if is_undated_cib else taken_us
+    times = [line.time_us or 0 for line in saved.get(name, ()) if line.writer in (snapshot.cluster.dc, None)]
+    if taken_us is None:
+        return max(times, default=snapshot.last_operation_us)
+    return min((time_us for time_us in times if _is_same_instant(time_us, taken_us)), default=taken_us)
+
+
+def _is_same_instant(logged_us: int, taken_us: int) -> bool:
+    """Say whether two times are of one moment, be it in two zones."""
+    quarter = 900 * SECOND
+    return abs(logged_us - taken_us) <= _ZONES and (logged_us - taken_us) % quarter <= 5 * SECOND
+
+
+def _status(snapshot: Snapshot, time_us: int | None, views: tuple[View, ...], *, is_fencing_on: bool) -> Status:
+    states = {node.name: node.state.lower() for node in snapshot.nodes if node.state}
+    mine = _view_of(snapshot, views)
+    apart = {
+        view.node
+        for view in views
+        if not states.get(view.node, MEMBER[0]).startswith(MEMBER) and mine and _knows_better(view, mine)
+    }
+    unsure = {
+        name for name, state in states.items() if "unclean" in state or ("offline" in state and not is_fencing_on)
+    }
+    shown = {name: state for name, state in states.items() if name not in apart}
+    return Status(snapshot, time_us, shown, frozenset(apart | unsure))
+
+
+def _view_of(snapshot: Snapshot, views: tuple[View, ...]) -> View | None:
+    """Return the last view that shows the same members as a status: a node's folder has its status in several forms."""
+    members = View("", snapshot).members
+    same = [view for view in views if set(view.members) == set(members)]
+    return next((view for view in same if view.snapshot is snapshot), next(iter(same), None))
+
+
+def _knows_better(own: View, other: View) -> bool:
+    """Say whether a node's status of itself outweighs another without it: each is of one side, or neither is later."""
+    own_us, other_us = own.snapshot.time_us, other.snapshot.time_us
+    is_later = own_us is not None and other_us is not None and other_us > own_us
+    return own.is_of_member and own is not other and (own.contradicts(other) or not is_later)
+
+
+def shown_resources(status: Status) -> dict[str, list[ResourceState]]:
+    """Return the instances of each resource whose state a status shows."""
+    found: dict[str, list[ResourceState]] = defaultdict(list)
+    for instance in status.snapshot.resources:
+        if instance.role or instance.failed or instance.node:
+            found[base_name(instance.id)].append(instance)
+    return found
+
+
+def status_observations(status: Status, name: str, instances: list[ResourceState]) -> Iterator[Observation]:
+    """Yield the state of a resource on each node that a status can know."""
+    active = {instance.node or ANY_NODE: instance for instance in instances if instance.runs}
+    nodes = () if ANY_NODE in active else status.node_states or (ANY_NODE,) * (not active)
+    for node in dict.fromkeys([*nodes, *active]):
+        if node in status.blind_to and node not in status.node_states:
+            continue
+        if node in active:
+            state, role, cause = _as_shown(active[node], status.node_states.get(node))
+            yield Observation(status.time_us, name, node, state, status.source, None, role, cause, is_exact=False)
+        elif node not in status.blind_to and not _awaits_probe(status, name, node):
+            yield Observation(status.time_us, name, node, State.STOPPED, status.source, is_exact=False)
+
+
+def _awaits_probe(status: Status, name: str, node: str) -> bool:
+    """Say whether a scheduler input has no history of a resource on an active node, as after a clean-up or a restart."""
+    is_member = status.node_states.get(node, "").startswith((*MEMBER, "pending"))
+    return is_member and status.snapshot.input_name is not None and (name, node) not in status.snapshot.last_actions
+
+
+def _as_shown(instance: ResourceState, node_state: str | None) -> tuple[State, str | None, Cause | None]:
+    """Return state, role and cause of an active instance; on a node in maintenance mode it is not monitored."""
+    role = "Promoted" if instance.role in PROMOTED else "Unpromoted" if instance.role in UNPROMOTED else "Started"
+    if (node_state or "").startswith("offline") or node_state == "unclean (offline)":
+        return State.POSSIBLY_RUNNING, None, Cause.LOST_NODE
+    if instance.failed or instance.blocked:
+        return State.POSSIBLY_RUNNING, None, Cause.FAILURE
+    if instance.role not in RUNNING or (node_state or "").startswith(("unclean", "maintenance")):
+        return State.POSSIBLY_RUNNING, role if instance.role in RUNNING else None, None
+    return State.PROMOTED if role == "Promoted" else State.RUNNING, role, None
+
+
+def with_recorded_begin(status: Status, observation: Observation, after_us: int) -> Observation:
+    """Return an observation of a CIB with the time and line of the operation that led to it, if that was after `after_us`."""
+    action = status.snapshot.last_actions.get((observation.resource, observation.node))
+    if action is None or AFTER_SUCCESS[action.operation][0] != observation.state:
+        return observation
+    if not after_us - SECOND < action.time_us <= status.order_us:
+        return observation
+    return observation._replace(
+        time_us=max(action.time_us, after_us), source=action.source, operation=action.operation, is_exact=True
+    )
