@@ -1,8 +1,6 @@
-"""Writes docs/messages.md from the rows of parsers/messages: `make docs`."""
+"""Writes docs/messages.md from the rows of ha_report/knowledge/data/events: `make docs`."""
 # ruff: noqa: INP001 - a script, no package
 
-import importlib
-import pkgutil
 import re
 import sys
 from collections.abc import Iterator
@@ -10,14 +8,15 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-import parsers.messages
-from parsers.logs.message_pattern import Pattern
+from ha_report.knowledge.event_pattern import Pattern
+from ha_report.knowledge.index import event_files, events_in
+from ha_report.knowledge.toml_files import built_in
 
 PAGE = Path(__file__).with_name("messages.md")
 HEAD = """# Messages
 
 The log messages that ha-report understands, by version of each program. An example is a line of a real log, or is made from the
-program's format string. `make docs` writes this page from `parsers/messages/`: change the rows there, not this page. Errors that
+program's format string. `make docs` writes this page from `ha_report/knowledge/data/events/`: change the rows there, not this page. Errors that
 match no row are kept as well, and shown as unexplained.
 """
 # At least one version for each wording of the messages.
@@ -26,11 +25,10 @@ _RANGE = re.compile(r"(?P<first>\d[\d.]*)(?: (?:- (?P<last>\d[\d.]*)|(?P<open>an
 _WHOLE = 1000  # "1.1" as an end means all of 1.1
 
 
-def modules() -> Iterator[tuple[str, tuple[Pattern, ...]]]:
-    """Yield the topic of each module, and its rows, in order of module name."""
-    for found in sorted(pkgutil.iter_modules(parsers.messages.__path__), key=lambda module: module.name):
-        module = importlib.import_module(f"parsers.messages.{found.name}")
-        yield (module.__doc__ or "").partition("\n\n")[0].replace("\n", " "), module.PATTERNS
+def files() -> Iterator[tuple[str, tuple[Pattern, ...]]]:
+    """Yield the topic of each file, and its rows."""
+    for name in event_files():
+        yield built_in(name)["topic"], tuple(Pattern(**row) for row in events_in(name))
 
 
 def program_of(row: Pattern) -> str:
@@ -56,7 +54,7 @@ def _numbers(version: str, missing: int) -> tuple[int, ...]:
 
 def page() -> str:
     """Return the text of docs/messages.md."""
-    topics = list(modules())
+    topics = list(files())
     return "\n".join([HEAD, *_by_version([row for _, rows in topics for row in rows]), *_by_topic(topics)])
 
 

@@ -5,12 +5,11 @@ from pathlib import Path
 
 import pytest
 
-import parsers.messages
-from ha_report.row_tables import rows_of
-from parsers.logs.message_pattern import Pattern
+from ha_report.knowledge.base import patterns
+from ha_report.knowledge.event_pattern import Pattern
 
 DOCS = runpy.run_path(str(Path(__file__).resolve().parent.parent / "docs/messages.py"))
-PATTERNS = rows_of(parsers.messages, "PATTERNS")
+PATTERNS = patterns()
 
 
 def row(era):

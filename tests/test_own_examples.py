@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from ha_report.knowledge.base import built_in_symptoms
+from ha_report.knowledge.base import built_in_symptoms, patterns
 from tests.conftest import ROOT, SHARED
 from tests.reached import PACKAGES
 
@@ -14,6 +14,7 @@ SHORTEST = 60  # characters; shorter lines are the same in many clusters
 
 
 def examples():
+    yield from (" ".join(row.example.split()) for row in patterns())
     yield from (" ".join(line.split()) for row in built_in_symptoms() for line in row.examples)
     for path in (path for package in PACKAGES for path in (ROOT / package).rglob("*.py")):
         for node in ast.walk(ast.parse(path.read_text())):

@@ -1,4 +1,4 @@
-"""The knowledge base: symptoms, commands, harmless messages and known bugs, from the index of `data/`.
+"""The knowledge base: events, symptoms, commands, harmless messages and known bugs, from the index of `data/`.
 
 A site's own rows count within `using`.  They are a context and no argument, as everything from the scanner to the rules asks
 for rows; whatever caches something made of symptoms does so with `cached_by_site`.
@@ -15,6 +15,7 @@ from dataclasses import dataclass
 from functools import cache, lru_cache, wraps
 from typing import Any, TypeVar, cast
 
+from ha_report.knowledge.event_pattern import Pattern
 from ha_report.knowledge.index import INDEX
 from ha_report.knowledge.model import Affected, KnownIssue, Shell, Symptom, symptom_from
 
@@ -62,6 +63,12 @@ def cached_by_site(size: int = 2) -> Callable[[Function], Function]:
 def _index() -> dict[str, list[Any]]:
     index: dict[str, list[Any]] = json.loads(INDEX.read_bytes())
     return index
+
+
+@cache
+def patterns() -> tuple[Pattern, ...]:
+    """Return the rows that make events of messages, in the order in which they are tried."""
+    return tuple(Pattern(**row) for row in _index()["events"])
 
 
 @cache

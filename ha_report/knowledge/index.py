@@ -1,16 +1,17 @@
 """Writes `index.json`, which has what a start needs of `data/`: `make knowledge`.
 
-To parse all TOML files takes about 50 times as long as to read the index.  It has a line for each row, for diffs.
+To parse all TOML files takes about 100 times as long as to read the index.  It has a line for each row, for diffs.
 """
 
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterable
 from pathlib import Path
 
 from ha_report.knowledge.model import INDEXED
-from ha_report.knowledge.toml_files import DATA, built_in, built_in_rows
+from ha_report.knowledge.toml_files import DATA, Table, built_in, built_in_rows
 
 INDEX = Path(__file__).with_name("index.json")
 
@@ -21,9 +22,26 @@ def symptom_files() -> list[str]:
     return [path.relative_to(DATA).as_posix() for path in paths]
 
 
+def event_files() -> list[str]:
+    """Return the files of `data/` with the patterns of events, in the order in which their rows are tried."""
+    return [path.relative_to(DATA).as_posix() for path in sorted(DATA.glob("events/*.toml"))]
+
+
+def events_in(name: str) -> list[Table]:
+    """Return the rows of a file of events, with the parts that their expressions name filled in."""
+    content = built_in(name)
+    parts = built_in("event_parts.toml") | content.get("parts", {})
+    return [{**row, "regex": _with_parts(row["regex"], parts)} for row in content["event"]]
+
+
+def _with_parts(regex: str, parts: Table) -> str:
+    return re.sub(r"\{([A-Z_]+)\}", lambda found: _with_parts(parts[found[1]], parts), regex)
+
+
 def index_text() -> str:
     """Return the index of the files as they are."""
     parts = {
+        "events": (row for name in event_files() for row in events_in(name)),
         "symptoms": (
             {"file": name, **{key: value for key, value in row.items() if key in INDEXED}}
             for name in symptom_files()

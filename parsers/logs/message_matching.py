@@ -1,4 +1,4 @@
-"""Finds the pattern row of parsers.messages that matches a message, and the event that follows from it.
+"""Finds the pattern row of `ha_report/knowledge/data/events/` that matches a message, and the event that follows from it.
 
 A message is the text of a line after its header.  The anchors that the scan found on the line say which rows to try;
 the first row that matches, in their order, is used.  Equal messages are matched once.
@@ -8,12 +8,10 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-import parsers.messages
 from ha_report.incident.model import OperationRecord, Source
-from ha_report.knowledge.base import cached_by_site, site
-from ha_report.row_tables import rows_of
+from ha_report.knowledge.base import cached_by_site, patterns, site
+from ha_report.knowledge.event_pattern import Pattern
 from parsers.logs import statements
-from parsers.logs.message_pattern import Pattern
 from parsers.logs.operation_records import REPORTED_BY, operation_of, plausible, rc_of, record_of
 from parsers.logs.scan import Scanner
 
@@ -59,9 +57,8 @@ class MatchedMessage(NamedTuple):
 @cached_by_site()
 def pattern_table() -> tuple[tuple[bytes, ...], tuple[tuple[Pattern, ...], ...]]:
     """Return all anchors, and for each the rows that need it."""
-    rows: tuple[Pattern, ...] = rows_of(parsers.messages, "PATTERNS")
     by_anchor: dict[bytes, list[Pattern]] = {anchor: [] for anchor in statements.ANCHORS}
-    for row in rows:
+    for row in patterns():
         by_anchor.setdefault(row.anchor.encode(), []).append(row)
     for symptom in site().symptoms:
         for anchor in symptom.anchors:

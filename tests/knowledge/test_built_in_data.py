@@ -4,6 +4,7 @@ import inspect
 import re
 import subprocess
 import sys
+from typing import get_args
 
 import pytest
 
@@ -11,7 +12,7 @@ from ha_report.diagnosis import advice
 from ha_report.files.safe_regex import always_has
 from ha_report.knowledge.base import built_in_symptoms, commands
 from ha_report.knowledge.index import INDEX, index_text
-from ha_report.knowledge.model import Advice
+from ha_report.knowledge.model import Advice, Effect
 from tests.conftest import ROOT
 
 
@@ -64,3 +65,7 @@ def test_the_commands_that_rules_name_exist():
     named = {name.lower() for name in re.findall(rf"(?<![\w.])(?:advice\.)?((?:{files})\.[A-Z][A-Z_0-9]+)\b", sources)}
     assert len(named) > 30
     assert named - set(commands()) == set()
+
+
+def test_each_command_states_an_effect():
+    assert {command.effect for command in commands().values()} <= set(get_args(Effect))

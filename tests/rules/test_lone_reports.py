@@ -2,13 +2,11 @@
 
 import pytest
 
-import parsers.messages
-from ha_report.knowledge.base import lone_reports
-from ha_report.row_tables import rows_of
+from ha_report.knowledge.base import lone_reports, patterns
 from tests.rules.incidents import diagnosed
 
 HEADER = "Nov 23 02:01:35 node01 pacemaker-controld[96]:  warning: "
-PATTERNS = rows_of(parsers.messages, "PATTERNS")
+PATTERNS = patterns()
 
 
 def examples(row):

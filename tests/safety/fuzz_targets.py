@@ -31,9 +31,8 @@ from ha_report.files import bundle
 from ha_report.files.compression import DAMAGE, Contents, compression_of, opened
 from ha_report.incident.incident import Window
 from ha_report.incident.model import InputFile
+from ha_report.knowledge.base import patterns
 from ha_report.reading import read_incident
-from ha_report.row_tables import rows_of
-from parsers import messages as message_rows
 from parsers.configuration import cib_configuration, cib_snapshot
 from parsers.documents import READERS, read_document
 from parsers.logs.log_file import read_blocks
@@ -62,7 +61,7 @@ FILE = "node01/file"
 UTC = timezone.utc
 LOOKED_AT_US = 1_795_392_000_000_000
 DOCUMENT_READERS = sorted(set(READERS.values()), key=lambda reader: reader.__module__)
-PATTERNS = rows_of(message_rows, "PATTERNS")
+PATTERNS = patterns()
 PACKERS = (gzip.compress, bz2.compress, lzma.compress, zstd.compress)
 WINDOWS = (Window(), Window(LOOKED_AT_US - 10**11, LOOKED_AT_US))
 NAMES = ("ha-log", "node01/messages", "node02/pacemaker.log", "node01/cib.xml", "crm_mon.txt", "node02/ip_a.txt", "corosync.conf", "date.txt")  # fmt: skip

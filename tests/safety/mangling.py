@@ -4,8 +4,7 @@ import random
 from functools import cache
 from pathlib import Path
 
-import parsers.messages
-from ha_report.row_tables import rows_of
+from ha_report.knowledge.base import patterns
 
 ROOT = Path(__file__).resolve().parents[2]
 SEED_BYTES = 12_000  # of a file: small ones are mangled more thoroughly
@@ -34,7 +33,7 @@ def seeds():
 
 
 def _logs():
-    examples = [row.example.encode() for row in rows_of(parsers.messages, "PATTERNS")]
+    examples = [row.example.encode() for row in patterns()]
     for header in HEADERS:
         for begin in range(0, len(examples), LINES_AT_ONCE):
             yield b"".join(header + example + b"\n" for example in examples[begin : begin + LINES_AT_ONCE])

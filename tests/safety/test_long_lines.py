@@ -4,17 +4,15 @@ import re
 
 import pytest
 
-import parsers.messages
 from ha_report.diagnosis.symptom_match import symptom_in_messages
 from ha_report.files.safe_regex import from_run_start, needed
 from ha_report.incident.phrases import clean
-from ha_report.knowledge.base import symptoms
-from ha_report.row_tables import rows_of
+from ha_report.knowledge.base import patterns, symptoms
 from parsers.logs.message_matching import LONGEST
 from tests.growth import grows_evenly, holds_up
 from tests.rules.incidents import diagnosed
 
-PATTERNS = rows_of(parsers.messages, "PATTERNS")
+PATTERNS = patterns()
 FILLERS = ["a", "a_", "_", "1", "a ", "a,", "a/", "[", "'a", "(a", "a:", "a-", "=a;"]
 SIZE = 20_000
 SAID = 8_000  # characters of what an agent says

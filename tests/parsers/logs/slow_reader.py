@@ -9,10 +9,9 @@ import sys
 from pathlib import Path
 from typing import NamedTuple
 
-import parsers.messages
 from ha_report.files.compression import opened
 from ha_report.incident.model import Source
-from ha_report.row_tables import rows_of
+from ha_report.knowledge.base import patterns
 from parsers.logs.clock import FileClock
 from parsers.logs.formats import FORMATS
 from parsers.logs.headers import UNKNOWN, microseconds, parse_header, parse_stamp
@@ -21,7 +20,7 @@ from parsers.logs.statements import ANCHORS as STATEMENT_ANCHORS
 from parsers.logs.statements import DAEMONS, OF_AGENTS, is_own_line, kind_of
 from parsers.text.plain_text import plain
 
-PATTERNS = rows_of(parsers.messages, "PATTERNS")
+PATTERNS = patterns()
 ANCHORS = list(dict.fromkeys([*STATEMENT_ANCHORS, *(row.anchor.encode() for row in PATTERNS)]))
 CANDIDATE = re.compile(b"|".join(map(re.escape, ANCHORS)))  # twice as fast as looking for each by itself
 ROWS = sorted(PATTERNS, key=lambda row: ANCHORS.index(row.anchor.encode()))  # of several that match the first counts

@@ -3,9 +3,9 @@
 import pytest
 
 from ha_report.incident.model import InputFile
+from ha_report.knowledge.event_pattern import Pattern
 from parsers.logs.log_file import read_blocks
 from parsers.logs.message_matching import MessageMatcher, anchors_of, pattern_table
-from parsers.logs.message_pattern import Pattern
 from parsers.logs.parsed_log import ParsedLog
 
 RESULT = "Result of start operation for r_ip on node02: error | call=6 key=r_ip_start_0 rc=1"

@@ -5,8 +5,7 @@ from collections import Counter
 
 import pytest
 
-import parsers.messages
-from ha_report.row_tables import rows_of
+from ha_report.knowledge.base import patterns
 from parsers.logs.headers import LineReader
 from parsers.logs.operation_records import record_of
 from parsers.logs.scan import Scanner
@@ -14,7 +13,7 @@ from parsers.logs.statements import ANCHORS as STATEMENT_ANCHORS
 from parsers.logs.statements import DAEMONS
 from parsers.text.plain_text import plain
 
-PATTERNS = rows_of(parsers.messages, "PATTERNS")
+PATTERNS = patterns()
 ANCHORS = list(dict.fromkeys([*STATEMENT_ANCHORS, *(row.anchor.encode() for row in PATTERNS)]))
 LOGS = ("*/*/pacemaker.log", "*/*/corosync.log", "*/*/ha-log")
 BAD = {"warning", "error", "crit"}

@@ -2,11 +2,10 @@
 
 import pytest
 
-import parsers.messages
 from ha_report.incident.model import Event
-from ha_report.row_tables import rows_of
+from ha_report.knowledge.base import patterns
 
-PATTERNS = rows_of(parsers.messages, "PATTERNS")
+PATTERNS = patterns()
 BESIDE_EVENT = {"rc_text", "timeout", "timeout_ms", "exec", "exec_ms", "expected_rc", "failed_at", "epoch", "pid"}
 
 each_row = pytest.mark.parametrize("row", PATTERNS, ids=lambda row: f"{row.kind} {row.era}")

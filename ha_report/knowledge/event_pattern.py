@@ -1,4 +1,4 @@
-"""Defines a pattern row: one message of one daemon, and the event it makes."""
+"""Defines a row of `data/events/`: one message of one daemon, and the event it makes."""
 
 from __future__ import annotations
 
@@ -8,18 +8,8 @@ from functools import cached_property
 
 from ha_report.files.safe_regex import from_run_start, needed
 
-# The operations that Pacemaker requests of an agent.  A closed list, since "migrate_to" holds the separator of the key.
-OPERATION = r"start|stop|monitor|promote|demote|notify|migrate_to|migrate_from|reload|reload-agent|asyncmon|status|validate-all|meta-data"
-
-# The operation key of every Pacemaker: "r_ip_start_0".  Resource names may hold underscores and digits
-# themselves ("res_IPaddr2_1"), so the name takes as much as it can.
-OPERATION_KEY = rf"(?P<resource>[^\s()\[\]]+)_(?P<operation>{OPERATION})_(?P<interval_ms>\d+)(?!\w)"
-
 # Groups that did not match, or for which C printed a null pointer: "Node (null) state is now member".
 _EMPTY = (None, "(null)")
-
-# A resource's name, which may end in an instance number: "p_state:1".
-NAME = r"[^\s|,()'\"]+"
 
 
 @dataclass(eq=False)  # a row is equal to itself alone; frozen rows take several times as long to make at each start
