@@ -74,6 +74,7 @@ DECISIVE = (
     "enough answers to our",
     # corosync's members and files; Heartbeat's table of nodes
     "r(0) ip(127.",
+    "node 2130706433 state=",
     "Could not open /etc/corosync/",
     " uuid changed to ",
     "] failed authentication",
