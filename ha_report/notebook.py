@@ -90,7 +90,9 @@ class Loaded:
     @cached_property
     def inputs(self) -> pd.DataFrame:
         """One row for each input file, with its format and result; `undecoded_count` is the number of lines not understood."""
-        frame = _frame(InputFile, map(_plain, self.incident.inputs)).drop(columns=["undecoded", "gaps_us"])
+        frame = _frame(InputFile, map(_plain, self.incident.inputs)).drop(
+            columns=["undecoded", "gaps_us", "is_cut_off"]
+        )
         for name in ("first_time_us", "last_time_us"):
             frame[name] = [utc(getattr(entry, name)) for entry in self.incident.inputs]
         return _timed(

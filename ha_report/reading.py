@@ -1,51 +1,39 @@
-"""Opens the sources that a user names, unpacks archives, and reads everything into one incident."""
+"""Reads the sources that a user names into one incident, and says what of them is missing or was not read."""
 
 from __future__ import annotations
 
-import errno
 import os
-import shutil
-import sys
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import ExitStack, contextmanager
-from dataclasses import dataclass, field
+from contextlib import ExitStack, contextmanager, suppress
 from datetime import tzinfo
 from pathlib import Path
-from typing import BinaryIO
 
 from collectors.archives.limits import Limits
-from collectors.archives.unpack import HEAD_BYTES, LIMITS, is_archive, unpack
+from collectors.archives.unpack import LIMITS
 from ha_report.diagnosis.evidence.pasted_errors import has_known_error
 from ha_report.errors import NothingToRead
-from ha_report.files.compression import compression_of
+from ha_report.files import bundle
 from ha_report.files.destination import NoScratch, temporary_folder
-from ha_report.incident.incident import ALL_TIMES, Incident, Window, build
-from ha_report.incident.model import InputFile
+from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window, build
+from ha_report.incident.model import NOT_IN_BUNDLE, InputFile
 from ha_report.processes import cores
+from ha_report.sources import BEYOND_LIMIT, Opened, Opener, needs_scratch, shown, some_of
 from ha_report.times import local_zone
+from ha_report.translation import Phrase
 from parsers.logs.rotated_logs import OUTSIDE_WINDOW
 from parsers.read import ReadOptions, read
-from parsers.recognise import NOT_READ
+from parsers.recognise import MANIFEST, NOT_READ
 from parsers.text.file_head import NESTED_ARCHIVE
+from parsers.text.journal_file import NOT_CONVERTED
 
-MOST_NESTED = 100  # archives inside a source that are unpacked
-DEEPEST_NESTED = 2  # of them, inside one another
-STDIN = "-"  # the source that is standard input
 _IN_WORDS = {"empty": "the file is empty", "binary": "the file is binary, and no archive that ha-report knows"}
 _UNKNOWN = "nothing in it that ha-report can read"
 _FOREIGN = "a log without any message of a cluster"
-_BLOCK = 512  # bytes of a tar's header
-
-
-@dataclass
-class _Opened:
-    """A source as a folder or file that can be read."""
-
-    given: str
-    root: Path
-    inside: str = ""  # the source that this archive lies in
-    refused: list[InputFile] = field(default_factory=list)  # members of an archive that were not unpacked
-    problems: list[str] = field(default_factory=list)
+# People remove these before they pass a bundle on: they describe the site and the hardware, and the logs have the kernel's lines.
+_DISPENSABLE = ("/dmesg.txt", "/resolv.conf")
+_REMOVED = f"{NOT_IN_BUNDLE}; the report can do without it"
+_LEFT_FOR_LATER = (BEYOND_LIMIT, NOT_CONVERTED)  # sound input that needs another step: the result is incomplete
+_MOST_UNOPENED = 100  # files and folders that a note names; supportconfig has some 60
 
 
 @contextmanager
@@ -67,22 +55,26 @@ def read_incident(
     """
     problems: list[str] = []
     with _scratch(sources) as folder:
-        opened = list(_open_all(sources, folder or Path(os.devnull), problems, progress, limits))
-        opened += _nested_in(opened, folder / "nested", progress, limits) if folder else ()
+        opener = Opener(folder or Path(os.devnull), progress, limits or LIMITS)
+        opened = list(opener.sources(sources, problems))
+        opened += opener.nested(opened) if folder else ()
         alone = sum(not source.inside for source in opened) == 1 and opened[0].root.is_dir()
         named = [(source.root, _label(source, alone)) for source in opened]
         readings = read(named, zone, local_zone(), ReadOptions(window, jobs or cores(), folder and folder / "texts"))
+        _name_archives(opened, alone, readings.inputs)
         for source in opened:
             readings.inputs += _refused(source, alone)
+            readings.notes += _unopened(source)
             problems += source.problems
-        _name_nested(readings.inputs, {source.given for source in opened if source.inside})
+        problems += _compare_manifests(readings)
+        readings.notes += _cut_documents(readings)
         problems += _unread(readings.inputs, given={source.given for source in opened if not source.inside})
         silent = [f"{name}: {_UNKNOWN}" for name in _silent_sources(opened, alone, readings.inputs)]
         silent += [f"{name}: {_FOREIGN}" for name in sorted(readings.foreign & {source.given for source in opened})]
-        if any(_was_read(entry) for entry in readings.inputs):
-            yield build([_shown(source) for source in sources], readings, window), problems + silent
+        if any(_was_read(entry) or (entry.skipped or "").startswith(_LEFT_FOR_LATER) for entry in readings.inputs):
+            yield build([shown(source) for source in sources], readings, window), problems + silent
             return
-        incident = build([_shown(source) for source in sources], readings, window)
+        incident = build([shown(source) for source in sources], readings, window)
         if problems or not has_known_error(incident):
             raise NothingToRead(_nothing(sources, problems + silent))
         yield incident, problems
@@ -96,30 +88,18 @@ def _scratch(sources: Sequence[str]) -> Iterator[Path | None]:
         try:
             folder = stack.enter_context(temporary_folder())
         except NoScratch:
-            if any(map(_needs_scratch, sources)):
+            if any(map(needs_scratch, sources)):
                 raise
         yield folder
 
 
-def _needs_scratch(source: str) -> bool:
-    path = Path(source)
-    try:
-        return source == STDIN or path.is_fifo() or (path.is_file() and _is_archive(path))
-    except OSError:
-        return False  # it cannot be read, which is said of it later
-
-
 def name_of(source: str) -> str:
     """Return the last part of a path as it was given, also of a link; for `.` and `..` the name of the folder."""
-    path = Path(_shown(source))
+    path = Path(shown(source))
     return path.name if path.name not in ("", "..") else path.resolve().name
 
 
-def _shown(source: str) -> str:
-    return "stdin" if source == STDIN else source
-
-
-def _label(source: _Opened, alone: bool) -> str:
+def _label(source: Opened, alone: bool) -> str:
     """Return what stands before the names of a source's files, so that those of several sources differ."""
     if source.inside:
         return source.given if alone else str(Path(name_of(source.inside), source.given))
@@ -128,7 +108,7 @@ def _label(source: _Opened, alone: bool) -> str:
     return source.given if not source.root.is_dir() else name_of(source.given)
 
 
-def _refused(source: _Opened, alone: bool) -> list[InputFile]:
+def _refused(source: Opened, alone: bool) -> list[InputFile]:
     """Return what was left in an archive; of one that lies in another, with its name."""
     if source.inside:
         for entry in source.refused:
@@ -136,114 +116,59 @@ def _refused(source: _Opened, alone: bool) -> list[InputFile]:
     return source.refused
 
 
-def _nested_in(
-    opened: list[_Opened], scratch: Path, progress: Callable[[str], None], limits: Limits | None
-) -> Iterator[_Opened]:
-    """Unpack the archives that lie in folders and archives: sos holds what crm_report gathered."""
-    waiting = [(source, source.root, Path(), 0) for source in opened if source.root.is_dir()]
-    found = 0
-    while waiting and found < MOST_NESTED:
-        source, root, above, depth = waiting.pop(0)
-        for path in sorted(root.rglob("*")):
-            if path.is_symlink() or not path.is_file() or found == MOST_NESTED or not _may_be_archive(path):
-                continue
-            found += 1
-            name = above / path.relative_to(root)
-            progress(f"Unpacking {Path(source.given, name)}")
-            inner = _unpacked(str(name), path, scratch / str(found), limits)
-            inner.inside = source.given
-            yield inner
-            if depth < DEEPEST_NESTED:
-                waiting.append((source, inner.root, name, depth + 1))
-
-
-def _may_be_archive(path: Path) -> bool:
-    try:
-        with path.open("rb") as file:
-            head = file.read(_BLOCK)
-            may_be = compression_of(head) is not None or head[257:262] == b"ustar" or head.startswith(b"PK\x03\x04")
-            return may_be and _begins_archive(head, file)
-    except OSError:
-        return False
-
-
-def _open_all(
-    sources: Sequence[str],
-    scratch: Path,
-    problems: list[str],
-    progress: Callable[[str], None],
-    limits: Limits | None,
-) -> Iterator[_Opened]:
-    for number, source in enumerate(sources):
-        path, given = Path(source), _shown(source)
-        try:
-            if source == STDIN or path.is_fifo():
-                progress(f"Reading {given}")
-                path = _kept(source, scratch / f"{number}.piped")
-            if path.is_dir():
-                yield _Opened(given, path)
-            elif _is_archive(path):
-                progress(f"Unpacking {given}")
-                yield _unpacked(given, path, scratch / str(number), limits)
-            else:
-                yield _Opened(given, path)
-        except OSError as problem:
-            problems.append(f"{given}: {_words(problem)}")
-
-
-def _kept(source: str, into: Path) -> Path:
-    """Return the file into which all is written that a pipe brings: it is read more than once."""
-    with _piped(source) as pipe, into.open("xb") as file:
-        shutil.copyfileobj(pipe, file)
-    return into
-
-
-def _piped(source: str) -> BinaryIO:
-    """Open a pipe; one that nobody writes to, such as lies among the logs of some daemons, is empty and not waited for."""
-    if source != STDIN:
-        descriptor = os.open(source, os.O_RDONLY | os.O_NONBLOCK)
-        os.set_blocking(descriptor, True)
-    elif sys.stdin is None:
-        raise OSError(errno.EBADF, "it is closed")
-    else:
-        descriptor = os.dup(sys.stdin.fileno())
-    return os.fdopen(descriptor, "rb")
-
-
-def _is_archive(path: Path) -> bool:
-    with path.open("rb") as file:
-        head = file.read(_BLOCK)
-        # The header of a tar is filled up with zeros, which text has none of.
-        return (compression_of(head) is not None or b"\0" in head) and _begins_archive(head, file)
-
-
-def _begins_archive(head: bytes, file: BinaryIO) -> bool:
-    return is_archive(head + file.read(HEAD_BYTES - len(head)))
-
-
-def _unpacked(given: str, path: Path, into: Path, limits: Limits | None) -> _Opened:
-    """Unpack an archive."""
-    archive = unpack(path, into, limits or LIMITS)
-    refused = [InputFile(path=member.name, skipped=f"left in the archive: {member.why}") for member in archive.refused]
-    problems = [f"{given}: {archive.damage}"] if archive.damage else []
-    return _Opened(given, archive.root, refused=refused, problems=problems)
-
-
-def _words(problem: OSError) -> str:
-    if isinstance(problem, FileNotFoundError):
-        return "no such file or folder; give the path of a bundle, a node's folder or a log"
-    return (problem.strerror or str(problem)).lower()
-
-
-def _name_nested(inputs: list[InputFile], unpacked: set[str]) -> None:
-    """Say of each archive in a source where its files are listed."""
+def _name_archives(opened: Sequence[Opened], alone: bool, inputs: Sequence[InputFile]) -> None:
+    """Say of each archive in a source where its files are listed, or why they are not; mark the files in which one ends."""
+    reasons = {
+        str(Path(_label(source, alone), file)): why for source in opened for file, why in source.archives.items()
+    }
+    cut = {str(Path(_label(source, alone), source.cut)) for source in opened if source.cut}
     for entry in inputs:
-        if entry.skipped == NESTED_ARCHIVE:
-            entry.skipped = (
-                f"an archive: its files follow as {entry.path}/"
-                if entry.path in unpacked
-                else f"{NESTED_ARCHIVE}: give it by itself"
-            )
+        entry.is_cut_off |= entry.path in cut
+        if entry.path in reasons:
+            entry.skipped = reasons[entry.path]
+        elif entry.skipped == NESTED_ARCHIVE:
+            entry.skipped = f"{NESTED_ARCHIVE}: give it by itself"
+
+
+def _unopened(source: Opened) -> Iterator[str]:
+    """Yield a note on the files that the layout of a bundle shows as unrelated, the largest folders first."""
+    counts = sorted(source.unopened.items(), key=lambda row: (-row[1], row[0]))
+    if counts:
+        yield Phrase.counted(
+            "{source}: {count} file is not about the cluster and was not opened: {names}. To have it read, give it by itself.",
+            "{source}: {count} files are not about the cluster and were not opened: {names}. To have one read, give it by itself.",
+            source.unopened.total(),
+            source=source.given if source.inside else name_of(source.given),
+            names=some_of(
+                [f"{name} ({count:,})" if name.endswith("/") else name for name, count in counts], _MOST_UNOPENED
+            ),
+        )
+
+
+def _cut_documents(readings: Readings) -> Iterator[str]:
+    documents = {file.file for file in readings.facts}
+    for entry in readings.inputs:
+        if entry.is_cut_off and entry.path in documents:
+            yield Phrase("{file} is cut off, so it does not prove that anything is absent.", file=entry.path)
+
+
+def _compare_manifests(readings: Readings) -> Iterator[str]:
+    """Add the files that a manifest lists and its bundle lacks to the inputs, and yield a line for each such bundle."""
+    entries = {entry.path: entry for entry in readings.inputs}
+    for file in [entry.path for entry in readings.inputs if entry.format == MANIFEST]:
+        folder = file.removesuffix(bundle.MANIFEST)
+        present = {path.removeprefix(folder) for path in entries if path.startswith(folder)}
+        with suppress(bundle.NotABundle):
+            manifest = bundle.load(readings.paths[file].parent)
+            absent = manifest.absent(present) if len(present) > 1 else []  # else it was given by itself
+            needed = dict.fromkeys(name for name in absent if not name.endswith(_DISPENSABLE))
+            readings.inputs += [
+                InputFile(folder + name, skipped=NOT_IN_BUNDLE if name in needed else _REMOVED) for name in absent
+            ]
+            for name in present.intersection(manifest.cut_files()):
+                entries[folder + name].is_cut_off = True
+            if needed:
+                yield f"{file} lists files that are not in the bundle: {some_of([*needed])}"
 
 
 def _unread(inputs: list[InputFile], given: set[str]) -> Iterator[str]:
@@ -253,7 +178,7 @@ def _unread(inputs: list[InputFile], given: set[str]) -> Iterator[str]:
             yield f"{entry.path}: {_IN_WORDS.get(entry.skipped, entry.skipped)}"
 
 
-def _silent_sources(opened: Sequence[_Opened], alone: bool, inputs: Sequence[InputFile]) -> Iterator[str]:
+def _silent_sources(opened: Sequence[Opened], alone: bool, inputs: Sequence[InputFile]) -> Iterator[str]:
     """Yield the sources in which there are files, but nothing that could be read, and of which no problem is known."""
     for source in opened:
         label = _label(source, alone)
@@ -264,7 +189,7 @@ def _silent_sources(opened: Sequence[_Opened], alone: bool, inputs: Sequence[Inp
 
 
 def _is_damage(reason: str) -> bool:
-    return reason.startswith(("not read to its end", "damaged", "permission denied"))
+    return reason.startswith(("not read to its end", "damaged", "permission denied", NOT_CONVERTED))
 
 
 def _was_read(entry: InputFile) -> bool:

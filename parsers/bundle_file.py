@@ -9,7 +9,9 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 from ha_report.incident.model import CLUSTER_STOPPED, InputFile
-from parsers.bundles import FoundFile, layout_of
+from parsers import layouts
+from parsers.bundles import Bundle, FoundFile
+from parsers.documents import READERS
 from parsers.logs.clock import SECOND
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.year_and_zone import Clues
@@ -19,6 +21,7 @@ from parsers.recognise import (
     OWN_FILES,
     formats_in,
     is_cluster_stopped,
+    is_document,
     is_json,
     is_own_page,
     is_own_report,
@@ -26,6 +29,7 @@ from parsers.recognise import (
     xml_format,
 )
 from parsers.status.recognise import looks_like
+from parsers.text import journal_file
 from parsers.text.dates import latest_date, utc_offset
 from parsers.text.file_head import BINARY, read_head
 from parsers.text.forms.html_page import HTML_PAGE
@@ -34,6 +38,8 @@ from parsers.text.restored_text import RestoredText, restore
 
 OWN_REPORT = "written by ha-report"
 HTML = "HTML: give the text or XML output of crm_mon (crm_mon -1, crm_mon --output-as=xml)"
+_DATE_SECTION = re.compile(r"^# (?:\S*/)?date\n(.*)", re.MULTILINE)  # of supportconfig
+_LINE = re.compile(r"(?:(?<=^not read to its end: line )|(?<=the rest begins on line ))\d+")  # at which reading ended
 _ABOUT_ITS_HOST = {"ip-addr", "ip-route", "ip-neigh", "ifconfig", "ping", "date", "versions"}  # formats
 
 
@@ -50,6 +56,13 @@ class BundleFile:
     layout_node: str | None = None  # its node according to the bundle's layout
     restored: RestoredText | None = None  # its text, if the file is not plain text
     looks_wrapped: bool = False  # its lines seem to be broken, and could not be joined
+    is_journal: bool = False  # it is a binary journal, and its text is journalctl's
+    journal_damage: str | None = None  # why that text is not all of it
+
+    @property
+    def is_document(self) -> bool:
+        """Whether it contains a snapshot or facts; a log of supportconfig only looks so, by its headings."""
+        return self.found.kind != layouts.LOG and (self.has_snapshot or is_document(self.head, self.input.format))
 
     @property
     def host_folder(self) -> str | None:
@@ -72,21 +85,48 @@ def recognise_file(found: FoundFile, scratch: Path | None) -> BundleFile:
     """
     file = BundleFile(found, InputFile(path=found.name))
     reason = found.unreadable or (f"the same file as {found.same_as}" if found.same_as else None)
-    head = b""
-    if reason is None:
-        head, reason = read_head(found.path)
-        reason = OWN_REPORT if reason is None and is_own_page(head) else reason
-        if scratch and head and reason in (None, BINARY) and (restored := restore(found.path, head, scratch)):
-            file.restored, file.found = restored, found._replace(path=restored.path)
-            head, reason = read_head(restored.path)
-            reason = reason if head else "nothing but NULs in it"
-    if reason is not None:
-        file.input.skipped = reason
-        return file
-    file.head = head.decode("utf-8", "replace")
+    file.input.skipped = reason or _read_head(file, scratch)
+    if file.input.skipped is None:
+        _recognise(file)
+    return file
+
+
+def _read_head(file: BundleFile, scratch: Path | None) -> str | None:
+    """Set the head of a file that has text; return the reason if it has none."""
+    path = file.found.path
+    head, reason = read_head(path)
+    if head.startswith(journal_file.SIGNATURE):
+        text, reason = journal_file.convert(path, scratch)
+        if text is None:
+            return reason
+        file.found, file.is_journal, file.journal_damage = (
+            file.found._replace(path=text, kind=layouts.LOG),
+            True,
+            reason,
+        )
+        file.head = read_head(text)[0].decode("utf-8", "replace")
+        return None
+    reason = OWN_REPORT if reason is None and is_own_page(head) else reason
+    if scratch and head and reason in (None, BINARY) and (restored := restore(path, head, scratch)):
+        file.restored, file.found = restored, file.found._replace(path=restored.path)
+        head, reason = read_head(restored.path)
+        reason = reason if head else "nothing but NULs in it"
+    file.head = head.decode("utf-8", "replace") if reason is None else ""
+    return reason
+
+
+def _recognise(file: BundleFile) -> None:
+    """Set the format of a text: the one that its layout names, else by its content."""
+    kind = file.found.kind
+    if kind in READERS or kind == layouts.SECTIONS:
+        file.input.format = kind
+        return
+    if kind == layouts.LOG:
+        file.log = ParsedLog(file.input)
+        return
     if is_cluster_stopped(file.head):
         file.input.format = CLUSTER_STOPPED
-        return file
+        return
     file.input.format = xml_format(file.head)
     if file.input.format == "html":
         file.input.skipped = HTML
@@ -100,7 +140,6 @@ def recognise_file(found: FoundFile, scratch: Path | None) -> BundleFile:
         file.has_snapshot = looks_like(file.head)
         file.log = ParsedLog(file.input)
         file.looks_wrapped = not file.has_snapshot and looks_wrapped(file.head)
-    return file
 
 
 def skip_own_reports(files: Sequence[BundleFile]) -> None:
@@ -113,15 +152,28 @@ def skip_own_reports(files: Sequence[BundleFile]) -> None:
 
 
 def apply_layout(files: Sequence[BundleFile], name: str) -> list[str]:
-    """Set the node that the layout of a bundle shows; return a note on the program that collected it."""
-    layout = layout_of(file.found.name for file in files)
-    if layout is None:
-        return []
-    node_files = [file for file in files if layout.node_file and re.search(layout.node_file, file.found.name)]
-    node = next((match[1] for file in node_files if (match := re.search(layout.node, file.head, re.MULTILINE))), None)
+    """Set the node that the layout of a bundle shows; return notes on the programs that collected them."""
+    of_one_node: dict[Bundle, list[BundleFile]] = {}
+    others: set[layouts.Layout] = set()
     for file in files:
-        file.layout_node = node
-    return [f"{name}: gathered by {layout.name}" + (f" on {node}" if node else "")]
+        bundle = next((bundle for bundle in reversed(file.found.bundles) if bundle.layout.node), None)
+        if bundle is not None:
+            of_one_node.setdefault(bundle, []).append(file)
+        else:
+            others.update(bundle.layout for bundle in file.found.bundles)
+    notes = [f"{name}: gathered by {layout.name}" for layout in layouts.LAYOUTS if layout in others][:1]
+    for bundle, own_files in of_one_node.items():
+        node = _node_of(bundle.layout, own_files)
+        for file in own_files:
+            file.layout_node = node
+        notes.append(f"{Path(name, bundle.folder)}: gathered by {bundle.layout.name}" + (f" on {node}" if node else ""))
+    return notes
+
+
+def _node_of(layout: layouts.Layout, files: Sequence[BundleFile]) -> str | None:
+    path, name = layout.node or ("", "")
+    matches = (re.search(name, file.head, re.MULTILINE) for file in files if re.fullmatch(path, file.found.name))
+    return next((match[1] for match in matches if match), None)
 
 
 def name_log_format(file: BundleFile) -> None:
@@ -142,6 +194,19 @@ def name_log_format(file: BundleFile) -> None:
 
 def add_text_clues(file: BundleFile) -> None:
     """Add the dates and the zone in a file that is not a log."""
+    kind = file.found.kind
+    if file.is_journal:
+        file.clues.offsets.clear()  # a journal stores no zone
+    elif kind in (layouts.UNAME, layouts.UTC_DATE):
+        file.input.format = kind
+    elif kind == layouts.SECTIONS:
+        date = "".join(_DATE_SECTION.findall(file.head))
+        file.clues.add([latest_date(date)], [utc_offset(date)])
+    else:
+        _add_clues_of_head(file)
+
+
+def _add_clues_of_head(file: BundleFile) -> None:
     if file.input.skipped is None and (file.log is None or file.log.first is None or file.has_snapshot):
         file.clues.add([latest_date(file.head)], [])
     if file.input.format is None and file.head:
@@ -151,11 +216,15 @@ def add_text_clues(file: BundleFile) -> None:
 
 
 def add_original_size(file: BundleFile) -> None:
-    """Set the size and the lines of a restored file to those of the original, and the damage that ended it."""
+    """Set the size, the lines and the damage of a restored file to those of the original."""
+    file.input.skipped = file.input.skipped or file.journal_damage
     if file.restored is None or not file.input.bytes:
         return
     if HTML_PAGE.name in file.restored.forms and file.input.format is None and not file.input.events:
         file.input.skipped = HTML
+    if file.input.skipped:
+        original = file.restored.lines.original
+        file.input.skipped = _LINE.sub(lambda number: str(original(int(number[0]))), file.input.skipped)
     file.input.bytes, file.input.lines = file.restored.size.bytes, file.restored.size.lines
     if file.restored.size.damage:
         file.input.skipped = f"not read to its end: {file.restored.size.damage}"

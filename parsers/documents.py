@@ -17,6 +17,7 @@ from ha_report.incident.configuration import Configuration, MachineFacts, Networ
 from ha_report.incident.model import CLUSTER_STOPPED, Evidence, InputFile, Snapshot, Source
 from parsers.configuration import cib_configuration, cib_snapshot
 from parsers.configuration import text as configuration_text
+from parsers.layouts import UNRELATED, kind_of_section
 from parsers.logs.log_file import EXAMPLE_LENGTH, EXAMPLES
 from parsers.machine import (
     disks,
@@ -94,6 +95,7 @@ class Document:
     facts: list[Facts] = field(default_factory=list)
     undecoded: list[Source] = field(default_factory=list)
     damage: str | None = None  # why it was not read to its end
+    is_cut_off: bool = False  # its last lines show that more followed
 
 
 def read_document(data: bytes, known_format: str | None, file: str, zone: tzinfo) -> Document:
@@ -105,27 +107,35 @@ def read_document(data: bytes, known_format: str | None, file: str, zone: tzinfo
         _read_xml(data, known_format, file, zone, document)
         return document
     text = data.decode("utf-8", "replace")
-    for section in _sections(text, document) if has_sections(text[:HEAD]) else (text,):
-        _read_section(section, file, zone, document)
+    if has_sections(text[:HEAD]):
+        for section, kind in _sections(text, document):
+            _read_section(section, kind, file, zone, document)
+    else:
+        _read_section(text, known_format, file, zone, document)
+        is_continued = known_format == "crm-configure" and text.rstrip().endswith("\\")
+        document.is_cut_off = is_continued or (known_format == "ip-addr" and network.is_cut(text))
     return document
 
 
-def _sections(text: str, document: Document) -> Iterator[str]:
-    """Yield each section, with empty lines in place of the text before it."""
+def _sections(text: str, document: Document) -> Iterator[tuple[str, str]]:
+    """Yield each section that is about the cluster, with empty lines in place of the text before it, and what it is."""
     headings = list(HEADING.finditer(text))
     ends = [*[found.start() for found in headings[1:]], len(text)]
     lines, counted, empty = 0, 0, 0
     for heading, end in zip(headings, ends, strict=True):
         begin = heading.end()
+        kind = kind_of_section(text[begin + 1 : min(end, begin + LONGEST)].partition("\n")[0])
+        if kind == UNRELATED:
+            continue
         lines += text.count("\n", counted, begin)
         counted, empty = begin, empty + lines
         if empty > _MOST_EMPTY:
             document.damage = f"it has more sections than are read; the rest begins on line {lines + 1}"
             return
-        yield "\n" * lines + text[begin:end]
+        yield "\n" * lines + text[begin:end], kind
 
 
-def _read_section(text: str, file: str, zone: tzinfo, document: Document) -> None:
+def _read_section(text: str, kind: str | None, file: str, zone: tzinfo, document: Document) -> None:
     head = text.lstrip("\n")[:HEAD]
     body = re.sub(r"\A(?:#.*\n)+", "", head)  # a section's first lines name its command
     xml = xml_format(body)
@@ -137,7 +147,7 @@ def _read_section(text: str, file: str, zone: tzinfo, document: Document) -> Non
     if has_status:
         document.snapshots += crm_mon_text.read_all([line[:LONGEST] for line in lines], file, zone)
         document.undecoded += document.snapshots[-1].undecoded
-    known_format = text_format(body) or ""
+    known_format = kind if kind in READERS else text_format(body) or ""
     if known_format == hana.FORMAT:
         document.snapshots.append(hana.read(lines, file))
     reader = READERS.get(known_format)

@@ -35,7 +35,6 @@ from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.rotated_logs import OUTSIDE_WINDOW, LogHead, logs_outside
 from parsers.logs.window import LogSection, ReadWindow, find_section
 from parsers.logs.year_and_zone import Clues, DatedLog, LogCalendar, clues_of
-from parsers.recognise import is_document
 
 _WHOLE_LOG = ReadWindow(None, None, None)
 
@@ -233,7 +232,7 @@ def _add_log(file: BundleFile, log: ParsedLog, dated_log: DatedLog, readings: Re
 
 def _is_foreign(file: BundleFile, log: ParsedLog) -> bool:
     """Return whether a file is a log that says nothing of a cluster, as far as it was read."""
-    is_log = log.first is not None and not file.has_snapshot and not is_document(file.head, file.input.format)
+    is_log = log.first is not None and not file.is_document
     return is_log and log.section is None and not (log.event_fields or log.programs or file.input.format == "date")
 
 
@@ -244,12 +243,13 @@ def _line_counter(path: Path, log: ParsedLog, calendar: LogCalendar) -> LineCoun
 
 def _add_document(file: BundleFile, zone: tzinfo, readings: Readings) -> None:
     """Add the snapshots and facts in a file to `readings`."""
-    if not file.has_snapshot and not is_document(file.head, file.input.format):
+    if not file.is_document:
         _add_pasted(file, readings)
         return
     content = read_file(file.found.path, file.input, zone)
     entry, document = file.input, content.document
     entry.bytes, entry.lines = content.bytes, content.lines
+    entry.is_cut_off = document.is_cut_off
     if content.damage is not None:
         entry.skipped = f"not read to its end: {content.damage}"
     for snapshot in document.snapshots:

@@ -91,7 +91,7 @@ TEXTS = (
     ContentRow("firewall", r"^table (?:ip6?|inet) \S+ \{|^-A (?:INPUT|OUTPUT) ", "table inet filter {", ("table i", "-A INPUT ", "-A OUTPUT ")),
     ContentRow("disks", r"^Filesystem +\S.* (?:Use|IUse|Capacity)% +Mounted on", "Filesystem      Size  Used Avail Use% Mounted on", ("Mounted on",)),
     ContentRow("members", r"^ *Nodeid +(?:Votes +)?(?:Qdevice +)?Name$|^runtime\.(?:totem\.pg\.mrp\.srp\.)?members\.\d+\.|[#$] *crm_node +(?:-p|--partition)\b|^\d+ [\w.-]+ (?:member|lost)$", "Nodeid      Votes Name", ("Nodeid ", "runtime.", "crm_node ", " member", " lost")),
-    ContentRow("sbd-settings", r"^SBD_(?:DEVICE|STARTMODE|WATCHDOG_DEV|PACEMAKER|OPTS)=", "SBD_STARTMODE=always", ("SBD_",)),
+    ContentRow("sbd-settings", r"^[ \t]*(?:export +)?SBD_[A-Z_]+=", "SBD_STARTMODE=always", ("SBD_",)),
     ContentRow(MANIFEST, r'^ *"schema": "ha-report-bundle/', ' "schema": "ha-report-bundle/1",', ("ha-report-bundle/",)),
     ContentRow("hosts", r"^(?:127\.0\.0\.1|::1)\s+\S*localhost", "127.0.0.1\tlocalhost", ("localhost",)),
 )  # fmt: skip
@@ -121,7 +121,6 @@ _FOREIGN = (
     (b"II*\0", f"an image (TIFF): {_TYPE}"),
     (b"MM\0*", f"an image (TIFF): {_TYPE}"),
     (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", "a document of Word, Excel or Outlook: save it as plain text, and give that"),
-    (b"LPKSHHRH", "a journal file of systemd: give the output of journalctl --file=FILE -o short-iso"),
     (b"SQLite format 3\0", "an SQLite database: it contains no log of the cluster"),
 )
 _OFFICE_MEMBERS = (

@@ -96,6 +96,7 @@ def without_events(report: Report) -> dict[str, Any]:
         "inputs": [input_entry(entry) for entry in report.inputs],
         "why": why_entries(report.answers) if report.answers else [],
         "state": state_entry(report.state),
+        "notes": [str(note) for note in report.notes],
     }
 
 

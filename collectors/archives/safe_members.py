@@ -7,21 +7,24 @@ from __future__ import annotations
 
 import errno
 import os
+import re
 import tarfile
 import unicodedata
 from abc import ABC, abstractmethod
 from dataclasses import dataclass, field
 from pathlib import Path, PurePosixPath
+from posixpath import normpath
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from collectors.archives.limits import Limits
 from collectors.archives.source import Source, Stop
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Callable, Iterator
 
 MOST_LINKS = 40  # that lead from one to the next; Linux follows no more
 SHOWN_CHARACTERS = 200  # of a refused name, which can be as long as HEADER_BYTES
+_UNUSUAL = re.compile(r"/(?:\.{0,2}/|\.\.?$)")  # in a path with a slash before it
 # Errors of the system for names that are impossible, or that conflict with each other.
 BY_NAMES = (errno.ENAMETOOLONG, errno.EEXIST, errno.ENOTDIR, errno.EISDIR, errno.ELOOP, errno.EINVAL, errno.EILSEQ,
             errno.ENOENT, errno.EPERM, errno.EMLINK)  # fmt: skip
@@ -46,6 +49,8 @@ class Unpacked:
     members: list[str]  # files, then links, as the archive names them, in its order
     refused: list[Refusal]
     damage: str | None  # why it was not read to its end, and how far it was
+    cut: Path | None = None  # the file in which the damage lies
+    dangling: dict[str, str] = field(default_factory=dict)  # refused links: path -> path of what is not there
 
 
 class Refused(Exception):  # no error: the member is left where it is
@@ -59,16 +64,23 @@ class Unpacking(ABC):
     source: Source
     into: Path
     limits: Limits
+    wants: Callable[[str], bool] | None = None  # is asked with the path of each member; that of a folder ends with "/"
     members: dict[Path, str] = field(default_factory=dict)  # place -> name, in the order of the archive
     links: dict[Path, tuple[str, str]] = field(default_factory=dict)  # place -> name and target; made last
     refused: list[Refusal] = field(default_factory=list)
+    unwanted: int = 0  # members
+    tops: set[str] = field(default_factory=set)  # first parts of the paths that were not wanted
+    cut: Path | None = None
+    dangling: dict[str, str] = field(default_factory=dict)
+    folders: dict[tuple[str, ...], Path] = field(default_factory=dict)  # that were made; nothing replaces one
 
     def run(self) -> Unpacked:
         """Unpack all members, then the links."""
         damage = None
         try:
             for archive, member in self.headers():
-                self.take(archive, member)
+                if self.is_wanted(member.name, is_folder=member.isdir()):
+                    self.take(archive, member)
         except (tarfile.TarError, Stop) as error:
             damage = str(error)
         damage = self.source.defect or damage
@@ -77,8 +89,21 @@ class Unpacking(ABC):
         for place, (name, target) in self.links.items():
             self.check_link(place, name, target)
         inside = list(self.into.iterdir())
-        top = inside[0] if len(inside) == 1 and inside[0].is_dir() and not inside[0].is_symlink() else self.into
-        return Unpacked(top, list(self.members.values()), self.refused, damage and self.so_far(damage))
+        is_alone = len(inside) == 1 and self.tops <= {inside[0].name}
+        top = inside[0] if is_alone and inside[0].is_dir() and not inside[0].is_symlink() else self.into
+        names = list(self.members.values())
+        return Unpacked(top, names, self.refused, damage and self.so_far(damage), self.cut, self.dangling)
+
+    def is_wanted(self, name: str, *, is_folder: bool) -> bool:
+        """Return whether to take a member; one with an unusual name is taken, so that it is checked."""
+        path = name.removeprefix("./")
+        if self.wants is None or not path.isprintable() or _UNUSUAL.search(f"/{path}"):
+            return True
+        if self.wants(path.removesuffix("/") + "/" if is_folder else path):
+            return True
+        self.unwanted += 1
+        self.tops.add(path.partition("/")[0])
+        return False
 
     def so_far(self, damage: str) -> str:
         """Return the damage, and how far the archive was read."""
@@ -124,7 +149,7 @@ class Unpacking(ABC):
         """Return the parts of the path `name`; raise Refused if it leads outside or cannot be shown."""
         if name.startswith("/"):
             raise Refused("its name is absolute")
-        if any(unicodedata.category(character) == "Cc" for character in name):
+        if not name.isprintable() and any(unicodedata.category(character) == "Cc" for character in name):
             raise Refused("its name has control characters")
         # Bytes that are not UTF-8 are spelled out: what names the files later must be able to write them.
         spelled = name.encode("utf-8", "surrogateescape").decode("utf-8", "backslashreplace")
@@ -137,6 +162,8 @@ class Unpacking(ABC):
 
     def folder(self, parts: tuple[str, ...]) -> Path:
         """Return the folder `parts`, made if need be."""
+        if parts in self.folders:
+            return self.folders[parts]
         here = self.into
         for part in parts:
             here = here / part
@@ -145,6 +172,7 @@ class Unpacking(ABC):
             except FileExistsError:
                 if here.is_symlink() or not here.is_dir():
                     raise Refused("a file stands where its folder belongs") from None
+        self.folders[parts] = here
         return here
 
     def make_room(self, place: Path) -> None:
@@ -160,6 +188,7 @@ class Unpacking(ABC):
         """Make a hard link to an earlier member."""
         there = self.into.joinpath(*self.parts_of(target))
         if there not in self.members:
+            self.dangling[normpath(name)] = normpath(target)
             raise Refused(f"it is a link to {_shown(target)}, which did not come before it")
         os.link(there, place)
         self.members[place] = name
@@ -179,6 +208,7 @@ class Unpacking(ABC):
                 for data in self.contents(archive, member):
                     file.write(data)
             finally:
+                self.cut = place if self.source.defect and file.tell() != member.size else self.cut
                 file.flush()
                 self.date(file.fileno(), member.mtime)
 
@@ -206,6 +236,7 @@ class Unpacking(ABC):
         Only when all are there: each can look harmless alone, and lead out through another.
         """
         if place in self.members and (why := self.astray(place)):
+            self.dangling[normpath(name)] = normpath(f"{name}/../{target}")
             place.unlink()
             del self.members[place]
             self.refuse(name, f"it is a link to {_shown(target)}, which {why}")

@@ -12,13 +12,14 @@ from typing import TYPE_CHECKING, Any, BinaryIO, cast
 
 from collectors.archives.safe_members import Unpacking
 from collectors.archives.source import CUT_OFF, HEADER_BYTES, Stop
+from collectors.archives.tar_stream import BLOCK, TarStream
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from typing_extensions import Self
 
-BLOCK = 512  # tar's unit: headers are one block, contents are filled up to whole ones
+PASSED_PER_MEMBER = 10  # so many times the limit of members may be passed over, as they take no room
 CHUNK_BYTES = 1 << 20
 BEHIND_BYTES = 1 << 16  # that are looked at behind the end mark: tar fills up to 10 KB, tapes to 64 KB
 # Errors that tarfile raises on a crafted header, besides its own.
@@ -44,8 +45,8 @@ class TarUnpacking(Unpacking):
     def headers(self) -> Iterator[tuple[tarfile.TarFile, tarfile.TarInfo]]:
         """Yield each member of the archive, and the tar that gives its contents until the next one."""
         try:
-            # As a stream ("|") it cannot go back, where a crafted size would make it go round for ever.
-            with tarfile.open(fileobj=cast("BinaryIO", self.source), mode="r|", tarinfo=_Header) as tar:
+            stream = TarStream(self.source)
+            with tarfile.open(fileobj=cast("BinaryIO", stream), mode="r:", tarinfo=_Header) as tar:
                 for count in itertools.count(1):
                     member = tar.next()
                     if member is None:
@@ -58,8 +59,19 @@ class TarUnpacking(Unpacking):
                     self.source.header_limit = tar.offset + HEADER_BYTES  # the next header is at tar.offset
                     cast("Any", tar).members.clear()  # tarfile keeps all: much memory for a bomb of empty files
                     yield tar, member
+                    self.pass_unwanted(tar, stream)
         except HEADER_DEFECTS as error:
             raise Stop("a header is damaged") from error
+
+    def pass_unwanted(self, tar: tarfile.TarFile, stream: TarStream) -> None:
+        """Move `tar` past the next members, as far as a glance shows that they are not wanted."""
+        if self.wants is None or not tar.pax_headers.keys() <= {"comment"}:  # global ones can change any member
+            return
+        while (member := stream.glance(tar.offset)) and not self.is_wanted(member.name, is_folder=member.is_folder):
+            tar.offset += member.bytes
+            self.source.header_limit = tar.offset + HEADER_BYTES
+            if self.unwanted > self.limits.members * PASSED_PER_MEMBER:
+                raise Stop(f"the archive has more than {self.limits.members * PASSED_PER_MEMBER} members")
 
     def look_behind(self, stream: BinaryIO) -> None:
         """Raise Stop if there is more than padding after the end mark."""

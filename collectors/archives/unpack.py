@@ -6,13 +6,15 @@ import contextlib
 import errno
 import io
 import tarfile
+from collections.abc import Callable
 from pathlib import Path
 from typing import BinaryIO, cast
 
 from collectors.archives.limits import Limits
 from collectors.archives.safe_members import Unpacked
 from collectors.archives.source import Source
-from collectors.archives.tar_archive import BLOCK, TarUnpacking
+from collectors.archives.tar_archive import TarUnpacking
+from collectors.archives.tar_stream import BLOCK
 from collectors.archives.zip_archive import ZipSource, ZipUnpacking, is_zip
 from ha_report.errors import UserError
 from ha_report.files.compression import DAMAGE, decompressed
@@ -41,16 +43,17 @@ def is_archive(head: bytes) -> bool:
     return True
 
 
-def unpack(path: Path, into: Path, limits: Limits = LIMITS) -> Unpacked:
+def unpack(path: Path, into: Path, limits: Limits = LIMITS, wants: Callable[[str], bool] | None = None) -> Unpacked:
     """Unpack the archive at `path` into the folder `into`, which is made if it is not there.
 
+    With `wants`, only the members are unpacked for whose paths it is true; the path of a folder ends with a slash.
     Damage is noted in the result; UserError is raised if there is no room.
     """
     into.mkdir(parents=True, exist_ok=True)
     with path.open("rb") as file, contextlib.closing(_source(file, limits)) as source:
         unpacking = ZipUnpacking if isinstance(source, ZipSource) else TarUnpacking
         try:
-            return unpacking(source, into.resolve(), limits).run()
+            return unpacking(source, into.resolve(), limits, wants).run()
         except OSError as error:
             if error.errno in NO_ROOM:
                 raise UserError(

@@ -5,15 +5,18 @@ Format: PKWARE's APPNOTE.TXT 6.3.10.
 
 from __future__ import annotations
 
+import contextlib
+import os
 import stat
 import tarfile
 import time
 import zipfile
 import zlib
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, BinaryIO
 
 from collectors.archives.safe_members import Refused, Unpacking
 from collectors.archives.source import Source, Stop
+from collectors.archives.zip_without_directory import LocalEntry, local_entries
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -21,6 +24,9 @@ if TYPE_CHECKING:
 
 _CHUNK_BYTES = 1 << 20
 _LONGEST_LINK = 4096  # bytes of a link's target; Linux allows no more
+_END_BYTES = 1 << 17  # in which the record at the end of the directory lies: a comment of up to 64 KiB follows it
+_ZIP64_END_BYTES = 76  # of the record for more than 65,535 members and its locator, which stand before that
+_CUT_OFF = "the zip archive is damaged or cut off"
 _ENCRYPTED = 0x1  # flag
 _MS_DOS = 0  # the system that made a member: its names may contain backslashes
 _OFFICE = (b"[Content_Types].xml", b"mimetype")  # first members of documents, which are zip archives, too
@@ -44,7 +50,7 @@ class ZipSource(Source):
 
     def packed(self) -> int:
         """Return the size of the file, as its members can be read in any order."""
-        return self.file.seek(0, 2)
+        return os.fstat(self.file.fileno()).st_size
 
 
 class ZipUnpacking(Unpacking):
@@ -54,16 +60,28 @@ class ZipUnpacking(Unpacking):
 
     def headers(self) -> Iterator[tuple[Any, tarfile.TarInfo]]:
         """Yield each member with a header as tar has it."""
-        try:
-            archive = zipfile.ZipFile(self.source.file)
-        except _DEFECTS as error:
-            raise Stop(f"the zip archive is damaged or cut off ({error})") from error
+        self.check_count(_stated_members(self.source.file))
+        archive = _directory(self.source.file)
+        if archive is None:
+            yield from (((entry, entry.info), _as_tar_header(None, entry.info)) for entry in self.without_directory())
+            return
         with archive:
-            members = archive.infolist()
-            for member in members[: self.limits.members]:
+            self.check_count(len(archive.infolist()))
+            for member in archive.infolist():
                 yield (archive, member), _as_tar_header(archive, member)
-            if len(members) > self.limits.members:
-                raise Stop(f"the archive has more than {self.limits.members} members")
+
+    def check_count(self, members: int) -> None:
+        """Raise Stop if there are too many members."""
+        if members > self.limits.members:
+            raise Stop(f"the archive has more than {self.limits.members} members")
+
+    def without_directory(self) -> Iterator[LocalEntry]:
+        """Yield the members by their own headers, then raise Stop: the directory stands at the end, so a cut takes it first."""
+        with contextlib.suppress(*_DEFECTS):
+            for count, entry in enumerate(local_entries(self.source.file, self.source.count), start=1):
+                self.check_count(count)
+                yield entry
+        raise Stop(_CUT_OFF)
 
     def write(self, archive: Any, member: tarfile.TarInfo, place: Path) -> None:
         """Write the contents of a member; refuse it if only a password opens it."""
@@ -74,6 +92,13 @@ class ZipUnpacking(Unpacking):
     def contents(self, archive: Any, member: tarfile.TarInfo) -> Iterator[bytes]:
         """Yield the contents of a member, up to damage."""
         file, entry = archive
+        if isinstance(file, LocalEntry):
+            try:
+                yield from file.contents
+            except _DEFECTS as error:
+                self.source.defect = _CUT_OFF
+                raise Stop(_CUT_OFF) from error
+            return
         try:
             with file.open(entry) as stream:
                 while data := stream.read1(_CHUNK_BYTES):
@@ -83,14 +108,38 @@ class ZipUnpacking(Unpacking):
             self.source.defect = f"{member.name} is damaged ({error})"
 
 
-def _as_tar_header(archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> tarfile.TarInfo:
+def _stated_members(file: BinaryIO) -> int:
+    """Return how many members the record at the end of the directory states; 0 if there is none.
+
+    zipfile would first make an object of each.
+    """
+    file.seek(max(file.seek(0, 2) - _END_BYTES, 0))
+    tail = file.read()
+    end = tail.rfind(b"PK\x05\x06")
+    if end < 0:
+        return 0
+    zip64 = tail[max(end - _ZIP64_END_BYTES, 0) : end]
+    return int.from_bytes(zip64[32:40] if zip64.startswith(b"PK\x06\x06") else tail[end + 10 : end + 12], "little")
+
+
+def _directory(file: BinaryIO) -> zipfile.ZipFile | None:
+    """Return the archive as its directory describes it; None if that is missing."""
+    try:
+        archive = zipfile.ZipFile(file)
+    except _DEFECTS:
+        return None
+    # Where the first member is not in it, it is that of another zip archive, which lies just before the cut.
+    return archive if any(member.header_offset == 0 for member in archive.infolist()) else None
+
+
+def _as_tar_header(archive: zipfile.ZipFile | None, member: zipfile.ZipInfo) -> tarfile.TarInfo:
     """Return the header of a member as tar has it."""
     name = member.filename.replace("\\", "/") if member.create_system == _MS_DOS else member.filename
     header = tarfile.TarInfo(name)
     header.size, header.mtime = member.file_size, _modified(member)
     if name.endswith("/"):
         header.type = tarfile.DIRTYPE
-    elif stat.S_ISLNK(member.external_attr >> 16) and member.file_size <= _LONGEST_LINK:
+    elif archive and stat.S_ISLNK(member.external_attr >> 16) and member.file_size <= _LONGEST_LINK:
         header.type, header.linkname = tarfile.SYMTYPE, _link_target(archive, member)
     return header
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 import json
 import os
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import asdict, dataclass, field, fields
 from datetime import datetime
 from pathlib import Path
@@ -119,6 +119,20 @@ class Manifest:
         """Return a sentence for each node and item that is not, or not wholly, in the bundle."""
         return [*(sentence for node in self.nodes for sentence in _missing_of(node)), *self._logs_nowhere()]
 
+    def absent(self, present: Collection[str]) -> list[str]:
+        """Return the files and folders that were gathered and are not among `present`, also not compressed since."""
+        known = {*present, *(re.sub(r"\.(?:gz|bz2|xz|zst)$", "", path) for path in present)}
+        known |= {path[: slash.end()] for path in present for slash in re.finditer("/", path)}
+        gathered = (
+            f"{node.name}/{item.name}" for node in self.nodes for item in node.items if item.sha256 and item.bytes
+        )
+        return [path for path in gathered if path not in known]
+
+    def cut_files(self) -> list[str]:
+        """Return the files that reached their limit of size or time."""
+        cut = (TRUNCATED, TIMED_OUT)
+        return [f"{node.name}/{item.name}" for node in self.nodes for item in node.items if item.status in cut]
+
     def _logs_nowhere(self) -> Iterator[str]:
         """Yield a sentence for each log that the user named, and no node has."""
         for path in (*self.asked.get("ha_logs", ()), *self.asked.get("extra_logs", ())):
@@ -177,7 +191,7 @@ def load(folder: Path) -> Manifest:
                 f"{folder} is a bundle of another kind: {content['schema']}.\nThis version knows {SCHEMA}."
             )
         return _manifest(content)
-    except (OSError, ValueError, LookupError, TypeError) as error:
+    except (OSError, ValueError, LookupError, TypeError, AttributeError, RecursionError) as error:
         raise NotABundle(
             f"{folder} is not a bundle: its {MANIFEST} cannot be read ({type(error).__name__}: {error}).\n"
             "Give the folder that `ha-report collect` made."

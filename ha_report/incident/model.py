@@ -229,6 +229,7 @@ class Snapshot:
         return any(node.state for node in self.nodes) or any(row.role or row.failed for row in self.resources)
 
 
+NOT_IN_BUNDLE = "the manifest lists it, but it is not in the bundle"  # why a file was not read
 _NOT_LOGS = (
     "cib",
     "crm_mon",
@@ -263,6 +264,12 @@ class InputFile:
     undecoded_count: int = 0  # all of them; `undecoded` keeps the first few
     skipped: str | None = None  # why it was not read, or not to its end
     gaps_us: list[tuple[int, int]] = field(default_factory=list)  # long times without a line, from and to
+    is_cut_off: bool = False  # it was read to its end, but that is not the end of what was written
+
+    @property
+    def is_whole(self) -> bool:
+        """Say whether the file can prove that something is absent."""
+        return self.skipped is None and not self.is_cut_off
 
     @property
     def is_log(self) -> bool:

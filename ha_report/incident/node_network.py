@@ -30,6 +30,7 @@ class NodeNetwork:
     interfaces: list[Interface] = field(default_factory=list)
     addresses: list[Address] = field(default_factory=list)
     routes: list[Route] = field(default_factory=list)
+    is_whole: bool = True  # none of its files is cut off, so that what they do not show is absent
 
     def names(self) -> list[str]:
         """Return the names of the interfaces, lo left out."""
@@ -129,12 +130,14 @@ def _is_network(destination: str) -> bool:
 def networks_of(incident: Incident, node: str) -> list[NodeNetwork]:
     """Return the known networks of `node`, one for each folder of files, in order of time."""
     folders: dict[str, NodeNetwork] = defaultdict(lambda: NodeNetwork(node, None))
+    incomplete = {entry.path for entry in incident.inputs if not entry.is_whole}
     for file in incident.facts:
         if file.node != node or not isinstance(file.facts, NetworkFacts):
             continue
         folder = file.file.rpartition("/")[0]
         network = folders[folder]
         network.gathering = folder.rpartition("/")[0]
+        network.is_whole &= file.file not in incomplete
         network.time_us = network.time_us or file.time_us
         known = {(address.interface, address.address) for address in network.addresses}
         network.interfaces += [

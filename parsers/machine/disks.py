@@ -1,4 +1,4 @@
-"""Reads how full file systems are: `df`, `df -h`, `df -i` (coreutils src/df.c)."""
+"""Reads how full file systems are: `df`, `df -h`, `df -i`, also with -T (coreutils src/df.c)."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from collections.abc import Sequence
 from ha_report.incident.configuration import FileSystem, MachineFacts
 from ha_report.incident.model import Source
 
-_ROW = re.compile(r"^\S+(?:\s+\S+){3}\s+(?P<used>\d{1,3})%\s+(?P<mount>/.*?)\s*$")
-_INODES = re.compile(r"^Filesystem\s+Inodes")
+_ROW = re.compile(r"^\S+(?:\s+\S+){3,4}\s+(?P<used>\d{1,3})%\s+(?P<mount>/.*?)\s*$")
+_INODES = re.compile(r"^Filesystem\s+(?:Type\s+)?Inodes")
 _HEADING = re.compile(r"^Filesystem\s")
 
 

@@ -8,7 +8,9 @@ from collections.abc import Sequence
 from ha_report.incident.configuration import MachineFacts, SbdSetting
 from ha_report.incident.model import Source
 
-_SETTING = re.compile(r"""(?P<name>SBD_[A-Z_]+)=(?:"(?P<double>[^"]*)"|'(?P<single>[^']*)'|(?P<bare>\S*))""")
+_SETTING = re.compile(
+    r"""[ \t]*(?:export +)?(?P<name>SBD_[A-Z_]+)=(?:"(?P<double>[^"]*)"|'(?P<single>[^']*)'|(?P<bare>\S*))"""
+)
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:

@@ -14,6 +14,7 @@ Facts of several programs about the same interface or address are merged.  Sourc
 ipneigh.c; net-tools' lib/interface.c of 1.60 and 2.10.
 """
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import TypeVar
@@ -27,6 +28,11 @@ from parsers.text.plain_text import plain
 
 LONGEST = 10_000  # characters of a line that is read: with -br it has all addresses of an interface
 _COMMAND_MARKS = ("+ ", "$ ", "# ", "#####")  # before a command, in files with several outputs
+_INTERFACE = re.compile(r"^ *\d+: [^\s:]+: <", re.MULTILINE)
+_WHOLE_END = re.compile(r"valid_lft \w+ preferred_lft (?:forever|\d+sec)|link/\w+ \S+ (?:brd|peer) \S{7,}.*|link/none")
+_BEGUN = re.compile(
+    r"\d+(?::|$)|(?:l|li|lin|i|in|ine|v|va|val|vali|valid_?|valid_l)$|link|valid_lf|inet(?!.* scope \w)"
+)  # lines
 
 _Merged = TypeVar("_Merged", Interface, Address)
 
@@ -82,6 +88,16 @@ def read(lines: Sequence[str], file: str) -> NetworkFacts:
         tuple(reader.ping.pings()),
         tuple(reader.undecoded),
     )
+
+
+def is_cut(text: str) -> bool:
+    """Return whether an output of `ip addr` ends where it cannot: before an interface's link line, or before the lifetimes."""
+    before, _, last = text.rstrip().rpartition("\n")
+    last = last.strip()
+    if _WHOLE_END.fullmatch(last) or not _INTERFACE.search(f"{before}\n{last}"):
+        return False
+    is_unfinished = _INTERFACE.match(last) or (last.startswith("inet") and "valid_lft" in before)
+    return "\\" not in last and bool(is_unfinished or (not text.endswith("\n") and _BEGUN.match(last)))
 
 
 def _merged(rows: Iterable[tuple[object, _Merged]]) -> tuple[_Merged, ...]:

@@ -28,7 +28,7 @@ def test_a_zip_archive_may_have_as_many_members_as_the_limit_and_no_more(unpacke
         for name in names:
             archive.writestr(zipfile.ZipInfo(name), "x")
     done = unpacked(data.getvalue(), Limits(members=2))
-    assert files_below(tmp_path / "into") == ["a", "b"]
+    assert files_below(tmp_path / "into") == (["a", "b"] if is_whole else [])
     assert (done.damage is None) == is_whole
 
 

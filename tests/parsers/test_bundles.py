@@ -4,12 +4,13 @@ import os
 
 import pytest
 
-from parsers.bundles import LAYOUTS, files_of, layout_of
+from parsers.bundles import files_of
+from parsers.layouts import LAYOUTS, layout_of
 
 
 @pytest.mark.parametrize("row", LAYOUTS, ids=lambda row: row.name)
 def test_a_layout_is_known_by_its_example_and_no_earlier_row_claims_it(row):
-    assert layout_of(["README", row.example]) == row
+    assert layout_of(["README", *row.example.split("/")]) == row
 
 
 def test_a_file_met_again_by_a_link_is_read_once(tmp_path):

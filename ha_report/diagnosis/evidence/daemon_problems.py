@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.evidence.ended_units import ends_of_units
+from ha_report.diagnosis.evidence.ended_units import ends_of_units, is_about_other_unit
 from ha_report.diagnosis.evidence.pasted_lines import is_excerpt, pasted_lines
 from ha_report.incident.event_lookups import (
     END_OF_TIME,
@@ -117,7 +117,7 @@ def _reported(incident: Incident) -> list[DaemonProblem]:
         *_other_pasted_lines(incident),
     ):
         match = symptom_of(event.program, event.text[:LONGEST])
-        if match is None:
+        if match is None or is_about_other_unit(incident, event.program, event.text):
             continue
         symptom, names = match
         kind = symptom.id, event.writer

@@ -1,15 +1,47 @@
-"""Services that `systemctl status` shows as ended, in the words in which systemd logs the same."""
+"""Units of systemd: which of them the cluster uses, and those that `systemctl status` shows as ended."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
+from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from ha_report.incident.configuration import MachineFacts
+from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.event_lookups import LONGEST, IncidentKey
 from ha_report.incident.model import Event
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
+
+_UNIT = re.compile(r"(?<![\w@.:\\-])([\w.:\\-]+)(?:@[\w.:\\-]*)?\.(?:service|socket|mount|target)\b")
+_OF_THE_CLUSTER = re.compile(
+    r"(?i)corosync|pacemaker|heartbeat|pcsd|booth|csync2|hawk|resource-agents|crm_mon|\b(?:sbd|dlm|drbd|cman|lvmlockd|clvmd)\b"
+)
+
+
+def is_about_other_unit(incident: Incident, program: str | None, text: str) -> bool:
+    """Say whether a line that no program of the cluster wrote names only units that the cluster does not use.
+
+    The cluster uses its own services, and those of its resources; a resource of an unknown kind may be named after its unit.
+    """
+    units = set(_UNIT.findall(text[:LONGEST])) if program in (None, "systemd", "systemctl") else set()
+    if not units or _OF_THE_CLUSTER.search(text):
+        return False
+    return units.isdisjoint(_units_of_resources(IncidentKey(incident)))
+
+
+@lru_cache(maxsize=2)
+def _units_of_resources(key: IncidentKey) -> set[str]:
+    agents = [resource.agent for configuration in configurations(key.incident) for resource in configuration.resources]
+    agents += [resource.agent for snapshot in key.incident.snapshots for resource in snapshot.resources]
+    names = (
+        agent.partition(":")[2] for agent in agents if agent and agent.startswith(("systemd:", "service:", "lsb:"))
+    )
+    unknown = {failure.resource for failure in key.incident.failed_operations if failure.agent is None}
+    words = {word for name in unknown for word in (name, *re.split(r"[-_:]", name))}
+    return {re.sub(r"@.*|\.(?:service|socket|mount|target)$", "", name) for name in names} | words
 
 
 def ends_of_units(incident: Incident) -> Iterator[Event]:

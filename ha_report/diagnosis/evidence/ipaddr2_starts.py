@@ -92,7 +92,7 @@ class Attempt(NamedTuple):
         """Say whether the node has no interface in the address's segment; None if that is not known."""
         if self.network is None or self.address is None or not (self.network.routes or self.network.addresses):
             return None
-        return not self.network.in_segment(self.address)
+        return False if self.network.in_segment(self.address) else self.network.is_whole or None
 
     @property
     def down(self) -> list[tuple[str, Source]]:
@@ -104,7 +104,7 @@ class Attempt(NamedTuple):
         """Say whether the node lacks the interface in the parameter nic; None if that is not known."""
         if self.nic is None or self.network is None or not self.network.interfaces:
             return None
-        return self.nic not in self.network.names()
+        return False if self.nic in self.network.names() else self.network.is_whole or None
 
     @property
     def missing_nic(self) -> str | None:

@@ -59,5 +59,8 @@ def start_without_nic(incident: Incident, lost: Failure) -> Failure | None:
 def missing_nic(incident: Incident, failure: Failure) -> str | None:
     """Return the interface in the parameter nic, if the node is known to have only others."""
     nic = (parameters_of(incident, failure.resource) or {}).get("nic", "").partition(":")[0]
-    names = next((network.names() for network in last_networks(incident) if network.node == failure.node), [])
+    names = next(
+        (network.names() for network in last_networks(incident) if network.node == failure.node and network.is_whole),
+        [],
+    )
     return nic if nic and names and nic not in names else None

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.diagnosis.evidence.ended_units import is_about_other_unit
 from ha_report.incident.event_lookups import IncidentKey
 from ha_report.incident.message_clarity import clarity
 from ha_report.incident.model import CLUSTER_STOPPED, Evidence, Source
@@ -84,6 +85,8 @@ def _pasted_lines(key: IncidentKey) -> list[PastedLine]:
     if sum(entry.lines for entry in read) > _MOST_LINES:
         return []
     found = [line for entry in read for line in _lines_of(incident, entry)]
+    if not incident.failed_operations:  # else any line may be its reason
+        found = [line for line in found if not is_about_other_unit(incident, line.writer, line.message)]
     return sorted(found, key=lambda line: (not line.is_sure, -line.clarity))
 
 

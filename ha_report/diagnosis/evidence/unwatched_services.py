@@ -50,7 +50,11 @@ def dead_services(incident: Incident) -> Iterator[DeadService]:
 def _processes(incident: Incident, node: str) -> list[Evidence]:
     """Return the list of processes of a node, its header first; nothing if no file has it."""
     for entry in incident.inputs:
-        if entry.path.endswith(_FILE) and (entry.node == node or entry.path.endswith(f"{node}{_FILE}")):
+        if (
+            entry.is_whole
+            and entry.path.endswith(_FILE)
+            and (entry.node == node or entry.path.endswith(f"{node}{_FILE}"))
+        ):
             lines = incident.quotes.around(Source(entry.path, 1), 0, _MOST_LINES)
             header = next((number for number, line in enumerate(lines) if _HEADER.match(line.text)), None)
             if header is not None:

@@ -102,10 +102,10 @@ def _own_addresses(incident: Incident, network: NodeNetwork, facts: StackFacts) 
     for member in facts.nodes:
         for address in filter(ip_of, member.addresses) if member.name == network.node and network.addresses else ():
             held, words = network.holds(address), {"node": network.node, "address": address}
-            if held is None:
+            if held is None and network.is_whole:
                 title = Phrase("{node} does not have the address {address}, which corosync.conf gives it", **words)
                 yield _finding(incident, network.node, title, [member.source], remedy)
-            elif (nic := down.get(bare_name(held.interface))) is not None:
+            elif held and (nic := down.get(bare_name(held.interface))) is not None:
                 title = Phrase("{nic} of {node}, with corosync's address {address}, is down", nic=nic.name, **words)
                 yield _finding(incident, network.node, title, [nic.source, member.source], remedy)
 

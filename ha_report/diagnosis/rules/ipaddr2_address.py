@@ -122,7 +122,7 @@ def status_disagrees(incident: Incident) -> Iterator[Finding]:
         for state in snapshot.resources:
             if base_name(state.id) == resource.id and state.role == "Started" and state.node and not state.failed:
                 network = _network_with(incident, snapshot, state.node)
-                if network is not None and network.addresses and network.holds(address) is None:
+                if network and network.is_whole and network.addresses and network.holds(address) is None:
                     yield _disagreement(incident, snapshot, state, resource, address)
                 dead = _dead_interface(network, address)
                 if network is not None and dead is not None:

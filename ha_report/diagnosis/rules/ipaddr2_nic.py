@@ -93,7 +93,7 @@ def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
 
 def _no_nic_cause(incident: Incident, attempt: Attempt, nic: str, interfaces: list[str]) -> Iterator[str]:
     node = attempt.failure.node or Phrase("The node")
-    if attempt.network is not None and attempt.network.names():
+    if attempt.network is not None and attempt.network.is_whole and attempt.network.names():
         yield Phrase("{node} has {names}.", node=node, names=listed(attempt.network.names()))
     if interfaces:
         yield Phrase(
@@ -103,7 +103,7 @@ def _no_nic_cause(incident: Incident, attempt: Attempt, nic: str, interfaces: li
     others = [name for name in having if name != attempt.failure.node]
     if others:
         yield Phrase("{nic} exists on {others}.", nic=nic, others=listed(others))
-    elif len(last_networks(incident)) > 1:
+    elif len(networks := last_networks(incident)) > 1 and all(network.is_whole for network in networks):
         yield Phrase("No node has {nic}.", nic=nic)
 
 

@@ -100,7 +100,9 @@ def _before_it_fails(incident: Incident) -> Iterator[Finding]:
         if (resource.parameters.get("nic") and resource.parameters.get("cidr_netmask")) or "nic" in resource.by_rule:
             continue
         networks = [
-            network for network in last_networks(incident) if network.node in known_nodes(incident) and network.routes
+            network
+            for network in last_networks(incident)
+            if network.node in known_nodes(incident) and network.routes and network.is_whole
         ]
         lacking = [
             network for network in networks if not network.in_segment(address) or network.down_in_segment(address)

@@ -12,7 +12,7 @@ from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.failures import failures
 from ha_report.incident.finding import Finding
 from ha_report.incident.members_left import other_names
-from ha_report.incident.model import Event, InputFile
+from ha_report.incident.model import NOT_IN_BUNDLE, Event, InputFile
 from ha_report.incident.phrases import clock, listed, plural
 from ha_report.numerals import whole_number
 from ha_report.times import SECOND, utc
@@ -33,6 +33,7 @@ def _logs(incident: Incident) -> dict[str, list[InputFile]]:
 
 def log_gap(incident: Incident) -> Iterator[Finding]:
     """Say for which nodes there is no log, or none from the time of the failure."""
+    yield from _absent_files(incident)
     logs = _logs(incident)
     if not logs:
         return
@@ -79,6 +80,17 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
             f"{cut[0].skipped}.",
             cut[0].node,
             (Phrase("Get an undamaged copy."),),
+        )
+
+
+def _absent_files(incident: Incident) -> Iterator[Finding]:
+    absent = [file.path for file in incident.inputs if file.skipped == NOT_IN_BUNDLE]
+    if absent:
+        yield _gap(
+            Phrase("The bundle lacks {count} that its manifest lists", count=plural(len(absent), "file")),
+            Phrase("They were collected, but are not among these files: {paths}.", paths=listed(absent)),
+            None,
+            (Phrase("Get the bundle as it was collected."),),
         )
 
 
@@ -136,6 +148,7 @@ RULES = (
             "nodes of the cluster without a log",
             "failures at a time that the logs of their node do not cover",
             "damaged or truncated files",
+            "files that the manifest of a bundle lists, and the bundle lacks",
         ),
         example="Online: [ node01 node02 ], and no log of node02",
         advice=True,

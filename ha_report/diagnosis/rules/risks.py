@@ -61,7 +61,9 @@ def risky_configuration(incident: Incident) -> Iterator[Finding]:
         for resource in configuration.resources
         if resource.kind == "primitive" and not (resource.agent or "").startswith("stonith:")
     ]
-    yield from _unmonitored(incident, primitives)
+    incomplete = {entry.path for entry in incident.inputs if not entry.is_whole}
+    is_cut = any(file.facts is configuration and file.file in incomplete for file in incident.facts)
+    yield from _unmonitored(incident, primitives[:-1] if is_cut else primitives)
     yield from _same_intervals(incident, primitives)
     yield from _thresholds(incident, configuration, primitives)
     yield from _operations(incident, primitives)

@@ -1,0 +1,231 @@
+"""Opens the sources that a user names: keeps what pipes bring, joins split archives, and unpacks archives."""
+
+from __future__ import annotations
+
+import errno
+import os
+import shutil
+import sys
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import BinaryIO
+
+from collectors.archives.limits import Limits
+from collectors.archives.safe_members import Unpacked
+from collectors.archives.split_parts import Parts, join, parts_of
+from collectors.archives.unpack import HEAD_BYTES, is_archive, unpack
+from ha_report.errors import UserError
+from ha_report.files.compression import compression_of
+from ha_report.incident.model import InputFile
+from parsers.bundles import MemberChoice, files_of
+
+MOST_NESTED = 100  # archives inside the sources that are unpacked
+DEEPEST_NESTED = 3  # of them, inside one another
+STDIN = "-"  # the source that is standard input
+BEYOND_LIMIT = "an archive that is not unpacked"
+_BLOCK = 512  # bytes of a tar's header
+_MOST_NAMED = 6  # files in a sentence
+
+
+@dataclass
+class Opened:
+    """A source, or an archive in one, as a folder or file that can be read."""
+
+    given: str
+    root: Path
+    inside: str = ""  # the source that this archive lies in
+    refused: list[InputFile] = field(default_factory=list)  # members of an archive that were not unpacked
+    problems: list[str] = field(default_factory=list)
+    unopened: Counter[str] = field(default_factory=Counter)  # what its layout shows as unrelated, by file or folder
+    archives: dict[str, str] = field(default_factory=dict)  # why each in it is not read as a file, by its path
+    cut: str | None = None  # the file in which a damaged archive ends
+
+
+@dataclass(frozen=True)
+class Opener:
+    """Opens sources; what it writes is in `scratch`."""
+
+    scratch: Path
+    progress: Callable[[str], None]
+    limits: Limits
+
+    def sources(self, sources: Sequence[str], problems: list[str]) -> Iterator[Opened]:
+        """Yield the sources that can be opened; add a line to `problems` for each other one."""
+        split = {source: parts for source in sources if (parts := _parts(Path(source)))}
+        later = {path for parts in split.values() for path in (*parts.paths[1:], *parts.after_gap)}
+        for number, source in enumerate(sources):
+            try:
+                if Path(source) not in later:
+                    yield self._source(source, split.get(source), self.scratch / str(number))
+            except OSError as problem:
+                problems.append(f"{shown(source)}: {_words(problem)}")
+
+    def _source(self, source: str, parts: Parts | None, into: Path) -> Opened:
+        path, given = Path(source), shown(source)
+        if source == STDIN or path.is_fifo():
+            self.progress(f"Reading {given}")
+            path = _kept(source, into.with_suffix(".piped"))
+        if path.is_dir() or not (parts or _is_archive(path)):
+            return Opened(given, path)
+        self.progress(f"Unpacking {given}")
+        return self._archive(given, parts or path, into)
+
+    def nested(self, sources: Sequence[Opened]) -> list[Opened]:
+        """Unpack the archives that lie in folders and archives: sos holds what crm_report gathered."""
+        waiting = [(source, source, Path(), 1) for source in sources if source.root.is_dir()]
+        found: list[Opened] = []
+        while waiting:
+            source, holder, above, depth = waiting.pop(0)
+            beyond: dict[str, list[str]] = {}
+            for file, archive in _archives_in(holder):
+                name = above / file
+                if limit := _limit_at(len(found), depth):
+                    holder.archives[file] = f"{BEYOND_LIMIT}: {limit}"
+                    beyond.setdefault(limit, []).append(str(name))
+                    continue
+                self.progress(f"Unpacking {Path(source.given, name)}")
+                found.append(self._archive(str(name), archive, self.scratch / "nested" / str(len(found))))
+                found[-1].inside = source.given
+                holder.archives[file] = f"an archive: its files follow as {name}/"
+                waiting.append((source, found[-1], name, depth + 1))
+            source.problems += [
+                f"{source.given}: {limit}; give these by themselves: {some_of(names)}"
+                for limit, names in beyond.items()
+            ]
+        return found
+
+    def _archive(self, given: str, files: Path | Parts, into: Path) -> Opened:
+        """Unpack what is worth reading of an archive."""
+        path = _joined(given, files, into.with_suffix(".joined")) if isinstance(files, Parts) else files
+        archive, unopened = _chosen(path, into, self.limits)
+        refused = [InputFile(member.name, skipped=f"left in the archive: {member.why}") for member in archive.refused]
+        problems = [f"{given}: {archive.damage}"] if archive.damage else []
+        if isinstance(files, Parts) and files.after_gap:
+            problems.append(
+                f"{given}: the part after {files.paths[-1].name} is missing, so the later ones are not read"
+            )
+        cut = os.path.relpath(archive.cut, archive.root) if archive.cut else None
+        return Opened(given, archive.root, refused=refused, problems=problems, unopened=unopened, cut=cut)
+
+
+def _chosen(path: Path, into: Path, limits: Limits) -> tuple[Unpacked, Counter[str]]:
+    """Unpack the members that the layout does not show as unrelated, and count the others."""
+    choice = MemberChoice()
+    archive = unpack(path, into, limits, choice.wants)
+    if not choice.was_right(into):
+        shutil.rmtree(into)
+        return unpack(path, into, limits), Counter()
+    if needed := {
+        target for link, target in archive.dangling.items() if choice.leaves(target) and not choice.leaves(link)
+    }:
+        shutil.rmtree(into)
+        choice = MemberChoice(needed)
+        archive = unpack(path, into, limits, choice.wants)
+    # Links that came before the layout showed are refused if what they lead to was left.
+    links = (member for member in archive.refused if member.name.removeprefix("./") in archive.dangling)
+    unrelated = {member for member in links if not choice.wants(member.name.removeprefix("./"))}
+    archive.refused = [member for member in archive.refused if member not in unrelated]
+    top = "" if archive.root == into.resolve() else f"{archive.root.name}/"
+    return archive, Counter({name.removeprefix(top): count for name, count in choice.unopened.items()})
+
+
+def _limit_at(count: int, depth: int) -> str | None:
+    if depth > DEEPEST_NESTED:
+        return f"at most {DEEPEST_NESTED} levels of inner archives are unpacked"
+    return f"at most {MOST_NESTED} inner archives are unpacked" if count >= MOST_NESTED else None
+
+
+def _archives_in(holder: Opened) -> Iterator[tuple[str, Path | Parts]]:
+    """Yield the archives in a folder; note its unrelated files, and the later parts of split archives."""
+    for file in files_of(holder.root, "", holder.unopened):
+        if file.unreadable or file.same_as or file.name in holder.archives:
+            continue
+        if parts := _parts(file.path):
+            for path in (*parts.paths[1:], *parts.after_gap):
+                holder.archives[str(path.relative_to(holder.root))] = f"a part of {file.path.name}"
+            yield file.name, parts
+        elif _may_be_archive(file.path):
+            yield file.name, file.path
+
+
+def _parts(path: Path) -> Parts | None:
+    with suppress(OSError):  # what cannot be read is named when it is opened
+        return parts_of(path)
+    return None
+
+
+def _joined(given: str, parts: Parts, into: Path) -> Path:
+    try:
+        return join(parts, into)
+    except OSError as problem:
+        raise UserError(
+            f"The parts of {given} could not be joined in {into.parent}: {problem.strerror}.\nSet TMPDIR to another folder."
+        ) from problem
+
+
+def some_of(names: Sequence[str], most: int = _MOST_NAMED) -> str:
+    """Return the first of many names, and how many follow."""
+    return ", ".join(names[:most]) + (f" and {len(names) - most} more" if len(names) > most else "")
+
+
+def shown(source: str) -> str:
+    """Return the name of a source in messages."""
+    return "stdin" if source == STDIN else source
+
+
+def needs_scratch(source: str) -> bool:
+    """Return whether a source can only be read where a disk can be written to."""
+    path = Path(source)
+    try:
+        return source == STDIN or path.is_fifo() or (path.is_file() and _is_archive(path))
+    except OSError:
+        return False  # it cannot be read, which is said of it later
+
+
+def _may_be_archive(path: Path) -> bool:
+    try:
+        with path.open("rb") as file:
+            head = file.read(_BLOCK)
+            may_be = compression_of(head) is not None or head[257:262] == b"ustar" or head.startswith(b"PK\x03\x04")
+            return may_be and _begins_archive(head, file)
+    except OSError:
+        return False
+
+
+def _kept(source: str, into: Path) -> Path:
+    """Return the file into which all is written that a pipe brings: it is read more than once."""
+    with _piped(source) as pipe, into.open("xb") as file:
+        shutil.copyfileobj(pipe, file)
+    return into
+
+
+def _piped(source: str) -> BinaryIO:
+    """Open a pipe; one that nobody writes to, such as lies among the logs of some daemons, is empty and not waited for."""
+    if source != STDIN:
+        descriptor = os.open(source, os.O_RDONLY | os.O_NONBLOCK)
+        os.set_blocking(descriptor, True)
+    elif sys.stdin is None:
+        raise OSError(errno.EBADF, "it is closed")
+    else:
+        descriptor = os.dup(sys.stdin.fileno())
+    return os.fdopen(descriptor, "rb")
+
+
+def _is_archive(path: Path) -> bool:
+    with path.open("rb") as file:
+        head = file.read(_BLOCK)
+        # The header of a tar is filled up with zeros, which text has none of.
+        return (compression_of(head) is not None or b"\0" in head) and _begins_archive(head, file)
+
+
+def _begins_archive(head: bytes, file: BinaryIO) -> bool:
+    return is_archive(head + file.read(HEAD_BYTES - len(head)))
+
+
+def _words(problem: OSError) -> str:
+    if isinstance(problem, FileNotFoundError):
+        return "no such file or folder; give the path of a bundle, a node's folder or a log"
+    return (problem.strerror or str(problem)).lower()

@@ -1,0 +1,161 @@
+"""What the paths in the bundles of known collectors are.
+
+sos and supportconfig gather a whole machine: thousands of files, of which some dozens are about the cluster.  A path that
+no row names was not written by the collector, and is recognised by its content.
+
+Sources: sos/report/plugins/ (pacemaker, corosync, logs, networking, process and others; `_mangle_command` and
+`_collect_tailed_files` in __init__.py) and sos/collector/__init__.py of sos; bin/supportconfig and bin/supportconfig.rc of
+supportutils; tools/crm_report.in and tools/report.collector.in of Pacemaker; crmsh/report/ of crmsh; hb_report of
+cluster-glue.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection
+from dataclasses import dataclass
+from functools import cached_property
+
+# What a path or section is: one of these, or the format of a document that parsers.documents reads.
+BY_CONTENT = "by content"  # a status, a configuration or several things, whose format depends on the version
+LOG = "log"  # nothing but lines of logs
+SECTIONS = "sections"  # outputs of commands below headings, without a log
+HOST = "hostname"
+UNAME, UTC_DATE = "uname", "date-utc"  # their times say nothing of the node's zone
+UNRELATED = "unrelated"  # not about the cluster, and not opened
+
+Rows = tuple[tuple[str, str], ...]  # a regex for the whole path, and what that is; the first row that matches counts
+
+
+@dataclass(frozen=True)
+class Layout:
+    """The layout of a collector's bundles."""
+
+    name: str
+    marker: str  # regex for a name in the bundle's folder, or in that of a node, that only this collector writes
+    example: str  # a path with such a name
+    paths: Rows = ()
+    node: tuple[str, str] | None = (
+        None  # if it gathers one node: regexes for the file that names it, and the name in it
+    )
+    folder: str | None = None  # regex for the name that it gives its folder
+    signs: tuple[str, ...] = ()  # other folders in its folder, which in an archive can come before the marker
+
+    def kind_of(self, path: str) -> str:
+        """Return what a path in the bundle's folder is."""
+        return _kind(self._regex, self.paths, path)
+
+    @cached_property
+    def _regex(self) -> re.Pattern[str]:
+        return _one_regex(self.paths)
+
+
+_SERVICES = r"postgresql|pgsql|mysql|mariadb|redis|tomcat[^/]*|haproxy|named|rabbitmq|libvirt/qemu|ctdb"
+_SOS: Rows = (
+    (r"(?:proc/drbd|sos_commands/drbd/drbd(?:setup|adm)_status.*)", "drbd"),
+    (r"(?:proc|sys)/.*", UNRELATED),
+    (r"hostname|etc/hostname|sos_commands/(?:host|general)/hostname", HOST),
+    (r"uname|sos_commands/kernel/uname_-a", UNAME),
+    (r"sos_commands/date/date_--utc", UTC_DATE),
+    (r"date|sos_commands/(?:date|general)/date|sos_commands/systemd/timedatectl", BY_CONTENT),
+    (r"sos_commands/(?:pacemaker|corosync|cluster|cman|dlm|saphana)/.*", BY_CONTENT),
+    (r"etc/corosync/corosync\.conf|etc/(?:cluster/)?cluster\.conf|etc/ha\.d/ha\.cf|var/lib/pacemaker/(?:cib/cib\.xml|pengine/.*)", BY_CONTENT),
+    (r"etc/(?:sysconfig|default)/sbd", "sbd-settings"),
+    (r"sos_commands/systemd/systemctl_status_--all", "units"),
+    (r"sos_commands/networking/ip_(?:-[od]_addr(?:ess)?|address|-s_-d_link|link)", "ip-addr"),
+    (r"sos_commands/networking/ip_(?:-6_)?route_show_table_all", "ip-route"),
+    (r"sos_commands/networking/ip_(?:-s_-s_)?neigh_show", "ip-neigh"),
+    (r"sos_commands/networking/ifconfig_-a", "ifconfig"),
+    (r"netstat|sos_commands/networking/(?:netstat_.*-neopa|ss_-peaonmi)", "sockets"),
+    (r"sos_commands/(?:firewall_tables|firewalld|networking)/(?:nft_(?:-a_)?list_ruleset|iptables-save)", "firewall"),
+    (r"df|sos_commands/filesys/df_-al.*", "disks"),
+    (r"lsof|sos_commands/(?:filesys|process)/lsof_.*(?:-P|-c)", "open-files"),
+    (r"ps|pstree|sos_commands/process/(?:ps_auxwwwm?|pstree.*)", "processes"),
+    (r"installed-(?:debs|rpms)|sos_commands/(?:dpkg/dpkg_-l|rpm/sh_-c_rpm_.*-qa_.*)", "versions"),
+    (r"sos_commands/(?:logs/journalctl_--no-pager.*|kernel/dmesg)", LOG),
+    (r"(?:var|run)/log/journal/[^/]+/system[^/]*", LOG),
+    # Of a file or an output that is too large, the end is kept here, and a link stands in its place.
+    (r"sos_strings/(?:logs|pacemaker|corosync|cluster|cman)/.*", LOG),
+    # Any other name there can be a log of the cluster: sos takes the files that rsyslog, corosync and Pacemaker are set to.
+    (r"var/log/(?:alternatives|apport|auth|boot|btmp|cloud-init|cron|dnf|dpkg|hawkey|lastlog|mail|rpmpkgs|secure|ubuntu-|wtmp|Xorg|yum)[^/]*", UNRELATED),
+    (r"var/log/(?:[^/]+|(?:pacemaker|corosync|cluster|pcsd)/.*)", BY_CONTENT),
+    (rf"var/log/(?:(?:{_SERVICES})/.*|(?:nginx|apache2|httpd[^/]*)/[^/]*error[^/]*|squid/cache[^/]*)|var/lib/pgsql/.*/(?:pg_)?log/.*", LOG),
+    (r"(?!etc/|usr/|sos_).*/(?:(?:pacemaker|corosync|cluster)\.log|ha-log|ha-debug|messages|syslog)(?:[-.]\d[^/]*)?", LOG),
+    (r"(?:boot|dev|etc|home|lib|lib64|opt|proc|root|run|snap|srv|sys|usr|var|sos_[a-z]+)(?:/.*|\.tgz|\.tar[^/]*)?", UNRELATED),
+    # Its version, and links to outputs in sos_commands.
+    (r"version\.txt|environment|chkconfig|dmidecode|free|installed-snaps|ip_addr|ip_route|java|last|lsb-release|lsmod|lspci|mount|root-symlinks|route|rpm-Va|uptime|vgdisplay", UNRELATED),
+)  # fmt: skip
+
+_OTHER_TOPICS = (
+    "bpf|cimom|crash|cron|dbus|dhcp|dns|docker|email|env|etc|fs-[a-z0-9-]+|hardware|ib|ldap|livepatch|lvm|memory|messages_config"
+    "|messages_localwarn|modules|mpio|network-.+|nfs|ntp|nvme|ocfs2|pam|plymouth|print|proc|rpm-verify|samba|sar|security-[a-z]+"
+    "|shell_history|slert|slp|smt|ssh|sssd|supportconfig|sysconfig|sysfs|systemd|transactional-update|tuned|udev|updates|x|y2log"
+)
+_SUPPORTCONFIG: Rows = (
+    (r"(?:basic-environment|basic-health-check|network|open-files|rpm)\.txt", SECTIONS),
+    (r"(?:messages(?:-\d+)?|boot)\.txt", LOG),
+    (r"(?:ha|drbd|haproxy|web|plugin-.*(?:ha|sap|pacemaker).*)\.txt", BY_CONTENT),
+    (rf"(?:{_OTHER_TOPICS}|plugin-.*)\.txt|summary\.xml|(?:docker|podman|sar)/.*", UNRELATED),
+)
+# The scheduler's graphs as pictures, the number of its last input, and the script that gathered.
+_REPORTS: Rows = ((r"(?:.*/)?pengine/[^/]*\.(?:dot|png|last)|collector|\.env", UNRELATED),)
+
+# Tried in order, the most specific first.
+LAYOUTS = (
+    Layout("ha-report", r"manifest\.json", "manifest.json"),
+    Layout("sos report", "sos_commands", "sos_commands/pacemaker/crm_mon_-1", _SOS, (r"(?:.*/)?hostname", r"^(\S+)$"), "sosreport-.*", ("sos_logs", "proc", "sys")),
+    Layout("sos collect", "sos_logs", "sos_logs/ui.log", ((r"(?:sos_logs|sos_reports|checksums)/.*", UNRELATED),), folder="sos-collector-.*"),
+    Layout("supportconfig", r"basic-environment\.txt", "basic-environment.txt", _SUPPORTCONFIG, (r"(?:.*/)?basic-environment\.txt", r"^Linux (\S+) \d"), "(?:scc|nts)_.*"),
+    Layout("crm_report", r"cluster-log\.txt|.+\.extract\.txt|report\.summary", "node01/pacemaker.log.extract.txt", _REPORTS),
+    Layout("crm report", r"crm\.conf|crmsh\.log|journal_pacemaker\.log|configure_show\.txt", "node01/journal_pacemaker.log", _REPORTS),
+    Layout("hb_report", r"ha-log\.txt|analysis\.txt|hb_uuid\.txt", "node01/ha-log.txt", _REPORTS),
+)  # fmt: skip
+
+# The sections of supportconfig's files, by the line below the heading: a command without its folder, or the path of a file.
+_SECTIONS: Rows = (
+    (r".* - File not found", UNRELATED),
+    (
+        r"(?:crm_mon|crm|cibadmin|corosync-(?:cfg|quorum)tool|cl_status|SAPHanaSR-showAttr|drbdadm status)\b.*",
+        BY_CONTENT,
+    ),
+    (r"/etc/corosync/corosync\.conf|/etc/ha\.d/ha\.cf|/var/lib/(?:pacemaker/cib|heartbeat/crm)/cib\.xml", BY_CONTENT),
+    (r"/etc/sysconfig/sbd", "sbd-settings"),
+    (r"sbd -d \S+ list", "sbd-slots"),
+    (r"(?:cat )?/proc/drbd", "drbd"),
+    (r"systemctl status (?:pacemaker|corosync|sbd)\b.*", "units"),
+    (r"rpm -q(?:a|a --last|a \| e?grep .*| \w.*)", "versions"),
+    (r"ip (?:addr|-stats link)", "ip-addr"),
+    (r"ip (?:-6 )?route", "ip-route"),
+    (r"ip -stats neighbor", "ip-neigh"),
+    (r"ifconfig(?: -a)?", "ifconfig"),
+    (r"ping .*", "ping"),
+    (r"ss -nap|netstat -nlp", "sockets"),
+    (r"iptables-save -t filter|nft list table .*", "firewall"),
+    (r"df -(?:hT?|i)", "disks"),
+    (r"lsof .*", "open-files"),
+    (r"ps axwwo .*", "processes"),
+    # Also the logs, which are read as such, and the earlier configurations (cib-7.raw), which are no longer true.
+    (r".*", UNRELATED),
+)
+
+
+def layout_of(names: Collection[str]) -> Layout | None:
+    """Return the layout of a folder in which there are these names; None if no known collector wrote them."""
+    text = "\n".join(names)
+    return next((row for row in LAYOUTS if re.search(f"^(?:{row.marker})$", text, re.MULTILINE)), None)
+
+
+def kind_of_section(title: str) -> str:
+    """Return what a section of supportconfig is; `title` is its first line, such as "# /usr/sbin/crm_mon -r -1"."""
+    if not title.startswith("# "):
+        return BY_CONTENT
+    return _kind(_one_regex(_SECTIONS), _SECTIONS, re.sub(r"^(?:/usr)?/s?bin/", "", title[2:].strip()))
+
+
+def _one_regex(rows: Rows) -> re.Pattern[str]:
+    return re.compile("|".join(f"({regex})" for regex, _ in rows) or "(?!)", re.DOTALL)
+
+
+def _kind(regex: re.Pattern[str], rows: Rows, path: str) -> str:
+    match = regex.fullmatch(path)
+    return rows[match.lastindex - 1][1] if match and match.lastindex else BY_CONTENT

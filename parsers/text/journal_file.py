@@ -1,0 +1,59 @@
+"""Makes text of a binary journal of systemd, with journalctl(1): the format is only documented as systemd's own."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import subprocess
+from pathlib import Path
+
+from ha_report.errors import UserError
+from ha_report.files.compression import is_compressed
+
+SIGNATURE = b"LPKSHHRH"
+NOT_CONVERTED = "a journal file of systemd"
+_COMMAND = "journalctl --file=FILE -o short-iso"
+_OPTIONS = ("--output=short-iso-precise", "--utc", "--all", "--no-pager")
+_MOST_S = 600
+
+
+def convert(path: Path, into: Path | None) -> tuple[Path | None, str | None]:
+    """Write the lines of a journal into the folder `into`; return their file if there are any, and why some are missing."""
+    program = shutil.which("journalctl")
+    if is_compressed(path):
+        return None, f"{NOT_CONVERTED}: decompress it"
+    if program is None or into is None:
+        return None, f"{NOT_CONVERTED}: give the output of {_COMMAND}"
+    into.mkdir(parents=True)
+    text, link = into / path.name, into / f"{path.name}.journal"
+    try:
+        link.symlink_to(path.resolve())  # --file takes a pattern, and a name can look like one
+        complaint = _run([program, f"--file={link.name}", *_OPTIONS], text)
+    except OSError as problem:
+        raise UserError(
+            f"The text of {path} could not be written to {into.parent}: {problem.strerror}.\nSet TMPDIR to another folder."
+        ) from problem
+    complaint = complaint and complaint.replace(str(link), "it").replace(link.name, "it")
+    if not complaint:
+        return text, None
+    if text.stat().st_size > len("-- No entries --\n"):
+        return text, f"not read to its end: journalctl: {complaint}"
+    return (
+        None,
+        f"{NOT_CONVERTED} that journalctl cannot read here ({complaint}): give the output of {_COMMAND} on its node",
+    )
+
+
+def _run(command: list[str], text: Path) -> str | None:
+    """Write the output of journalctl to `text`; return its last complaint."""
+    environment = {**os.environ, "LC_ALL": "C.UTF-8", "SYSTEMD_COLORS": "0"}
+    with text.open("xb") as output:
+        try:
+            done = subprocess.run(  # noqa: S603 - a fixed program and options
+                command, stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.PIPE,
+                cwd=text.parent, env=environment, timeout=_MOST_S, check=False,
+            )  # fmt: skip
+        except subprocess.TimeoutExpired:
+            return f"no end after {_MOST_S} s"
+    lines = done.stderr.decode("utf-8", "replace").strip().splitlines()
+    return lines[-1].rstrip(".") if lines else f"exit status {done.returncode}" if done.returncode else None
