@@ -27,6 +27,9 @@ CERTAIN = ("down", "runs twice", "not promoted")
 TOGETHER_US = 60 * SECOND  # services that stopped within this time have one time
 FEW_NODES = 3
 
+NOTHING_FAILED = Phrase("nothing failed in this period")
+NONE_LISTED = Phrase("no failure is listed, but no log of this period was read")
+
 
 class Clock(NamedTuple):
     """Prints times for a reader who knows the window of the report."""
@@ -48,6 +51,7 @@ def answer_of(
     is_healthy: bool = False,
     is_sure: bool = True,
     has_incidents: bool = False,
+    has_logs: bool = True,
 ) -> tuple[AnswerPart, ...]:
     """Return the parts of the answer, the gravest first.
 
@@ -66,7 +70,7 @@ def answer_of(
         *calm_parts(state, is_sure=is_sure),
         *count_parts(state),
         *recovered_parts(state, Phrase("Was down in one of the incidents") if has_incidents else Phrase("Was down")),
-        *(() if has_failures or state.has_trouble else nothing_failed(state)),
+        *(() if has_failures or state.has_trouble else nothing_failed(state, has_logs=has_logs)),
         *source_parts(state, clock),
     )
 
@@ -205,10 +209,10 @@ def recovered_parts(state: ServiceState, label: str) -> Iterator[AnswerPart]:
             yield AnswerPart("plain", heading, text)
 
 
-def nothing_failed(state: ServiceState) -> Iterator[AnswerPart]:
+def nothing_failed(state: ServiceState, *, has_logs: bool) -> Iterator[AnswerPart]:
     """Yield that the files show no failure, where they show anything."""
     if state.members.online or state.resources > state.resources_unknown:
-        yield AnswerPart("plain", None, Phrase("nothing failed in this period"))
+        yield AnswerPart("plain", None, NOTHING_FAILED if has_logs else NONE_LISTED)
 
 
 def source_parts(state: ServiceState, clock: Clock) -> Iterator[AnswerPart]:

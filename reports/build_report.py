@@ -18,6 +18,7 @@ from reports.chapter_tabs import chapter_tabs, older_failures
 from reports.configuration_table import settings_of
 from reports.event_rows import event_rows, merge_copies
 from reports.excerpts import excerpt_of
+from reports.no_failure import has_logs
 from reports.node_cards import node_cards
 from reports.proof_context import proof_contexts
 from reports.repeated_failures import group_failures
@@ -64,6 +65,7 @@ def build_report(
             has_failures=has_failures,
             is_healthy=verdict.is_healthy,
             is_sure=not runs_where_it_failed(incident, verdict),
+            has_logs=has_logs(incident),
             has_incidents=bool(tabs),
         ),
         state=state,

@@ -82,11 +82,20 @@ def healthy_verdict(
             LIMIT,
         ]
     )
-    sentence = Phrase("{counts}; nothing failed in this period", counts=counts)
+    sentence = (
+        Phrase("{counts}; nothing failed in this period", counts=counts)
+        if has_logs(incident)
+        else Phrase("{counts}; no failure is listed, but no log of this period was read", counts=counts)
+    )
     reminder = next(
         (finding for finding in changes if finding.rule == NOT_STARTED and finding.node in state.members.standby), None
     )
     return Verdict(sentence, "notice", None, cause, None, is_healthy=True, reminder=reminder)
+
+
+def has_logs(incident: Incident) -> bool:
+    """Return whether a log of the cluster covers any of the period; a status forgets failures at a clean-up."""
+    return any(entry.logs(*incident.window_us) for entry in incident.inputs)
 
 
 def coverage(incident: Incident, read: Sequence[InputFile]) -> Iterator[str]:

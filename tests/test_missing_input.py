@@ -87,6 +87,18 @@ def test_a_file_that_people_remove_for_privacy_is_named_and_no_problem(tmp_path)
     assert problems == []
 
 
+@pytest.mark.parametrize(
+    ("log", "words"),
+    [
+        ("", "no failure is listed, but no log of this period was read"),
+        ("Nov 23 02:01:35 node02 cron[7]: tick\n", "no failure is listed, but no log of this period was read"),
+        (RESULT.replace("error ([findif] failed)", "ok").replace("rc=1", "rc=0"), "nothing failed in this period"),
+    ],
+)
+def test_that_nothing_failed_is_said_only_with_a_log_of_the_cluster(tmp_path, log, words):
+    assert f"1 of 1 resources running; {words}" in shown(write(tmp_path, {"crm_mon.txt": STATUS, "messages": log}))[1]
+
+
 LACKS_ADDRESS = "does not have 192.0.2.50"
 
 

@@ -276,6 +276,14 @@ class InputFile:
         """Say whether the file is a log; a status can have events, too: its failed operations."""
         return self.format is not None and not self.format.startswith(_NOT_LOGS)
 
+    def logs(self, begin_us: int | None, end_us: int | None = None) -> bool:
+        """Say whether the file has a log of the cluster that reaches an instant, or any up to `end_us`."""
+        if self.first_time_us is None or self.last_time_us is None or begin_us is None:
+            return False
+        has_log = self.is_log or "," in (self.format or "")  # "crm_mon-text, pacemaker-2": a status and a log
+        is_reached = self.first_time_us <= (end_us or begin_us) and begin_us <= self.last_time_us
+        return has_log and is_reached and self.events + self.undecoded_count > 0
+
     @property
     def marks_stopped_cluster(self) -> bool:
         """Say whether the file exists only because no cluster ran on its node; collectors name it STOPPED."""

@@ -62,7 +62,9 @@ def healthy(**changes):
     nodes = [NodeState("node01", "online"), NodeState("node02", "online")]
     running = [ResourceState(name, role="Started", node="node01") for name in ("r_ip", "r_web")]
     status = Snapshot("node01/crm_mon.txt", "crm_mon-text", nodes=nodes, resources=running)
-    made = incident([event(1, "x")], inputs=[log("a", "node01")], nodes=nodes, resources=running, snapshots=[status])
+    made = incident(
+        [event(30, "x")], inputs=[log("a", "node01", 1)], nodes=nodes, resources=running, snapshots=[status]
+    )
     return build_report(dataclasses.replace(made, **changes), [], version=VERSION)
 
 

@@ -58,7 +58,10 @@ def test_a_failure_from_before_the_logs_never_leads():
         snapshots=[Snapshot("crm_mon.txt", "crm_mon-text", nodes=nodes, resources=running)],
     )
     made = build_report(made, [STILL_LISTED], version=VERSION)
-    assert made.verdict.sentence == "1 of 1 nodes online, 1 of 1 resources running; nothing failed in this period"
+    assert (
+        made.verdict.sentence
+        == "1 of 1 nodes online, 1 of 1 resources running; no failure is listed, but no log of this period was read"
+    )
     assert made.older == (STILL_LISTED,)
     assert "Older, still recorded:" in render(made)
 
