@@ -19,12 +19,19 @@ from installers.man_pages import man_pages
 
 LIBRARY = Path("usr/lib/ha-report")
 # Python packages that come from the distribution, and what it calls them; tzdata is also a package of its own there.
-FROM_DISTRIBUTION = {"click", "jinja2", "markupsafe", "python-dateutil", "six", "tzdata"}
-DEBIAN_DEPENDS = ("python3-click (>= 8.1)", "python3-dateutil (>= 2.8.2)", "python3-jinja2 (>= 3.1)", "tzdata")
+FROM_DISTRIBUTION = {"click", "jinja2", "markupsafe", "python-dateutil", "pyyaml", "six", "tzdata"}
+DEBIAN_DEPENDS = (
+    "python3-click (>= 8.1)",
+    "python3-dateutil (>= 2.8.2)",
+    "python3-jinja2 (>= 3.1)",
+    "python3-yaml (>= 6.0)",
+    "tzdata",
+)
 RPM_REQUIRES = (
     "python3dist(click) >= 8.1",
     "python3dist(python-dateutil) >= 2.8.2",
     "python3dist(jinja2) >= 3.1",
+    "python3dist(pyyaml) >= 6.0",
     "tzdata",
 )
 SUMMARY = "Says what failed in a Pacemaker cluster, where, why, and what to do about it"

@@ -69,6 +69,12 @@ class BundleFile:
         """The folder of a file about a single host, such as its addresses: only the folder names the host."""
         return self.found.folders[-1] if self.input.format in _ABOUT_ITS_HOST and self.found.folders else None
 
+    @property
+    def has_viewer_times(self) -> bool:
+        """Whether the times of its lines are in the zone of a log viewer, or in the journal's UTC."""
+        text = self.restored
+        return text is not None and (text.export.has_viewer_times or any("journal-" in form for form in text.forms))
+
     def modified_us(self) -> int:
         """Return when the file was last written, in naive local time; the present if that is unknown."""
         try:
@@ -209,6 +215,8 @@ def add_text_clues(file: BundleFile) -> None:
 def _add_clues_of_head(file: BundleFile) -> None:
     if file.input.skipped is None and (file.log is None or file.log.first is None or file.has_snapshot):
         file.clues.add([latest_date(file.head)], [])
+    if file.restored is not None:
+        file.clues.add(file.restored.export.dates, file.restored.export.offsets)
     if file.input.format is None and file.head:
         file.clues.add([], [utc_offset(file.head[:400])])
         if file.clues.offsets:

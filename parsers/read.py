@@ -13,7 +13,9 @@ from functools import partial
 from pathlib import Path
 
 from ha_report.files.compression import is_compressed
+from ha_report.files.rotation import file_order, unrotated
 from ha_report.incident.incident import ALL_TIMES, FileFacts, Readings, Window
+from ha_report.incident.model import Event, Source
 from ha_report.times import instant
 from parsers.bundle_file import (
     BundleFile,
@@ -26,15 +28,16 @@ from parsers.bundle_file import (
 )
 from parsers.bundles import files_of
 from parsers.configuration import cib_snapshot, cib_tree
+from parsers.dating import BundleDates, DatedFile
 from parsers.documents import pasted_outputs, read_file
 from parsers.logs import event_limit
 from parsers.logs.line_counts import LineCounter
 from parsers.logs.node_names import file_node, node_aliases
 from parsers.logs.parallel import Log, read_logs
 from parsers.logs.parsed_log import ParsedLog
-from parsers.logs.rotated_logs import OUTSIDE_WINDOW, LogHead, logs_outside
+from parsers.logs.rotated_logs import OUTSIDE_WINDOW, LogHead, logs_outside, remove_overlap
 from parsers.logs.window import LogSection, ReadWindow, find_section
-from parsers.logs.year_and_zone import Clues, DatedLog, LogCalendar, clues_of
+from parsers.logs.year_and_zone import DatedLog, LogCalendar, clues_of
 
 _WHOLE_LOG = ReadWindow(None, None, None)
 
@@ -46,18 +49,6 @@ class ReadOptions:
     window: Window = ALL_TIMES  # the times that the report covers
     jobs: int = 1  # processes that share the work if there is much
     scratch: Path | None = None  # folder for texts that have to be restored; None: only plain text is read
-
-
-@dataclass(frozen=True)
-class _Zones:
-    """The zones for times without one: the user's choice counts first, then the clues in the files, then `local`."""
-
-    chosen: tzinfo | None
-    local: tzinfo
-
-    def zone_for(self, clues: Iterable[Clues]) -> tzinfo:
-        """Return the zone for a file; the first of `clues` that shows a zone is used."""
-        return self.chosen or next((zone for clue in clues if (zone := clue.zone()) is not None), self.local)
 
 
 def read(
@@ -100,11 +91,13 @@ def read(
     )
     aliases = node_aliases(logs)
     _set_nodes(files, aliases)
-    node_clues, bundle_clues = _clues_by_node(files)
-    for file in files:
-        clues = (file.clues, node_clues[file.input.node], bundle_clues)
-        _add_content(file, clues, _Zones(zone, local), readings, aliases, options.jobs)
-        add_original_size(file)
+    dates = BundleDates(files, zone, local, aliases)
+    dates.date(readings, lambda file: _read_logs([file], _WHOLE_LOG, options.jobs))
+    for rotated in _by_log(dates.files):
+        repeated = remove_overlap([dated.events for dated in rotated]) if len(rotated) > 1 else set()
+        for dated in rotated:
+            _add_content(dated, repeated, readings)
+            add_original_size(dated.file)
     _date_facts(files, readings)
     _name_nodes_of_facts(files, readings)
     return readings
@@ -182,48 +175,35 @@ def _known_nodes(files: Iterable[BundleFile]) -> Counter[str]:
     return known
 
 
-def _clues_by_node(files: Iterable[BundleFile]) -> tuple[dict[str | None, Clues], Clues]:
-    """Return the clues in each node's files, and those in all files."""
-    by_node: dict[str | None, Clues] = defaultdict(Clues)
-    all_clues = Clues()
-    for file in files:
-        for clues in (by_node[file.input.node], all_clues):
-            clues.add(file.clues.dates, file.clues.offsets)
-    return by_node, all_clues
+def _by_log(files: Iterable[DatedFile]) -> list[list[DatedFile]]:
+    """Return the files of each rotated log, from the oldest on; any other file by itself."""
+    groups: dict[object, list[DatedFile]] = defaultdict(list)
+    for dated in files:
+        found = dated.file.found
+        key = found.folders, unrotated(found.path.name), dated.file.input.node
+        groups[key if dated.events else id(dated)].append(dated)
+    return [sorted(group, key=lambda dated: file_order(dated.file.found.name)) for group in groups.values()]
 
 
-def _add_content(
-    file: BundleFile,
-    clues: Sequence[Clues],
-    zones: _Zones,
-    readings: Readings,
-    aliases: Mapping[str, str],
-    jobs: int,
-) -> None:
-    """Add the content of a file to `readings`, with instants; `clues` are those of the file, its node and the bundle."""
+def _add_content(dated: DatedFile, repeated: set[Source], readings: Readings) -> None:
+    """Add the content of a file to `readings`, but for the `repeated` lines."""
+    file = dated.file
     if file.input.skipped is not None and file.log is None:
         return
-    zone = zones.zone_for(clues)
-    if file.log is not None:
-        dates = next((clue.dates for clue in clues if clue.dates), None)
-        collected_us = max(dates) if dates else file.modified_us()
-        dated_log = DatedLog(file.log, file.input.node, zone, collected_us, aliases)
-        if dated_log.has_wrong_section:
-            _read_logs([file], _WHOLE_LOG, jobs)
-            dated_log = DatedLog(file.log, file.input.node, zone, collected_us, aliases)
-        _add_log(file, file.log, dated_log, readings)
-    _add_document(file, zone, readings)
-    local = instant(file.input.last_time_us or file.modified_us()).astimezone(zone)
+    if file.log is not None and dated.log is not None:
+        readings.events += dated.events
+        readings.records += [record for record in dated.log.records() if record.source not in repeated]
+        file.input.events -= len(file.log.times) - len(dated.events)
+        _add_log(file, file.log, dated.log, dated.events, readings)
+    _add_document(file, dated.document_zone, readings)
+    local = instant(file.input.last_time_us or file.modified_us()).astimezone(dated.zone)
     readings.offsets[local.utcoffset() or timedelta(0)] += 1 + file.input.events
 
 
-def _add_log(file: BundleFile, log: ParsedLog, dated_log: DatedLog, readings: Readings) -> None:
-    events = dated_log.events()
-    readings.events += events
+def _add_log(file: BundleFile, log: ParsedLog, dated_log: DatedLog, events: list[Event], readings: Readings) -> None:
     if _is_foreign(file, log):
         readings.foreign.add(file.found.name)
     readings.programs |= log.programs
-    readings.records += dated_log.records()
     file.input.gaps_us = dated_log.gaps(events)
     file.input.first_time_us, file.input.last_time_us = dated_log.span()
     if log.places.passed and log.first is not None and not file.has_snapshot:

@@ -22,7 +22,7 @@ from reports.no_failure import has_logs
 from reports.node_cards import node_cards
 from reports.proof_context import proof_contexts
 from reports.repeated_failures import group_failures
-from reports.report_data import Downtime, FailureGroup, InputRow, Placement, Report, StoryStep
+from reports.report_data import AnswerPart, Downtime, FailureGroup, InputRow, Placement, Report, StoryStep
 from reports.timeline.build_timeline import build_timeline, with_focus
 from reports.verdict import verdict_of
 
@@ -67,7 +67,8 @@ def build_report(
             is_sure=not runs_where_it_failed(incident, verdict),
             has_logs=has_logs(incident),
             has_incidents=bool(tabs),
-        ),
+        )
+        + tuple(AnswerPart("source", None, caveat) for caveat in incident.caveats),
         state=state,
         verdict=verdict,
         cluster=incident.cluster,

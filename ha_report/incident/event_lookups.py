@@ -9,6 +9,7 @@ from functools import lru_cache
 from itertools import chain
 from typing import TYPE_CHECKING
 
+from ha_report.files.rotation import file_order
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
@@ -104,7 +105,7 @@ def events_about(incident: Incident, resources: Iterable[str], *kinds: str) -> l
 def _events_about(key: IncidentKey, resources: frozenset[str], kinds: tuple[str, ...]) -> list[Event]:
     by_resource = _of_resources(key)
     found = [event for name in resources for kind in kinds for event in by_resource.get((name, kind), ())]
-    return sorted(found, key=lambda event: (_when(event), event.file, event.line))
+    return sorted(found, key=lambda event: (_when(event), file_order(event.file), event.line))
 
 
 @lru_cache(maxsize=2)
@@ -168,7 +169,7 @@ def _is_same_call(call: int | None, known: set[int | None]) -> bool:
 
 
 def _best_first(event: Event) -> tuple[int, str, int]:
-    return file_rank(event.file), event.file, event.line
+    return file_rank(event.file), file_order(event.file), event.line
 
 
 def _message_key(event: Event) -> tuple[object, ...]:

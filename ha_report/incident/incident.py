@@ -10,6 +10,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.files.rotation import file_order
 from ha_report.incident.canonical_names import name_clone_members, name_nodes_alike
 from ha_report.incident.cib_tree import CibReader
 from ha_report.incident.cluster_from_logs import cluster_of, in_order
@@ -70,6 +71,8 @@ class Readings:
     counters: dict[str, LineCounter] = field(default_factory=dict)  # of the plain logs among them
     cibs: dict[str, CibReader] = field(default_factory=dict)  # of the files that contain one
     notes: list[str] = field(default_factory=list)
+    caveats: list[str] = field(default_factory=list)  # notes in a few words, without which the answer would mislead
+    other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
     offsets: Counter[timedelta] = field(default_factory=Counter)  # of the files' zones, with the number of events
     foreign: set[str] = field(default_factory=set)  # logs in which no program of a cluster wrote a line
     line_maps: dict[str, LineMap] = field(
@@ -96,6 +99,8 @@ class Incident:
     window_us: tuple[int | None, int | None] = (None, None)  # first and last time in the files
     zone: timezone = timezone.utc  # in which most lines give their times
     notes: list[str] = field(default_factory=list)  # what the reader should know: missing years, zones, ...
+    caveats: list[str] = field(default_factory=list)  # the notes that belong to the answer, in a few words
+    other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
     quotes: Quotes = field(default_factory=lambda: Quotes({}))  # the inputs' lines, as long as they are open
     counters: dict[str, LineCounter] = field(default_factory=dict)  # of plain logs, by the names of `inputs`
     cibs: dict[str, CibReader] = field(default_factory=dict)  # by the names of `inputs`
@@ -177,6 +182,8 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         window_us=_window(readings.inputs, failed),
         zone=timezone(max(readings.offsets, key=readings.offsets.__getitem__, default=timedelta(0))),
         notes=readings.notes,
+        other_hosts=readings.other_hosts,
+        caveats=readings.caveats,
         quotes=Quotes(readings.paths, readings.places),
         counters=readings.counters,
         cibs=readings.cibs,
@@ -216,7 +223,7 @@ def with_original_lines(incident: Incident) -> Incident:
 
 def _by_time(event: Event) -> tuple[bool, int, str, int]:
     """Order events by time, those without a time last, then by file and line."""
-    return event.time_us is None, event.time_us or 0, event.file, event.line
+    return event.time_us is None, event.time_us or 0, file_order(event.file), event.line
 
 
 def _by_age(snapshot: Snapshot) -> tuple[bool, int, int, str]:

@@ -2,7 +2,7 @@
 
 While a file is read, its times are `naive`: microseconds since 1970, as if the wall clock showed UTC.  Times
 without a year count from the year 2000, and New Years between the lines are counted.  When all files are read,
-parsers.logs.year_and_zone moves the times to the true year and zone, which other files of the node may show.
+parsers.dating moves the times to the true year and zone, which other files of the node may show.
 """
 
 from __future__ import annotations
@@ -18,6 +18,8 @@ from parsers.logs.headers import microseconds, parse_stamp
 
 SECOND = 1_000_000
 DAY = 86_400 * SECOND
+QUARTER_S = 900  # zones differ by quarters of an hour
+_FARTHEST_APART_S = 26 * 3600  # from UTC-12 to UTC+14
 HALF_A_YEAR = 6  # months
 _BASE_YEAR = 2000  # a leap year, so that Feb 29 exists until the true year is known
 _SLACK = DAY  # clocks and zones differ: a line may seem to be this much younger than its file
@@ -175,6 +177,19 @@ def add_years(naive_us: int, years: int) -> int:
     return _day_us(moment.year + years, moment.month, moment.day) + time_of_day
 
 
+def in_nearest_year(naive_us: int, near_us: int) -> int:
+    """Return `naive_us` in the year that brings it nearest to `near_us`."""
+    years = round((near_us - naive_us) / (365.2425 * DAY))
+    return add_years(naive_us, years)
+
+
+def zone_difference_s(difference_us: int, lag_s: int) -> int | None:
+    """Return by how much two zones differ, if two clocks differ by that much but for `lag_s`; else None."""
+    difference_s = round(difference_us / SECOND / QUARTER_S) * QUARTER_S
+    is_near = abs(difference_us - difference_s * SECOND) <= lag_s * SECOND
+    return difference_s if is_near and abs(difference_s) <= _FARTHEST_APART_S else None
+
+
 def years_to_add(last_naive_us: int, collected_us: int) -> int:
     """Return by how many years to move the times of a file, given its last line and when it was collected.
 
@@ -192,18 +207,26 @@ class CachedZone:
     def __init__(self, zone: tzinfo) -> None:
         self._zone = zone
         self._offsets: dict[int, int] = {}
+        self.repeated: dict[int, int] = {}  # microseconds until the second pass, by the quarters of the first in UTC
 
     def to_utc(self, naive_us: int) -> int:
         """Return the instant at which a clock in this zone shows `naive_us`.
 
         An hour that the end of summer time repeats is taken as the first of the two.
         """
-        quarter = naive_us // (900 * SECOND)
+        quarter = naive_us // (QUARTER_S * SECOND)
         if quarter not in self._offsets:
-            moment = datetime(1970, 1, 1) + timedelta(seconds=quarter * 900)  # noqa: DTZ001 - the zone is set next
+            moment = datetime(1970, 1, 1) + timedelta(seconds=quarter * QUARTER_S)  # noqa: DTZ001 - the zone is set next
             offset = moment.replace(tzinfo=self._zone).utcoffset() or timedelta(0)
             self._offsets[quarter] = int(offset.total_seconds())
+            again = moment.replace(tzinfo=self._zone, fold=1).utcoffset() or timedelta(0)
+            if again < offset:
+                self.repeated[quarter - self._offsets[quarter] // QUARTER_S] = (offset - again).seconds * SECOND
         return naive_us - self._offsets[quarter] * SECOND
+
+    def repeated_after(self, time_us: int) -> int:
+        """Return how much later the clock shows the time of an instant from `to_utc` again; 0 if it does not."""
+        return self.repeated.get(time_us // (QUARTER_S * SECOND), 0)
 
 
 def fixed_zone(offset_s: int) -> tzinfo:

@@ -107,7 +107,7 @@ def parse_header(row: LineFormat, text: str) -> Header:
         instance=part.get("instance"),
         level=_LEVELS.get(level, level) or None,
         pid=_number(part.get("pid")),
-        offset_s=_offset(part.get("zone")),
+        offset_s=utc_offset_s(part.get("zone")),
     )
 
 
@@ -141,7 +141,7 @@ def _number(text: str | None) -> int | None:
     return int(text) if text and text.isdecimal() and len(text) <= 9 else None  # noqa: PLR2004 - no pid is longer
 
 
-def _offset(zone: str | None) -> int | None:
+def utc_offset_s(zone: str | None) -> int | None:
     """Return the seconds east of UTC for "Z", "+0800" or "+08:00"; None for an ambiguous abbreviation."""
     if zone is None or zone in _NAMED_ZONES:
         return None if zone is None else 0

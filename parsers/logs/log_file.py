@@ -16,7 +16,7 @@ from ha_report.incident.model import Evidence, Source
 from ha_report.incident.quotes import CONTEXT_LINES, NEARBY_LINES
 from ha_report.knowledge.base import cached_by_site
 from parsers.logs import event_limit
-from parsers.logs.clock import Moment
+from parsers.logs.clock import FileClock, Moment
 from parsers.logs.context_lines import ContextRecorder
 from parsers.logs.decompression import one_block_ahead
 from parsers.logs.headers import AroundTime, Header, LineReader
@@ -236,7 +236,7 @@ class _CandidateReader:
         record = message.record(expected_rc)
         if record is not None:
             failed_at = ctime_stamp(groups.get("failed_at", ""))
-            when = log.clock.read(failed_at) if failed_at is not None else moment
+            when = FileClock().read(failed_at) if failed_at is not None else moment
             record = record._replace(
                 node=event.node, resource=event.resource or record.resource, time_us=when and when.time_us,
                 source=Source(log.input.path, log.lines[index]),

@@ -5,20 +5,21 @@ A compressed log cannot be read from its middle.  But where logs were rotated, t
 
 from __future__ import annotations
 
-import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timezone
-from itertools import pairwise
+from itertools import pairwise, takewhile
 from typing import NamedTuple
 
+from ha_report.files.rotation import unrotated
+from ha_report.incident.model import Event, Source
 from parsers.logs.clock import SECOND, FileClock, Moment
 from parsers.logs.headers import LineReader
 from parsers.logs.window import FARTHEST_ZONE, SLACK, ReadWindow
 from parsers.text.plain_text import plain
 
 OUTSIDE_WINDOW = "outside the time that was asked for"
-_ROTATION_SUFFIX = re.compile(r"[-._](?:\d+(?:[.-]\d+)*|gz|bz2|xz|zst|old)\b")  # messages-20261101.gz, syslog.2.gz
+_LATE = 60 * SECOND  # daemons write their lines out of order by less than this
 _YEAR = 366 * 86_400 * SECOND
 _LONGEST = 300 * 86_400 * SECOND  # of a log without years; a longer one may meet the same days of another year
 
@@ -38,8 +39,42 @@ def logs_outside(heads: Sequence[LogHead], window: ReadWindow) -> set[int]:
     """Return the numbers of the compressed logs that lie outside the window."""
     groups: dict[tuple[tuple[str, ...], str], list[LogHead]] = defaultdict(list)
     for head in heads:
-        groups[head.folder, _ROTATION_SUFFIX.sub("", head.name)].append(head)
+        groups[head.folder, unrotated(head.name)].append(head)
     return {number for group in groups.values() for number in _outside_in_group(group, window)}
+
+
+def remove_overlap(files: Sequence[list[Event]]) -> set[Source]:
+    """Remove from the files of a rotated log the events that an older one has, too, and return their lines.
+
+    logrotate's copytruncate leaves such lines, and so does a copy from before the rotation.
+    """
+    spans = [(times[0], times[-1], events) for events in files if (times := [e.time_us for e in events if e.time_us])]
+    spans.sort(key=lambda span: (span[0], span[1]))
+    repeated: set[Source] = set()
+    end_us, older = 0, list[Event]()
+    for begin_us, last_us, newer in spans:
+        if begin_us <= end_us:
+            repeated.update(_remove_shared(older, newer, begin_us, end_us))
+        end_us = max(end_us, last_us)
+        older += newer
+    return repeated
+
+
+def _remove_shared(older: list[Event], newer: list[Event], begin_us: int, end_us: int) -> Iterator[Source]:
+    """Remove from `newer` what `older` has between these times, and yield its lines."""
+    tail = takewhile(lambda event: (event.time_us or begin_us) >= begin_us - _LATE, reversed(older))
+    shared, kept = Counter(map(_content, tail)), []
+    for event in newer:
+        if event.time_us and event.time_us <= end_us and shared[_content(event)] > 0:
+            shared[_content(event)] -= 1
+            yield Source(event.file, event.line)
+        else:
+            kept.append(event)
+    newer[:] = kept
+
+
+def _content(event: Event) -> tuple[object, ...]:
+    return event.time_us, event.writer, event.program, event.pid, event.text
 
 
 def _outside_in_group(group: list[LogHead], window: ReadWindow) -> Iterator[int]:

@@ -1,26 +1,38 @@
-"""Finds the year and the zone of each log, and makes instants of its naive times.
+"""Makes instants of the naive times of a log, and finds its clues to year and zone.
 
-A file that lacks them may get them from other files of its node: from a date with a year, a zone, or a line that
-gives the same second as wall clock time and as seconds since 1970.
+A file that lacks them may get them from other files of its node (parsers.dating): from a date with a year, a zone, or a
+line that gives the same second as wall clock time and as seconds since 1970.
 """
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
-from datetime import datetime, timezone, tzinfo
+from datetime import tzinfo
+from functools import cached_property
 from itertools import pairwise, repeat
+from pathlib import Path
+from types import MappingProxyType
 from typing import NamedTuple
 
-from ha_report.incident.model import Event, OperationRecord
-from parsers.logs.clock import SECOND, CachedZone, Moment, add_years, fixed_zone, years_to_add
+from ha_report.incident.model import TIMED_OUT, Event, OperationRecord
+from parsers.logs.clock import (
+    QUARTER_S,
+    SECOND,
+    CachedZone,
+    Moment,
+    add_years,
+    fixed_zone,
+    in_nearest_year,
+    zone_difference_s,
+)
+from parsers.logs.clock_changes import moments_of_lines, with_second_passes
 from parsers.logs.headers import Header
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.time_probes import LONG_SILENCE
 
-_QUARTER = 900  # zones differ by quarters of an hour
-_QUARTER_US = _QUARTER * SECOND
+_QUARTER_US = QUARTER_S * SECOND
 _LAG = 150  # seconds between a failure and the line that gives its time
 _UNUSUAL = 20  # a gap is notable if it is this many times as long as the usual one of the file
 _FARTHEST_ZONE = 15 * 3600  # no zone is farther from UTC
@@ -50,22 +62,20 @@ def clues_of(log: ParsedLog) -> Clues:
     for index, epoch in log.epochs:
         if log.absolute[index]:
             continue
-        naive = _nearest_year(log.times[index] or 0, epoch, dated=bool(log.dated[index]))
-        offset = round((naive - epoch * SECOND) / SECOND / _QUARTER) * _QUARTER
-        if abs(offset) <= _FARTHEST_ZONE and abs(naive - (epoch + offset) * SECOND) <= _LAG * SECOND:
-            clues.add([naive], [offset])
+        naive = log.times[index] or 0
+        naive = naive if log.dated[index] else in_nearest_year(naive, epoch * SECOND)
+        clues.add([], [zone_difference_s(naive - epoch * SECOND, _LAG)])
     return clues
 
 
-def _nearest_year(naive_us: int, epoch: int, *, dated: bool) -> int:
-    """Return `naive_us` in the year that brings it nearest to `epoch`; unchanged if its year is known."""
-    if dated:
-        return naive_us
-    years = (
-        datetime.fromtimestamp(epoch, timezone.utc).year - datetime.fromtimestamp(naive_us / SECOND, timezone.utc).year
-    )
-    candidates = [add_years(naive_us, years + shift) for shift in (-1, 0, 1)]
-    return min(candidates, key=lambda time_us: abs(time_us - epoch * SECOND))
+class Dating(NamedTuple):
+    """What makes instants of the times of a log."""
+
+    zone: tzinfo
+    years: int  # to add to the times without a year
+    shifts: Mapping[str, int] = MappingProxyType({})  # microseconds to add to the naive times of some nodes
+    path: Path | None = None  # of the log, whose lines show where an hour is repeated
+    has_viewer_times: bool = False  # so the times that messages quote may be in another zone
 
 
 class LogCalendar(NamedTuple):
@@ -73,24 +83,28 @@ class LogCalendar(NamedTuple):
 
     zone: CachedZone
     years: int  # to add to the times without a year
+    shift_us: int = 0  # of the node whose log it is
 
     def instant(self, moment: Moment) -> int:
         """Return the instant of a line's time."""
         if moment.absolute:
             return moment.time_us
+        return self.first_pass(moment) + self.shift_us
+
+    def first_pass(self, moment: Moment) -> int:
+        """Return the instant of a naive time in the zone; of two, the earlier."""
         return self.zone.to_utc(moment.time_us if moment.dated else add_years(moment.time_us, self.years))
 
 
 class DatedLog:
     """A log whose zone and year are known: its events and records with instants instead of naive times."""
 
-    def __init__(
-        self, log: ParsedLog, node: str | None, zone: tzinfo, collected_us: int, aliases: Mapping[str, str]
-    ) -> None:
+    def __init__(self, log: ParsedLog, node: str | None, dating: Dating, aliases: Mapping[str, str]) -> None:
         self._log = log
         self._node = node
+        self._dating = dating
         self._aliases = aliases
-        self.calendar = LogCalendar(CachedZone(zone), _years(log, collected_us))
+        self.calendar = LogCalendar(CachedZone(dating.zone), dating.years, dating.shifts.get(node or "", 0))
 
     @property
     def has_wrong_section(self) -> bool:
@@ -108,14 +122,45 @@ class DatedLog:
         kinds, nodes, *others = zip(*log.event_fields, strict=True)
         nodes_or_writers = [node or writer for node, writer in zip(nodes, writers, strict=True)]
         files = repeat(log.input.path, len(kinds))
-        columns = self._instants(), writers, nodes_or_writers, programs, levels, kinds, *others, files, log.lines, pids
+        columns = self._instants, writers, nodes_or_writers, programs, levels, kinds, *others, files, log.lines, pids
         # As Event._make does, without a call for each of many events.
         return [tuple.__new__(Event, row) for row in zip(*columns, strict=True)]
 
     def _header_fields(self, header: Header) -> tuple[str | None, str | None, str | None, int | None]:
         return self._node_name(header.host), header.program, header.level, header.pid
 
-    def _instants(self) -> Iterator[int | None]:
+    def naive_times(self) -> tuple[list[int], ...]:
+        """Return the naive times of the events, and those of the samples, in the order of their lines."""
+        log = self._log
+        rows = zip(log.times, log.absolute, strict=True) if not all(log.absolute) else ()
+        of_events = [time_us for time_us, absolute in rows if not absolute and time_us is not None]
+        return of_events, [sample.time_us for sample in log.samples if not sample.absolute]
+
+    def with_year(self, naive_us: int) -> int:
+        """Return one of `naive_times` in its year."""
+        first = self._log.first
+        return naive_us if first is None or first.dated else add_years(naive_us, self.calendar.years)
+
+    @cached_property
+    def _instants(self) -> list[int | None]:
+        times = self._first_passes
+        if not (self._second_passes or self._dating.shifts):
+            return times
+        return [
+            time_us
+            if time_us is None or absolute
+            else time_us + self._shift_of(index) + self._second_passes.get(index, 0)
+            for index, (time_us, absolute) in enumerate(zip(times, self._log.absolute, strict=True))
+        ]
+
+    def _shift_of(self, index: int) -> int:
+        return self._dating.shifts.get(self._node_name(self._log.headers[index].host) or "", 0)
+
+    @cached_property
+    def _first_passes(self) -> list[int | None]:
+        return list(self._in_zone())
+
+    def _in_zone(self) -> Iterator[int | None]:
         """Yield the events' times; all times of a quarter of an hour are moved by the same amount."""
         log = self._log
         shifts: dict[int, int] = {}
@@ -126,33 +171,111 @@ class DatedLog:
             quarter = time_us // _QUARTER_US * 2 + dated
             shift = shifts.get(quarter)
             if shift is None:
-                shift = self.calendar.instant(Moment(time_us, absolute=False, dated=bool(dated))) - time_us
+                shift = self.calendar.first_pass(Moment(time_us, absolute=False, dated=bool(dated))) - time_us
                 shifts[quarter] = shift
             yield time_us + shift
 
+    @cached_property
+    def _second_passes(self) -> dict[int, int]:
+        """Microseconds to add to the events in the second pass of a repeated hour, by their index."""
+        log, times, zone = self._log, self._first_passes, self.calendar.zone
+        doubtful = {
+            index: time_us
+            for index, time_us in enumerate(times if zone.repeated else ())
+            if time_us is not None and not log.absolute[index] and zone.repeated_after(time_us)
+        }
+        if not doubtful:
+            return {}
+        by_line = self._times_of_lines(doubtful)
+        moved = dict(zip(by_line, with_second_passes(by_line.values(), zone.repeated_after), strict=True))
+        later = [index for index, time_us in doubtful.items() if moved[log.lines[index]] != time_us]
+        if not later and self._begins_in_second_pass(doubtful):
+            later = list(doubtful)
+        return {index: zone.repeated_after(doubtful[index]) for index in later}
+
+    def _times_of_lines(self, doubtful: Mapping[int, int]) -> dict[int, int]:
+        """Return the first passes of all lines up to these events, by their numbers: any line can show the step back."""
+        log, first, times = self._log, min(doubtful), {}
+        if self._dating.path is not None:
+            begin = log.lines[first - 1] if first else 1
+            for line, moment in moments_of_lines(self._dating.path, begin, log.lines[max(doubtful)]):
+                naive_us = moment.time_us if moment.dated else in_nearest_year(moment.time_us, doubtful[first])
+                times[line] = self.calendar.zone.to_utc(naive_us)
+        return dict(sorted((times | {log.lines[index]: time_us for index, time_us in doubtful.items()}).items()))
+
+    def _begins_in_second_pass(self, doubtful: Mapping[int, int]) -> bool:
+        """Return whether a log that does not step back in the repeated hour is of its second pass."""
+        log, later = self._log, self.calendar.zone.repeated_after
+        for index, epoch in log.epochs:
+            if index in doubtful and abs(doubtful[index] + later(doubtful[index]) - epoch * SECOND) <= _LAG * SECOND:
+                return True
+        times = [self.calendar.first_pass(edge) for edge in (log.first, *log.samples, log.last) if edge]
+        goes_on = bool(times) and later(times[0]) > 0 and not later(times[-1])
+        return goes_on and times == list(with_second_passes(times, later))
+
+    def _in_order(self, moments: list[Moment]) -> list[int]:
+        """Return the instants of some lines, which are in their order."""
+        calendar = self.calendar
+        if any(moment.absolute for moment in moments):
+            return [calendar.instant(moment) for moment in moments]
+        times = with_second_passes(map(calendar.first_pass, moments), calendar.zone.repeated_after)
+        return [time_us + calendar.shift_us for time_us in times]
+
+    def ends_in_second_pass(self) -> bool:
+        """Return whether the last event is in the second pass of a repeated hour."""
+        return len(self._log.times) - 1 in self._second_passes
+
     def records(self) -> list[OperationRecord]:
         """Return the operation records, with instants and, where it is known, their node."""
-        log = self._log
-        return [
-            record._replace(
-                time_us=None if record.time_us is None else self.calendar.instant(
-                    Moment(
-                        record.time_us,
-                        absolute=bool(log.absolute[index]) and not time_in_message,
-                        dated=time_in_message or bool(log.dated[index]),
-                    )
-                ),
-                node=record.node or self._operation_node(record, log.headers[index].host),
-            )
-            for index, record, time_in_message in log.records
-        ]  # fmt: skip
+        log, quoted = self._log, dict[tuple[str | None, int], int]()
+        records = []
+        for index, record, time_in_message in log.records:
+            time_us = self._instants[index] if record.time_us is not None else None
+            if time_in_message and record.time_us is not None:
+                key = log.headers[index].host, record.time_us
+                time_us = quoted[key] = quoted.get(key) or self._quoted_instant(record.time_us, index)
+            node = record.node or self._operation_node(record, log.headers[index].host)
+            records.append(record._replace(time_us=time_us, node=node))
+        if self._dating.has_viewer_times and (ahead_us := self._quoted_ahead(records)):
+            for place, (_, _, time_in_message) in enumerate(log.records):
+                if time_in_message:
+                    records[place] = records[place]._replace(time_us=(records[place].time_us or 0) - ahead_us)
+        return records
+
+    def _quoted_instant(self, naive_us: int, index: int) -> int:
+        """Return the instant of a time that the message of an event quotes; of two, the later one that has passed."""
+        first_us = self.calendar.zone.to_utc(naive_us)
+        later_us = self.calendar.zone.repeated_after(first_us)
+        first_us += self._shift_of(index)
+        return first_us + later_us * (first_us + later_us <= (self._instants[index] or 0) + _LAG * SECOND)
+
+    def _quoted_ahead(self, records: list[OperationRecord]) -> int:
+        """Return by how much the times that the scheduler quotes are ahead of those of the lines.
+
+        The scheduler first quotes a failure right after the line that reports it.  It may quote when the operation began,
+        so timeouts prove nothing.
+        """
+        reported: dict[tuple[str | None, ...], list[int]] = defaultdict(list)
+        votes: Counter[int] = Counter({0: 0})
+        seen = set()
+        for (index, _, time_in_message), record in zip(self._log.records, records, strict=True):
+            key, line_us = (record.node, record.resource, record.operation), self._instants[index]
+            if line_us is None or record.time_us is None or record.status == TIMED_OUT:
+                continue
+            if not time_in_message:
+                reported[key].append(line_us)
+            elif (key, record.time_us) not in seen and reported[key]:
+                seen.add((key, record.time_us))
+                if abs(line_us - reported[key][-1]) <= _LAG * SECOND:
+                    votes[zone_difference_s(record.time_us - reported[key][-1], _LAG) or 0] += 1
+        return votes.most_common(1)[0][0] * SECOND
 
     def gaps(self, events: list[Event]) -> list[tuple[int, int]]:
         """Return the long times without a line in the file, as begin and end; `events` are those of this log."""
         samples = self._log.samples
         if self._log.section is None:
             samples = [sample for sample in (self._log.first, *samples, self._log.last) if sample]
-        times = [self.calendar.instant(sample) for sample in samples]
+        times = self._in_order(samples)
         times += [event.time_us for event in events if event.time_us is not None]
         times.sort()
         gaps = [later - earlier for earlier, later in pairwise(times)]
@@ -172,7 +295,9 @@ class DatedLog:
 
     def span(self) -> tuple[int | None, int | None]:
         """Return the earlier and the later of the file's first and last time: its parts may be out of order."""
-        edges = [self.calendar.instant(edge) for edge in (self._log.first, self._log.last) if edge]
+        edges = self._in_order([edge for edge in (self._log.first, self._log.last) if edge])
+        if self._second_passes:
+            edges += filter(None, (self._instants[index] for index in self._second_passes))
         return min(edges, default=None), max(edges, default=None)
 
 
@@ -184,13 +309,3 @@ def _median(counts: Counter[int]) -> float:
         if below >= half:
             return value
     return 0
-
-
-def _years(log: ParsedLog, collected_us: int) -> int:
-    """Return how many years to add to the times without a year."""
-    undated = [
-        time_us for time_us, dated in zip(log.times, log.dated, strict=True) if not dated and time_us is not None
-    ]
-    if log.last is not None and not log.last.dated:
-        undated.append(log.last.time_us)
-    return years_to_add(max(undated), collected_us) if undated else 0

@@ -30,12 +30,13 @@ from parsers.text.forms.characters import (
     UNUSUAL_SPACES,
 )
 from parsers.text.forms.escaped_lines import ESCAPED_LINES
-from parsers.text.forms.form import Form, Line, joined, numbered
+from parsers.text.forms.export import Export, ExportFacts, log_lines
+from parsers.text.forms.form import Form, Line, Lines, joined, numbered
 from parsers.text.forms.html_page import HTML_PAGE, XML_PAGE
 from parsers.text.forms.indented import INDENTED
 from parsers.text.forms.journal import JOURNAL_FORMS
 from parsers.text.forms.json_text import JSON_FORMS
-from parsers.text.forms.log_times import OTHER_TIMES
+from parsers.text.forms.log_times import NEWEST_FIRST, OTHER_TIMES
 from parsers.text.forms.mail import MAIL, QUOTED_PRINTABLE, UUENCODED
 from parsers.text.forms.prefixes import PREFIXED
 from parsers.text.forms.rtf import RTF
@@ -43,12 +44,13 @@ from parsers.text.forms.table import KEYS_AND_VALUES, TABLE
 from parsers.text.forms.terminal import BARE_COLOURS, REDRAWN, RETURNS, SEQUENCES
 from parsers.text.forms.wrapped import FLOWED, WRAPPED
 from parsers.text.forms.xml_lines import ONE_LINE_XML, WRAPPED_XML, XML_IN_TEXT
+from parsers.text.forms.yaml_text import YAML
 
 # Tried in this order, again from the first one after each that was found: a mail may contain a page with a log.
-FORMS = (
+FORMS: tuple[Form | Export, ...] = (
     MAIL, UUENCODED, QUOTED_PRINTABLE, RTF, *JOURNAL_FORMS, RETURNS, LINE_SEPARATORS, SEQUENCES, BARE_COLOURS, REDRAWN, HTML_PAGE, XML_PAGE, REFERENCES, MISREAD, UNUSUAL_SPACES,
-    TYPOGRAPHIC_QUOTES, MARKDOWN_ESCAPES, BULLETS, *JSON_FORMS, ESCAPED_LINES, TABLE, KEYS_AND_VALUES, OTHER_TIMES, PREFIXED, WRAPPED_XML, FLOWED, WRAPPED,
-    XML_IN_TEXT, ONE_LINE_XML, INDENTED,
+    YAML, TYPOGRAPHIC_QUOTES, MARKDOWN_ESCAPES, BULLETS, *JSON_FORMS, ESCAPED_LINES, TABLE, KEYS_AND_VALUES, OTHER_TIMES, PREFIXED, WRAPPED_XML, FLOWED, WRAPPED,
+    XML_IN_TEXT, ONE_LINE_XML, INDENTED, NEWEST_FIRST,
 )  # fmt: skip
 PASTED = 16 << 20  # bytes; what people paste or print into a file is smaller
 _HOLE = b"\0\0"  # with one NUL begins UTF-16, too
@@ -71,6 +73,7 @@ class RestoredText(NamedTuple):
     lines: LineMap  # to the original file
     forms: tuple[str, ...]  # in which the file was
     size: OriginalSize
+    export: ExportFacts
 
 
 def restore(path: Path, head: bytes, into: Path) -> RestoredText | None:
@@ -85,7 +88,9 @@ def restore(path: Path, head: bytes, into: Path) -> RestoredText | None:
     if not (encoding or nuls or forms):
         return None
     into.mkdir(parents=True)
-    text = RestoredText(into / path.name, LineMap(), tuple(form.name for form in forms), OriginalSize(nuls))
+    text = RestoredText(
+        into / path.name, LineMap(), tuple(form.name for form in forms), OriginalSize(nuls), ExportFacts()
+    )
     try:
         _write(path, encoding, forms, text)
     except OSError as problem:
@@ -94,6 +99,7 @@ def restore(path: Path, head: bytes, into: Path) -> RestoredText | None:
         raise UserError(
             f"No room for the text of {path} in {into.parent}.\nSet TMPDIR to a folder with more room."
         ) from problem
+    text.size.damage = text.size.damage or text.export.damage
     with suppress(OSError):
         os.utime(text.path, (path.stat().st_atime, path.stat().st_mtime))  # it shows the year of a log
     return text
@@ -111,18 +117,24 @@ def _after_nuls(path: Path) -> tuple[int, bytes]:
     return nuls, b""
 
 
-def forms_of(head: bytes, encoding: str | None, size: int) -> list[Form]:
+def forms_of(head: bytes, encoding: str | None, size: int) -> list[Form | Export]:
     """Return the forms of a text that begins with `head`, in the order in which they are undone."""
     text = head.decode(encoding or "utf-8", "replace" if encoding else "surrogateescape")
-    forms: list[Form] = []
+    forms: list[Form | Export] = []
     possible = [form for form in FORMS if form.of_any_size or size <= PASTED]
     while form := next((form for form in possible if form not in forms and form.has_sign(text)), None):
         forms.append(form)
-        text = joined(form.undo(numbered(text)))
+        text = joined(_undone(form, numbered(text), ExportFacts()))
     return forms
 
 
-def _write(path: Path, encoding: str | None, forms: Sequence[Form], text: RestoredText) -> None:
+def _undone(form: Form | Export, lines: Lines, facts: ExportFacts) -> Iterator[Line]:
+    if isinstance(form, Export):
+        return log_lines(form.entries(lines), facts, of_viewer=form.of_viewer)
+    return form.undo(lines)
+
+
+def _write(path: Path, encoding: str | None, forms: Sequence[Form | Export], text: RestoredText) -> None:
     """Write the text, and note where its lines stand in the file."""
     with opened(path) as file, text.path.open("xb") as output:
         file.seek(text.size.bytes)
@@ -130,7 +142,7 @@ def _write(path: Path, encoding: str | None, forms: Sequence[Form], text: Restor
             lines_of(_blocks(cast("BufferedIOBase", file), text.size), encoding), text.size
         )
         for form in forms:
-            lines = form.undo(lines)
+            lines = _undone(form, lines, text.export)
         for number, line in lines:
             data = _as_bytes(line)
             output.write(data + b"\n")

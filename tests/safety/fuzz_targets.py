@@ -39,7 +39,8 @@ from parsers.logs.log_file import read_blocks
 from parsers.logs.message_matching import LONGEST
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.scan import blocks_of
-from parsers.logs.year_and_zone import DatedLog, clues_of
+from parsers.logs.year_and_zone import DatedLog, Dating, clues_of
+from parsers.logs.years import quoted_year, years_of
 from parsers.read import ReadOptions, read
 from parsers.recognise import is_binary, is_json, text_format, xml_format
 from parsers.status import text as crm_mon_text
@@ -113,7 +114,7 @@ def log(data):
     parsed = ParsedLog(InputFile(path=FILE))
     read_blocks(blocks_of(io.BytesIO(data).readinto), parsed)
     clues_of(parsed)
-    dated_log = DatedLog(parsed, "node01", UTC, LOOKED_AT_US, {})
+    dated_log = DatedLog(parsed, "node01", Dating(UTC, years_of(parsed, quoted_year(parsed), LOOKED_AT_US)), {})
     dated_log.gaps(dated_log.events())
     dated_log.records()
     dated_log.span()

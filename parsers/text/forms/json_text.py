@@ -1,4 +1,9 @@
-"""Takes logs and outputs out of JSON: lines and answers of log servers, results of Ansible, recordings of asciinema."""
+"""Takes logs and outputs out of JSON: lines and answers of log servers, results of Ansible, recordings of asciinema.
+
+An entry is an object, or a list.  The names of a list's items stand in `columns` before it (Azure Monitor's query API) or
+beside each value (GetQueryResults of CloudWatch Logs); Loki's query_range gives a time and a line after the labels of
+their `stream`.  `fields` of Elasticsearch has each value in a list.
+"""
 
 from __future__ import annotations
 
@@ -6,32 +11,28 @@ import json
 from bisect import bisect_right
 from collections.abc import Iterator, Mapping
 from itertools import accumulate, islice
-from typing import Any, NamedTuple
+from typing import Any
 
 from ha_report.files.safe_regex import when_used
-from parsers.text.forms.form import Form, Line, Lines
+from parsers.text.forms.export import Entry, Export, ExportFacts, log_lines
+from parsers.text.forms.form import Form, Line, Lines, joined
 from parsers.text.forms.journal import value_text
 from parsers.text.forms.known_text import is_known
-from parsers.text.forms.log_columns import columns_by_name, is_line, row_line
+from parsers.text.forms.log_columns import columns_by_name, is_line, row_entry
 from parsers.text.forms.log_line import journal_line
 
 _BEGIN = when_used(r"\s*(?:[^\s{\[\"][^{\[\"\n]{0,200}(?:=>|:)\s*)?[{\[\"]")  # Ansible prints `ok: [node02] => {`
 _ANSIBLE = when_used(r"(?:TASK .*\n+)?\s*\w+: \[[^\]\n]*\] => \{")
-_NEXT = when_used(r'[{"]')
+_NEXT = when_used(r'[{"]|\[(?=\s{0,200}(?:["\d]|null|\{\s{0,200}"(?:field|value)"))')  # an object, a string or a row
+_COLON = when_used(r"\s{0,200}:\s{0,200}")
+_HEADINGS = ("columns", "fields", "stream")  # keys whose values describe the rows that follow
+_LONGEST = (1 << 12, 1 << 18)  # characters of most entries, and of any; what is longer contains entries
 _MOST_VAIN = 20_000  # objects in a row without text for a reader
 _MOST = 0.5  # of a document are the lines that were printed
 _FEWEST = 3  # lines of a log; a program may quote one
 _SHOWN = 50  # lines of a document that show whether it contains a log
 _RECORDING = when_used(r'\{"version": ?[123], .*"(?:width|term)":')
 _DECODER = json.JSONDecoder(strict=False)
-
-
-class _Text(NamedTuple):
-    """A line of text in a document."""
-
-    place: int  # character at which its value begins
-    line: str
-    is_entry: bool  # of a log, with a time of its own; else it was printed
 
 
 def _object(text: str, begin: int = 0) -> tuple[Any, int] | None:
@@ -42,25 +43,36 @@ def _object(text: str, begin: int = 0) -> tuple[Any, int] | None:
         return None
 
 
-def _entry(value: Any) -> str | None:
-    """Return the syslog line of an object; None if it is no log entry."""
+def _short_value(text: str, begin: int) -> tuple[Any, int]:
+    """Return the object or list that begins there, and where it ends; None for one that is too long for an entry."""
+    for size in _LONGEST:
+        if found := _object(text[begin : begin + size]):
+            return found[0], begin + found[1]
+    return None, begin + 1
+
+
+def _entry(place: int, value: Any) -> Entry | None:
+    """Return the entry that an object is; None if it is none."""
     if not isinstance(value, dict):
         return None
     if "MESSAGE" in value and "__REALTIME_TIMESTAMP" in value:
-        return journal_line({name: value_text(item) for name, item in value.items()})
-    fields = _flat(value.get("_source") or value.get("result") or value)
+        return Entry(place, journal_line({name: value_text(item) for name, item in value.items()}))
+    try:
+        fields = _flat(value.get("_source") or value.get("result") or value)
+    except RecursionError:
+        return None
     columns, cells = columns_by_name(fields), list(fields.values())
     message = cells[columns.message] if columns else None
     if columns is None or not isinstance(message, str):
         return None
     has_source = columns.host is not None or columns.program is not None or is_line(message)
-    return row_line(list(map(str, cells)), columns) if has_source else None
+    return row_entry(place, ["" if cell is None else str(cell) for cell in cells], columns) if has_source else None
 
 
 def _flat(entry: Any, name: str = "") -> dict[str, Any]:
     """Return the values of an object and of those in it, by names such as "host.name"."""
     if not isinstance(entry, Mapping):
-        return {name: entry}
+        return {name: entry[0] if isinstance(entry, list) and len(entry) == 1 else entry}
     return {
         inner: value
         for key, item in entry.items()
@@ -68,40 +80,47 @@ def _flat(entry: Any, name: str = "") -> dict[str, Any]:
     }
 
 
-def _json_line(text: str) -> str | None:
+def _named(row: Any, heading: Any) -> Any:
+    """Return a list as an object, if it or the latest `heading` names its items."""
+    if not isinstance(row, list):
+        return row
+    if all(isinstance(item, dict) for item in row):
+        return {str(item.get("field")): item.get("value") for item in row}
+    if isinstance(heading, list) and len(heading) == len(row):
+        names = (column.get("name") if isinstance(column, dict) else column for column in heading)
+        return dict(zip(map(str, names), row, strict=True))
+    is_stream = isinstance(heading, dict) and len(row) > 1 and str(row[0]).isdecimal()
+    return {"stream": heading, "timestamp": row[0], "message": row[1]} if is_stream else None
+
+
+def _json_entry(place: int, text: str) -> Entry | None:
     found = _object(text.lstrip()) if text.lstrip().startswith("{") else None
-    try:
-        return found and _entry(found[0])
-    except RecursionError:
-        return None
+    return found and _entry(place, found[0])
 
 
-def _from_lines(lines: Lines) -> Iterator[Line]:
-    for number, text in lines:
-        line = _json_line(text)
-        yield number, text if line is None else line
-
-
-def _texts_of(text: str) -> Iterator[_Text]:
-    """Yield the log entries and printed lines in a document, which may be cut off."""
-    place, vain, printed = 0, 0, set[str]()
+def _texts_of(text: str) -> Iterator[tuple[Entry, bool]]:
+    """Yield the log entries (True) and printed lines in a document, which may be cut off; their places are characters."""
+    place, vain, heading, printed = 0, 0, None, set[str]()
     while (found := _NEXT.search(text, place)) and vain < _MOST_VAIN:
         place, vain = found.start(), vain + 1
-        value, end = _object(text, place) or (None, place + 1)
-        if found[0] == "{":
-            line = _entry(value)
-            if line is not None:
-                yield _Text(place, line, is_entry=True)
+        if found[0] != '"':
+            value, end = _short_value(text, place)
+            if entry := _entry(place, _named(value, heading)):
+                yield entry, True
                 vain = 0
-            place = end if line is not None else place + 1
+            place = end if entry else place + 1
             continue
+        value, end = _object(text, place) or (None, place + 1)
         if value is None:  # cut off within the string
             value, end = (_object(text[place:].rstrip("\\") + '"') or ("", 0))[0], len(text)
-        is_key = text[end : end + 2].lstrip().startswith(":")
         lines = value.split("\n")
-        if not is_key and (len(lines) > 1 or (_is_item(text, place) and value not in printed and not value.isdigit())):
+        if colon := _COLON.match(text, end):
+            if value in _HEADINGS:
+                heading, after = _short_value(text, colon.end())
+                end = after if isinstance(heading, list) else end
+        elif len(lines) > 1 or (_is_item(text, place) and value not in printed and not value.isdigit()):
             printed.update(lines)  # Ansible repeats them as stdout_lines
-            yield from (_Text(place, line, is_entry=False) for line in lines)
+            yield from ((Entry(place, line), False) for line in lines)
             vain = 0
         place = end
 
@@ -115,19 +134,22 @@ def _is_document(head: str) -> bool:
     if not (_BEGIN.match(head) or _ANSIBLE.match(head)) or is_known(head):
         return False
     texts = list(islice(_texts_of(head), _SHOWN))
-    if len(texts) < _FEWEST:
+    entries = [entry for entry, is_entry in texts if is_entry]
+    shown = entries or [entry for entry, _ in texts]
+    if len(shown) < _FEWEST:
         return False
-    lines = "\n".join(text.line for text in texts)
-    size = min(texts[-1].place + len(lines), len(head))
+    lines = joined(log_lines(shown, ExportFacts()))
     # A program may quote some lines of a log among values of its own.
-    return (any(text.is_entry for text in texts) or len(lines) > size * _MOST) and is_known(lines)
+    return (bool(entries) or len(lines) > min(shown[-1].place + len(lines), len(head)) * _MOST) and is_known(lines)
 
 
-def _from_document(lines: Lines) -> Iterator[Line]:
+def entries_of_document(lines: Lines, *, only_entries: bool = False) -> Iterator[Entry]:
+    """Yield the entries in a JSON document, and unless `only_entries` the lines that a command printed."""
     raw = list(lines)
     begins = [0, *accumulate(len(text) + 1 for _, text in raw)]
-    for place, line, _ in _texts_of("\n".join(text for _, text in raw)):
-        yield raw[min(bisect_right(begins, place), len(raw)) - 1][0], line
+    for entry, is_entry in _texts_of(joined(raw)):
+        if is_entry or not only_entries:
+            yield entry._replace(place=raw[min(bisect_right(begins, entry.place), len(raw)) - 1][0])
 
 
 def _from_recording(lines: Lines) -> Iterator[Line]:
@@ -150,11 +172,10 @@ JSON_FORMS = (
     Form(
         "a recording of a terminal", lambda head: _RECORDING.match(head) is not None, _from_recording, of_any_size=True
     ),
-    Form(
+    Export(
         "JSON of a log viewer",
-        lambda head: head.lstrip().startswith("{") and _json_line(head.lstrip().partition("\n")[0]) is not None,
-        _from_lines,
-        of_any_size=True,
+        lambda head: head.lstrip().startswith("{") and _json_entry(1, head.lstrip().partition("\n")[0]) is not None,
+        lambda lines: (_json_entry(*line) or Entry(*line) for line in lines),
     ),
-    Form("a JSON document", _is_document, _from_document),
+    Export("a JSON document", _is_document, entries_of_document),
 )

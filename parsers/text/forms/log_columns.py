@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Sequence
+from functools import lru_cache
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from parsers.logs.statements import DAEMONS
-from parsers.text.forms.log_line import syslog_line
-from parsers.text.forms.log_times import normal_time
+from parsers.text.forms.export import Entry
+from parsers.text.forms.log_line import syslog_header
+from parsers.text.written_times import readings_of
 
 # Names of columns and keys, in lower case and without the names of what contains them: "host.name" is "name" of "host".
 _MESSAGES = (
@@ -21,6 +23,7 @@ _TIMES = (
 )  # fmt: skip
 _HOSTS = (
     "host.name", "hostname", "host", "source", "_hostname", "computer", "source_name", "node", "agent.hostname", "syslog_hostname",
+    "host.hostname", "labels.compute.googleapis.com/resource_name",
 )  # fmt: skip
 _PROGRAMS = (
     "process.name", "program", "syslog_identifier", "application_name", "appname", "app_name", "ident", "tag", "process", "facility_label",
@@ -49,6 +52,7 @@ class Columns(NamedTuple):
     host: int | None
     program: int | None
     pid: int | None
+    zone: str = ""  # what the name of the time's column has in brackets
 
 
 def columns_by_name(names: Iterable[str], rows: Sequence[Sequence[str]] = ()) -> Columns | None:
@@ -56,7 +60,20 @@ def columns_by_name(names: Iterable[str], rows: Sequence[Sequence[str]] = ()) ->
 
     Of several that may be the message, the one with most text in `rows` is taken.
     """
-    bare = [re.sub(r"\s*[\[(].*", "", name.strip().strip(_BOM)).lower() for name in names]
+    columns, texts = _named_columns(tuple(names))
+    if columns is None or not rows or len(texts) <= 1:
+        return columns
+    return columns._replace(
+        message=max(texts, key=lambda index: sum(len(row[index]) for row in rows if index < len(row)))
+    )
+
+
+@lru_cache(maxsize=64)
+def _named_columns(names: tuple[str, ...]) -> tuple[Columns | None, list[int]]:
+    """Return the columns with these names, and all that may be the message."""
+    bare = [
+        re.sub(r"\s*[\[(].*", "", name.strip().strip(_BOM + '"`')).lower().removeprefix("fields.") for name in names
+    ]
     last = [name.rpartition(".")[2] for name in bare]
 
     def find(known: Iterable[str]) -> int | None:
@@ -64,11 +81,10 @@ def columns_by_name(names: Iterable[str], rows: Sequence[Sequence[str]] = ()) ->
 
     message, time, host = find(_MESSAGES), find(_TIMES), find(_HOSTS)
     if message is None or (time is None and host is None):
-        return None
+        return None, []
+    label = "" if time is None else names[time].partition("[")[2].partition("]")[0]
     texts = [index for index, name in enumerate(bare) if name in _MESSAGES]
-    if rows and len(texts) > 1:
-        message = max(texts, key=lambda index: sum(len(row[index]) for row in rows if index < len(row)))
-    return Columns(message, time, host, find(_PROGRAMS), find(_PIDS))
+    return Columns(message, time, host, find(_PROGRAMS), find(_PIDS), label), texts
 
 
 def columns_by_content(rows: Sequence[Sequence[str]]) -> Columns | None:
@@ -79,11 +95,11 @@ def columns_by_content(rows: Sequence[Sequence[str]]) -> Columns | None:
     def find(test: Callable[[str], object], among: Iterable[int]) -> int | None:
         return next((index for index in among if sum(map(bool, map(test, cells[index]))) > len(rows) * _MOST), None)
 
-    time = find(normal_time, range(width))
+    time = find(readings_of, range(width))
     message = max(range(width), key=lambda index: sum(map(len, cells[index])), default=None)
     others = [index for index in range(width) if index not in (time, message)]
     program = find(_is_cluster_tag, others)
-    if time is None or message is None or (program is None and not any(map(_is_cluster_tag, cells[message]))):
+    if time is None or message is None or (program is None and not any(map(_is_message, cells[message]))):
         return None
     host = find(_is_host, (index for index in others if index != program))
     return Columns(message, time, host, program, None)
@@ -91,6 +107,10 @@ def columns_by_content(rows: Sequence[Sequence[str]]) -> Columns | None:
 
 def _is_host(cell: str) -> bool:
     return _WORD.fullmatch(cell) is not None and not cell.isdigit() and cell.lower() not in _SYSLOG_WORDS
+
+
+def _is_message(cell: str) -> bool:
+    return is_line(cell) or _is_cluster_tag(cell)
 
 
 def _is_cluster_tag(cell: str) -> bool:
@@ -109,21 +129,16 @@ def is_line(message: str) -> bool:
     return _HEADER.match(message) is not None
 
 
-def row_line(row: Sequence[str], columns: Columns) -> str:
-    """Return the syslog line of a row."""
-
-    def cell(column: int | None) -> str:
-        return row[column].strip() if column is not None and column < len(row) else ""
-
-    if not cell(columns.message):
-        return " ".join(filter(None, row))
-    return _entry_line(*(cell(column) for column in columns))
-
-
-def _entry_line(message: str, time: str, host: str, program: str, pid: str) -> str:
-    """Return the syslog line of an entry; the message may be a whole line itself, or begin with the program."""
+def row_entry(place: int, row: Sequence[str], columns: Columns) -> Entry:
+    """Return the entry in a row; its message may be a whole line itself, or begin with the program."""
+    message, time, host, program, pid = (
+        row[column].strip().replace("\n", " ") if column is not None and column < len(row) else ""
+        for column in columns[:5]
+    )
+    if not message:
+        return Entry(place, " ".join(filter(None, row)))
     if is_line(message):
-        return message.replace("\n", " ")
+        return Entry(place, message, time, None, columns.zone)
     if not program and (found := _tag(message)):
         program, message = message[: found.start("more")], found["more"].strip()
-    return syslog_line(normal_time(time), host, program.removesuffix(":") or "-", pid, message)
+    return Entry(place, message, time, syslog_header(host, program.removesuffix(":") or "-", pid), columns.zone)

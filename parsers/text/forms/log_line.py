@@ -29,13 +29,10 @@ def is_log(head: str) -> bool:
     return sum(reader.split(line)[0].format not in _CATCH_ALL for line in lines) * 2 > len(lines)
 
 
-def syslog_line(time: str | None, host: str | None, program: str | None, pid: str | None, message: str) -> str:
-    """Return a syslog line; without a time, the message alone."""
-    message = message.replace("\n", " ")
-    if time is None:
-        return message
+def syslog_header(host: str | None, program: str | None, pid: str | None) -> str:
+    """Return what stands between the time and the message of a syslog line."""
     tag = (program or "journal").replace(" ", "_")
-    return f"{time} {host or '-'} {tag}{f'[{pid or str()}]' if '[' not in tag else ''}: {message}"
+    return f"{host or '-'} {tag}{f'[{pid or str()}]' if '[' not in tag else ''}: "
 
 
 def iso_time(microseconds: str | None) -> str | None:
@@ -53,4 +50,5 @@ def journal_line(fields: Mapping[str, str]) -> str:
     if time and re.fullmatch(r"[0-7]", priority) and not _HAS_LEVEL.match(message):
         message = f"{LEVELS[int(priority)]}: {message}"
     program = fields.get("SYSLOG_IDENTIFIER") or fields.get("_COMM")
-    return syslog_line(time, fields.get("_HOSTNAME"), program, fields.get("SYSLOG_PID") or fields.get("_PID"), message)
+    header = syslog_header(fields.get("_HOSTNAME"), program, fields.get("SYSLOG_PID") or fields.get("_PID"))
+    return (f"{time} {header}{message}" if time else message).replace("\n", " ")

@@ -1,20 +1,22 @@
-"""Turns tables that log viewers export into syslog lines: Kibana, Graylog, Splunk, Loki, journal viewers, spreadsheets."""
+"""Finds the entries in tables that log viewers export: Kibana, Graylog, Splunk, Loki, journal viewers, spreadsheets."""
 
 from __future__ import annotations
 
 import csv
 from collections.abc import Iterator
 from functools import lru_cache
-from itertools import chain, islice
+from itertools import chain, dropwhile, islice
 
 from ha_report.files.safe_regex import when_used
-from parsers.text.forms.form import Form, Line, Lines, changing
+from parsers.text.forms.export import DamagedExportError, Entry, Export
+from parsers.text.forms.form import Lines
 from parsers.text.forms.known_text import is_known
-from parsers.text.forms.log_columns import Columns, columns_by_content, columns_by_name, row_line
+from parsers.text.forms.log_columns import Columns, columns_by_content, columns_by_name, row_entry
 
 _DELIMITERS = ",;\t|"
 _LONGEST_HEADER = 4096  # characters; longer lines are data
 _ROWS = 30  # that show what the columns of a table without known names contain
+_HEADINGS = 4  # lines that may stand above the rows: Grafana lists labels and limits there
 _FRAME = frozenset("+-=| \t")  # characters of the lines that a database client draws
 
 _PAIR = when_used(r'(?<!\S)([\w.@-]{1,60})=(?:"((?:[^"\\]|\\.)*)"|(\S*))')
@@ -44,8 +46,10 @@ def _cells(lines: list[str], delimiter: str) -> list[list[str]]:
 def _by_cells(lines: list[str], head: str) -> tuple[str, Columns] | None:
     """Return the delimiter of a table and its columns, by its first rows."""
     for delimiter in _DELIMITERS:
-        if len(lines) > 1 and all(delimiter in line for line in lines[1:]) and not is_known(head):
-            columns = columns_by_content(_cells(lines[1:], delimiter))
+        rows = list(dropwhile(lambda line: delimiter not in line, lines[1:]))  # noqa: B023 - used at once
+        is_table = rows and len(lines) - len(rows) <= _HEADINGS and all(delimiter in line for line in rows)
+        if is_table and not is_known(head):
+            columns = columns_by_content(_cells(rows, delimiter))
             if columns:
                 return delimiter, columns
     return None
@@ -63,14 +67,13 @@ def _is_frame(line: str) -> bool:
     return _FRAME.issuperset(line.strip("\r\ufeff"))
 
 
-def _from_table(lines: Lines) -> Iterator[Line]:
+def _from_table(lines: Lines) -> Iterator[Entry]:
     """Yield the rows of a table; a quoted cell may have several lines."""
     rest = (line for line in lines if not _is_frame(line[1]))
     first = list(islice(rest, _ROWS))
     layout = _layout("\n".join(text for _, text in first))
     if layout is None:
-        yield from first
-        yield from rest
+        yield from (Entry(*line) for line in chain(first, rest))
         return
     delimiter, columns = layout
     place = 0
@@ -81,24 +84,26 @@ def _from_table(lines: Lines) -> Iterator[Line]:
             place = place or number
             yield text + "\n"
 
-    for row in csv.reader(texts(), delimiter=delimiter):
-        yield place, row_line(row, columns)
-        place = 0
+    try:
+        for row in csv.reader(texts(), delimiter=delimiter):
+            yield row_entry(place, row, columns)
+            place = 0
+    except csv.Error as problem:
+        raise DamagedExportError(f"the table is damaged in line {place}") from problem
 
 
-def _pairs_line(text: str) -> str | None:
-    """Return the syslog line of a line such as `time=... host=node02 msg="..."`; None for any other line."""
+def _pairs_entry(place: int, text: str) -> Entry | None:
+    """Return the entry in a line such as `time=... host=node02 msg="..."`; None for any other line."""
     pairs = {found[1]: found[2] if found[2] is not None else found[3] for found in _PAIR.finditer(text)}
     columns = columns_by_name(pairs) if text[:1].isalpha() and "=" in text[:40] else None
     if columns is None or columns.time is None:
         return None
-    return row_line([value.replace('\\"', '"') for value in pairs.values()], columns)
+    return row_entry(place, [value.replace('\\"', '"') for value in pairs.values()], columns)
 
 
-TABLE = Form("table of a log viewer", lambda head: _layout(head) is not None, _from_table, of_any_size=True)
-KEYS_AND_VALUES = Form(
+TABLE = Export("table of a log viewer", lambda head: _layout(head) is not None, _from_table)
+KEYS_AND_VALUES = Export(
     "keys and values of a log viewer",
-    lambda head: "=" in head[:40] and _pairs_line(head.partition("\n")[0]) is not None,
-    changing(lambda text: _pairs_line(text) or text),
-    of_any_size=True,
+    lambda head: "=" in head[:40] and _pairs_entry(1, head.partition("\n")[0]) is not None,
+    lambda lines: (_pairs_entry(*line) or Entry(*line) for line in lines),
 )

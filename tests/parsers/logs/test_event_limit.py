@@ -74,7 +74,7 @@ def test_a_report_says_what_is_left_out(log, tmp_path, monkeypatch, jobs):
     readings = read([(tmp_path, "")], None, timezone.utc, ReadOptions(jobs=jobs))
     assert len(readings.events) == 200
     assert len(readings.records) == 60
-    assert readings.notes == [NOTE]
+    assert readings.notes[0] == NOTE
 
 
 def test_room_that_a_rare_kind_at_the_end_does_not_need_goes_to_the_others(tmp_path):

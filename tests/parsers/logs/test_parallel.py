@@ -107,8 +107,8 @@ def test_it_is_known_where_the_lines_of_events_begin(tmp_path, jobs, cut):
 
 def test_files_are_read_in_processes_of_their_own_and_stay_in_order(tmp_path):
     for number in range(5):
-        make("syslog", 40_000, tmp_path / f"log-{number}", cluster_lines=40, seed=number)
-        (tmp_path / f"log-{number}.gz").write_bytes(gzip.compress((tmp_path / f"log-{number}").read_bytes()))
+        make("syslog", 40_000, tmp_path / f"log{number}", cluster_lines=40, seed=number)
+        (tmp_path / f"packed{number}.gz").write_bytes(gzip.compress((tmp_path / f"log{number}").read_bytes()))
     alone, in_parts = (read([(tmp_path, "")], None, timezone.utc, ReadOptions(jobs=jobs)) for jobs in (1, 3))
     assert in_parts.events == alone.events
     assert in_parts.records == alone.records

@@ -2,8 +2,9 @@
 
 import pytest
 
-from parsers.text.forms.log_columns import Columns, columns_by_content, columns_by_name, row_line
-from parsers.text.forms.log_times import normal_time
+from parsers.text.forms.export import ExportFacts, log_lines
+from parsers.text.forms.log_columns import Columns, columns_by_content, columns_by_name, row_entry
+from parsers.text.written_times import readings_of
 from tests.parsers.text.saved_texts import restored_in
 
 TIME = "2026-11-23T02:01:35"
@@ -22,12 +23,14 @@ TIME_HOST_MESSAGE = Columns(message=2, time=0, host=1, program=None, pid=None)
         ("11/23/2026 2:01:35 AM", TIME),
         ("November 23rd, 2026 @ 02:01:35", TIME),
         ("3 Nov 02:01:35", "Nov  3 02:01:35"),
-        ("03/11/2026 02:01:35", None),  # March or November
-        ("23 apples 2026 02:01:35", None),
+        ("03/11/2026 02:01:35", "2026-11-03T02:01:35 2026-03-11T02:01:35"),
+        ("03/11/2026 2:01:35 AM", "2026-03-11T02:01:35 2026-11-03T02:01:35"),
+        ("31/02/2026 02:01:35", ""),
+        ("23 apples 2026 02:01:35", ""),
     ],
 )
-def test_a_time_is_written_as_in_a_log_if_it_is_certain(written, time):
-    assert normal_time(written) == time
+def test_a_time_is_written_as_in_a_log_in_each_way_that_it_can_be_read(written, time):
+    assert " ".join(reading.text for reading in readings_of(written)) == time
 
 
 @pytest.mark.parametrize(
@@ -42,7 +45,7 @@ def test_a_time_is_written_as_in_a_log_if_it_is_certain(written, time):
     ],
 )
 def test_a_row_names_a_program_only_if_its_message_begins_with_one(row, line):
-    assert row_line(row, TIME_HOST_MESSAGE) == line
+    assert [*log_lines([row_entry(1, row, TIME_HOST_MESSAGE)], ExportFacts())] == [(1, line)]
 
 
 def test_of_two_columns_that_may_be_the_message_the_one_with_more_text_is_taken():

@@ -1,0 +1,23 @@
+"""The names that logrotate gives to the older files of a log."""
+
+from __future__ import annotations
+
+import re
+from functools import lru_cache
+
+_SUFFIX = re.compile(r"[-._](?:\d+(?:[.-]\d+)*|gz|bz2|xz|zst|old)\b")  # messages-20261101.gz, syslog.2.gz
+_COUNT = re.compile(r"\.(\d{1,3})(?:\.[a-z]\w*)?$")  # without dateext, the higher number is the older file
+
+
+def unrotated(name: str) -> str:
+    """Return the name that a file had before it was rotated."""
+    return _SUFFIX.sub("", name)
+
+
+@lru_cache(maxsize=4096)
+def file_order(path: str) -> str:
+    """Return a key that sorts files by name, but those of one log from the oldest on."""
+    folder, slash, name = path.rpartition("/")
+    log, count = unrotated(name), _COUNT.search(name)
+    age = "2" if log == name else f"1{999 - int(count[1]):03}" if count else "0"
+    return f"{folder}{slash}{log}\0{age}{name}"

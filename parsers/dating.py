@@ -1,0 +1,252 @@
+"""Decides the year and the zone of each file of a bundle, and says what of that is guessed or corrected."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import timedelta, tzinfo
+from functools import cache
+from itertools import chain, pairwise
+
+from ha_report.incident.incident import Readings
+from ha_report.incident.model import Event
+from ha_report.times import instant
+from ha_report.translation import Phrase
+from parsers.bundle_file import BundleFile
+from parsers.logs.alignment import Alignment, alignments
+from parsers.logs.clock import DAY, QUARTER_S, SECOND, add_years, fixed_zone
+from parsers.logs.clock_changes import HOUR, ClockChange, SecondPass, changes_between, jumps
+from parsers.logs.year_and_zone import Clues, DatedLog, Dating
+from parsers.logs.years import QuotedYear, latest_undated, quoted_year, year_in_first_lines, years_of
+
+_LATER = 30 * DAY  # other logs of an incident may go on for so long after one whose year is known
+_QUARTER_US = QUARTER_S * SECOND
+_STEP_BACK = 600 * SECOND  # a clock that goes back by more was wrong
+
+
+@dataclass
+class DatedFile:
+    """A file with the zone of its times; a log also with their year."""
+
+    file: BundleFile
+    zone: tzinfo
+    has_clue: bool = False  # to its zone, in any file
+    quoted: QuotedYear | None = None
+    log: DatedLog | None = None
+    events: list[Event] = field(default_factory=list)
+    is_after_repeat: bool = False  # the logs end in the second pass of the hour that autumn repeats
+
+    @property
+    def document_zone(self) -> tzinfo:
+        """The zone of the times in a status."""
+        return SecondPass(self.zone) if self.is_after_repeat else self.zone
+
+
+class BundleDates:
+    """Dates all files: the user's zone counts first, then the clues in a file, its node and the bundle, then `local`."""
+
+    def __init__(
+        self, files: Sequence[BundleFile], chosen: tzinfo | None, local: tzinfo, aliases: Mapping[str, str]
+    ) -> None:
+        self.files = [DatedFile(file, chosen or local) for file in files]
+        self._chosen, self._local, self._aliases = chosen, local, aliases
+        self._logs = [dated for dated in self.files if dated.file.log is not None]
+        self._by_node: dict[str | None, Clues] = defaultdict(Clues)
+        self._all = Clues()
+        self._guesses: list[int] = []  # dates that are not certain, but better than the age of a file
+        self._shifts: dict[str, int] = {}  # microseconds to add to the times of nodes
+
+    def date(self, readings: Readings, read_whole: Callable[[BundleFile], None]) -> None:
+        """Date all files, and add the notes on that to `readings`; `read_whole` reads a log again."""
+        self._gather_clues()
+        for dated in self.files:
+            zone = next(filter(None, (clues.zone() for clues in self._clues_for(dated))), None)
+            dated.zone, dated.has_clue = self._chosen or zone or self._local, zone is not None
+        for dated in self._logs:
+            if self._date_log(dated).has_wrong_section:
+                read_whole(dated.file)
+                self._date_log(dated)
+        readings.notes += self._follow_clock_change()
+        self._make_events()
+        readings.notes += self._align_nodes()
+        is_after_repeat = any(dated.log and dated.log.ends_in_second_pass() for dated in self._logs)
+        for dated in self.files:
+            dated.is_after_repeat = is_after_repeat
+        self._name_guessed_year(readings)
+        _name_doubtful_dates([dated.file for dated in self._logs], readings)
+
+    def _gather_clues(self) -> None:
+        for dated in self._logs:
+            dated.quoted = quoted_year(dated.file.log) if dated.file.log else None
+        if not any(dated.file.clues.dates or (dated.quoted and dated.quoted.is_exact) for dated in self.files):
+            for dated in self._logs:
+                dated.quoted = year_in_first_lines(dated.file.head) or dated.quoted
+        for dated in self.files:
+            file = dated.file
+            if dated.quoted and file.log and (latest_us := latest_undated(file.log)) is not None:
+                date = add_years(latest_us, dated.quoted.years) + _LATER
+                (file.clues.dates if dated.quoted.is_exact else self._guesses).append(date)
+            for clues in (self._by_node[file.input.node], self._all):
+                clues.add(file.clues.dates, [] if file.has_viewer_times else file.clues.offsets)
+        if not self._all.offsets:  # the zone of a viewer may be that of the nodes
+            self._all.add([], chain.from_iterable(dated.file.clues.offsets for dated in self.files))
+
+    def _clues_for(self, dated: DatedFile) -> tuple[Clues, ...]:
+        return dated.file.clues, self._by_node[dated.file.input.node], self._all
+
+    def _date_log(self, dated: DatedFile) -> DatedLog:
+        file = dated.file
+        assert file.log is not None  # noqa: S101 - only logs come here
+        dates = next((clues.dates for clues in self._clues_for(dated) if clues.dates), None)
+        modified_us = file.modified_us()
+        collected_us = max(dates) if dates else min(max(self._guesses, default=modified_us), modified_us)
+        years = years_of(file.log, dated.quoted, collected_us)
+        dating = Dating(dated.zone, years, self._shifts, file.found.path, file.has_viewer_times)
+        dated.log = DatedLog(file.log, file.input.node, dating, self._aliases)
+        return dated.log
+
+    def _make_events(self) -> None:
+        for dated in self._logs:
+            dated.events = dated.log.events() if dated.log else []
+
+    def _follow_clock_change(self) -> list[str]:
+        """Give the files a zone with summer time, if a log shows its change and the zone that they have does not know it."""
+        change = None if self._chosen else next(self._clock_changes(), None)
+        if change is None:
+            return []
+        for dated in self.files:
+            if not dated.has_clue or dated.zone.utcoffset(None) in change.offsets:
+                dated.zone = change.zone
+        for dated in self._logs:
+            self._date_log(dated)
+        return [
+            Phrase(
+                "The logs jump by an hour when the clocks change in {zone}, so they are read in that zone. "
+                "If the nodes are in another one, give it with --timezone.",
+                zone=change.name,
+            )
+        ]
+
+    def _clock_changes(self) -> Iterator[ClockChange]:
+        """Yield the changes that explain a jump in a log, and that no other log contradicts."""
+        has_lines_in = cache(self._has_lines_in)
+        for dated in self._logs:
+            for jump in _jumps_in(dated):
+                yield from (
+                    change
+                    for change in _changes_at(dated, *jump)
+                    if change.skipped is None or not has_lines_in(*change.skipped)
+                )
+
+    def _has_lines_in(self, begin_us: int, end_us: int) -> bool:
+        return any(
+            begin_us <= dated.log.with_year(quarter * _QUARTER_US) < end_us
+            for dated in self._logs
+            if dated.log is not None
+            for quarter in {time_us // _QUARTER_US for time_us in chain(*dated.log.naive_times())}
+        )
+
+    def _align_nodes(self) -> list[str]:
+        """Move the times of nodes whose zone nothing shows, if they differ from those of their peers by a zone."""
+        hosts = {
+            self._aliases.get(host, host) for dated in self._logs if dated.file.log for host in dated.file.log.hosts
+        }
+        hosts |= {dated.file.input.node for dated in self._logs if dated.file.input.node}
+        movable = hosts - self._nodes_with_zone()
+        if len(hosts) <= 1 or not movable:
+            return []
+        events = chain.from_iterable(dated.events for dated in self._logs)
+        found = [moved for moved in alignments(events, movable) if not self._was_clock_set(moved.node)]
+        if not found:
+            return []
+        self._shifts = {moved.node: moved.shift_s * SECOND for moved in found}
+        for dated in self._logs:
+            self._date_log(dated)
+        self._make_events()
+        self._move_zones()
+        return [_aligned(moved) for moved in found]
+
+    def _move_zones(self) -> None:
+        """Give the files of moved nodes the zone that they turned out to be in, for their statuses."""
+        for dated in self.files:
+            if shift_us := self._shifts.get(dated.file.input.node or ""):
+                offset = instant(self._last_time(dated.file.input.node)).astimezone(dated.zone).utcoffset()
+                seconds = int((offset or timedelta(0)).total_seconds()) - shift_us // SECOND
+                dated.zone = fixed_zone(seconds) if abs(seconds) * SECOND < DAY else dated.zone
+
+    def _nodes_with_zone(self) -> set[str | None]:
+        """Return the nodes whose zone their own files show."""
+        nodes = set() if self._chosen else {node for node, clues in self._by_node.items() if clues.offsets}
+        for dated in self._logs:
+            if dated.file.log and dated.file.log.clock.offsets:
+                rows = zip(dated.events, dated.file.log.absolute, strict=True)
+                nodes |= {event.writer for event, absolute in rows if absolute and event.time_us is not None}
+        return nodes
+
+    def _was_clock_set(self, node: str) -> bool:
+        """Return whether a log of the node goes back in time: then only a part of it is off."""
+        logs = (
+            [event.time_us for event in dated.events if event.writer == node and event.time_us] for dated in self._logs
+        )
+        return any(later < earlier - _STEP_BACK for times in logs for earlier, later in pairwise(times))
+
+    def _last_time(self, node: str | None) -> int:
+        lasts = (dated.events[-1] for dated in self._logs if dated.events and dated.file.input.node == node)
+        return max((event.time_us or 0 for event in lasts), default=0)
+
+    def _name_guessed_year(self, readings: Readings) -> None:
+        if not self._all.dates and any(dated.file.log and not all(dated.file.log.dated) for dated in self._logs):
+            readings.caveats.append(Phrase("the year is a guess"))
+            readings.notes.append(
+                Phrase("The logs have no year. It is guessed from the date of an earlier failure that they mention.")
+                if self._guesses
+                else Phrase("The logs have no year. It is guessed from the time at which the files were last modified.")
+            )
+
+
+def _name_doubtful_dates(files: Sequence[BundleFile], readings: Readings) -> None:
+    notes = [
+        Phrase(
+            '{file}: dates such as "{written}" can be read in two ways; this one is taken as {day}. '
+            "If that is wrong, export the times in ISO 8601.",
+            file=file.found.name, written=two_ways[0], day=two_ways[1],
+        )
+        for file in files
+        if file.restored and file.input.events and (two_ways := file.restored.export.two_ways)
+    ]  # fmt: skip
+    if notes:
+        readings.caveats.append(Phrase("day and month may be swapped"))
+        readings.notes += notes
+
+
+def _jumps_in(dated: DatedFile) -> Iterable[tuple[int, int]]:
+    """Return the naive times of neighbouring lines between which the clocks may have changed, one pair an hour."""
+    log = dated.log
+    if log is None:
+        return ()
+    by_hour = {(jump[0] // HOUR, jump[0] < jump[1]): jump for times in log.naive_times() for jump in jumps(times)}
+    return [(log.with_year(before_us), log.with_year(after_us)) for before_us, after_us in by_hour.values()]
+
+
+def _changes_at(dated: DatedFile, before_us: int, after_us: int) -> list[ClockChange]:
+    """Return the changes that explain a jump and fit the clues, that of the zone nearest to the file's first."""
+    offset, later = (instant(time_us).replace(tzinfo=dated.zone).utcoffset() for time_us in (before_us, after_us + DAY))
+    if offset is None or offset != later:  # the user's own zone changes then
+        return []
+    changes = [
+        change for change in changes_between(before_us, after_us) if offset in change.offsets or not dated.has_clue
+    ]
+    return sorted(changes, key=lambda change: min(abs((known or timedelta(0)) - offset) for known in change.offsets))
+
+
+def _aligned(moved: Alignment) -> str:
+    minutes = abs(moved.shift_s) // 60
+    return Phrase(
+        "The logs of {node} are in another time zone than those of {peer}, or its clock is wrong: its times are moved by "
+        "{shift}, so that {count} events that both logged coincide.",
+        node=moved.node,
+        peer=moved.peer,
+        shift=f"{'+' if moved.shift_s > 0 else '-'}{minutes // 60}:{minutes % 60:02} h",
+        count=moved.shared,
+    )

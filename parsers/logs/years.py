@@ -1,0 +1,78 @@
+"""Finds the year of a log whose lines have none: in dates that its messages quote, or by when it was collected."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from parsers.logs.clock import DAY, SECOND, FileClock, add_years, in_nearest_year, years_to_add
+from parsers.logs.headers import LineReader
+from parsers.logs.parsed_log import ParsedLog
+from parsers.text.dates import latest_date
+
+_AUDIT = when_used(r"audit\((1\d{9})\.")  # the kernel's audit records begin with the seconds since 1970
+
+
+class QuotedYear(NamedTuple):
+    """The year of a log, as the dates in its messages show it."""
+
+    years: int  # to add to its times
+    is_exact: bool  # a line quotes its own day; else it quotes an earlier one, and the year may be a later one
+
+
+def quoted_year(log: ParsedLog) -> QuotedYear | None:
+    """Return the earliest year in which no line precedes the failure that it reports; None without such lines."""
+    failures = [(index, record.time_us) for index, record, time_in_message in log.records if time_in_message]
+    epochs = [(index, epoch * SECOND) for index, epoch in log.epochs]
+    found = [*_years_of(log, failures), *(year for year in _years_of(log, epochs) if year.is_exact)]
+    return max(found, default=None)
+
+
+def _years_of(log: ParsedLog, dates: list[tuple[int, int | None]] | list[tuple[int, int]]) -> Iterator[QuotedYear]:
+    """Yield the year by each date; they come with the index of their event."""
+    days = {
+        (time_us // DAY, date_us // DAY)
+        for index, date_us in dates
+        if date_us is not None and date_us > DAY and (time_us := log.times[index]) is not None and not log.dated[index]
+    }
+    return (_year_of(line * DAY, date * DAY) for line, date in days)
+
+
+def _year_of(line_us: int, date_us: int) -> QuotedYear:
+    years = years_to_add(line_us, date_us)
+    is_exact = abs(add_years(line_us, years) - date_us) <= DAY
+    return QuotedYear(years + (not is_exact), is_exact)
+
+
+def year_in_first_lines(head: str) -> QuotedYear | None:
+    """Return the year by any message that quotes the day of its own line, as a web server's or the audit log's do."""
+    reader, clock = LineReader(), FileClock()
+    for line in head.split("\n"):
+        header, second, fraction, message = reader.split(line)
+        moment = clock.read_text(second, fraction, header.offset_s) if second else None
+        if moment is None or moment.dated:
+            continue
+        audit = _AUDIT.search(message)
+        date_us = int(audit[1]) * SECOND if audit else latest_date(message) if message.count(":") > 1 else None
+        if date_us and abs(in_nearest_year(moment.time_us, date_us) - date_us) <= DAY:
+            return _year_of(moment.time_us, date_us)
+    return None
+
+
+def latest_undated(log: ParsedLog) -> int | None:
+    """Return the latest of the times without a year; None if all have one."""
+    undated = [
+        time_us for time_us, dated in zip(log.times, log.dated, strict=True) if not dated and time_us is not None
+    ]
+    if log.last is not None and not log.last.dated:
+        undated.append(log.last.time_us)
+    return max(undated, default=None)
+
+
+def years_of(log: ParsedLog, quoted: QuotedYear | None, collected_us: int) -> int:
+    """Return how many years to add to the times without a year."""
+    if quoted is not None and quoted.is_exact:
+        return quoted.years
+    latest_us = latest_undated(log)
+    return 0 if latest_us is None else years_to_add(latest_us, collected_us)

@@ -1,0 +1,79 @@
+"""Takes logs out of YAML, which `gcloud logging read` prints by default, and the clients of AWS and Azure on request."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator
+from contextlib import suppress
+
+from ha_report.files.safe_regex import when_used
+from parsers.text.forms.export import DamagedExportError, Entry, Export
+from parsers.text.forms.form import Line, Lines, joined, numbered
+from parsers.text.forms.json_text import entries_of_document
+from parsers.text.forms.known_text import is_known
+
+_BEGIN = when_used(r"---\r?\n|(?:- )?[\w@']{1,40}:\s")
+_MESSAGE = when_used(
+    r"^[ -]{0,40}(?:field: '@message'|'?(?:@?message|textPayload|SyslogMessage|_raw)'?: )", re.MULTILINE | re.IGNORECASE
+)
+_DEEPEST = 100  # lists and mappings inside one another; the parser's time grows with the square of it
+_UNPRINTABLE = when_used("[^\t\n\r -~\xa0-\u2027\u202a-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")  # YAML 1.1, 5.1
+
+
+def _as_json(lines: Lines) -> Iterator[Line]:
+    """Yield the same document as JSON, a piece for each value.  Aliases, which can multiply a text, are left out."""
+    import yaml  # noqa: PLC0415 - few reports need it
+
+    raw = list(lines)
+    counts: list[list[int]] = []  # of each open collection: whether it is a mapping, and its items so far
+    place = raw[0][0] if raw else 0
+    try:
+        for event in yaml.parse(_UNPRINTABLE.sub(" ", joined(raw)), getattr(yaml, "CBaseLoader", yaml.BaseLoader)):
+            place = raw[min(event.start_mark.line, len(raw) - 1)][0]
+            if isinstance(event, yaml.CollectionEndEvent):
+                yield place, "}" if counts.pop()[0] else "]"
+            elif isinstance(event, yaml.CollectionStartEvent):
+                is_mapping = isinstance(event, yaml.MappingStartEvent)
+                yield place, _separator(counts) + ("{" if is_mapping else "[")
+                counts.append([is_mapping, 0])
+            elif isinstance(event, yaml.NodeEvent):
+                yield place, _separator(counts) + json.dumps(getattr(event, "value", ""))
+            if len(counts) > _DEEPEST:
+                break
+        else:
+            return
+    except yaml.YAMLError:
+        pass
+    raise DamagedExportError(f"the YAML is damaged after line {place}")
+
+
+def _separator(counts: list[list[int]]) -> str:
+    """Return what stands before the next item of the innermost collection, and count it."""
+    if not counts:
+        return ""
+    is_mapping, items = counts[-1]
+    counts[-1][1] += 1
+    return ":" if is_mapping and items % 2 else "," if items else ""
+
+
+def _entries(lines: Lines) -> Iterator[Entry]:
+    pieces: list[Line] = []
+    try:
+        for piece in _as_json(lines):
+            pieces.append(piece)  # noqa: PERF402 - what precedes damage is kept
+    except DamagedExportError:
+        yield from entries_of_document(pieces, only_entries=True)
+        raise
+    yield from entries_of_document(pieces, only_entries=True)
+
+
+def _is_export(head: str) -> bool:
+    if not (_BEGIN.match(head) and _MESSAGE.search(head)) or is_known(head):
+        return False
+    with suppress(DamagedExportError):  # the head ends anywhere
+        return any(entry.time for entry in _entries(numbered(head)))
+    return False
+
+
+YAML = Export("YAML of a log viewer", _is_export, _entries)

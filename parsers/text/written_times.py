@@ -1,0 +1,116 @@
+"""Reads the times that log viewers, web servers, spreadsheets and small systems write, in any usual order of their parts."""
+
+from __future__ import annotations
+
+import re
+from datetime import datetime, tzinfo
+from functools import lru_cache
+from typing import NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from ha_report.times import SECOND, instant, named_zone
+from parsers.logs.clock import Moment
+from parsers.logs.headers import microseconds, utc_offset_s
+from parsers.text.dates import MONTHS
+
+_NAME = r"(?P<name>[^\W\d_]{3,9})\.?"
+_TIME = (
+    r"(?:[ T:,@_]|\bat\b|-){1,5}(?P<hour>\d{1,2}):(?P<minute>\d\d):(?P<second>\d\d)(?:[.,](?P<fraction>\d{1,9})|:(?P<millisecond>\d{3})(?!\d))?"
+    r"(?: ?(?P<half>[AaPp])\.?[Mm]\b\.?)?(?: ?(?P<zone>Z\b|UTC\b|GMT\b|[+-]\d\d:?\d\d))?(?: (?P<late_year>\d{4})\b)?\]?"
+)
+_BEGIN = r"\[?(?:[^\W\d_]{2,9}\.?,? )?"  # a day of the week
+_SPELLINGS = tuple(
+    when_used(_BEGIN + date + _TIME)
+    for date in (
+        r"(?P<year>\d{4})(?P<mark>[-/.])(?P<month>\d{1,2})(?P=mark)(?P<day>\d{1,2})",
+        r"(?P<first>\d{1,2})(?P<mark>[-/.])(?P<other>\d{1,2})(?P=mark)(?P<year>\d{4})",
+        r"(?P<day>\d{1,2})[ /.-]{1,2}" + _NAME + r"(?:[ /-](?P<year>\d{4}))?",
+        _NAME + r" {1,2}(?P<day>\d{1,2})(?:st|nd|rd|th)?(?:,? (?P<year>\d{4}))?",
+    )
+)
+_EPOCH = when_used(r"(1\d{9})(?:\.(\d{1,9})|(\d{3}|\d{6}|\d{9}))?")  # seconds, or a thousandth, millionth, billionth
+_MONTHS, _NOON = 12, 12
+_LEAP_YEAR = 2000  # of times without a year, as in parsers.logs.clock
+_ENGLISH = ("", "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
+_AREAS = ("Europe", "Asia", "America", "Australia", "Africa", "Pacific")  # of the tz database
+
+_Parts = dict[str, str | None]
+
+
+class WrittenTime(NamedTuple):
+    """One reading of a time."""
+
+    text: str  # as a log writes it
+    moment: Moment
+    day_first: bool | None = None  # whether the day stood before the month; None if their order cannot be mistaken
+
+
+def readings_of(text: str, zone_label: str = "") -> tuple[WrittenTime, ...]:
+    """Return how a time can be read: not at all, in one way, or in two, the likelier first.
+
+    `zone_label` names the zone of a time that has none itself: "UTC", or cities as in "Osaka, Sapporo, Tokyo".
+    """
+    if epoch := _EPOCH.fullmatch(text):
+        time_us = int(epoch[1]) * SECOND + microseconds(epoch[2] or epoch[3])
+        return (WrittenTime(instant(time_us).isoformat(), Moment(time_us, absolute=True, dated=True)),)
+    for spelling in _SPELLINGS:
+        if (found := spelling.fullmatch(text.rstrip())) and (readings := _readings(found.groupdict(), zone_label)):
+            return readings
+    return ()
+
+
+def split_time(text: str) -> tuple[str, str] | None:
+    """Return the time with which a text begins, and the rest."""
+    for spelling in _SPELLINGS:
+        if (found := spelling.match(text)) and _dates(found.groupdict()):
+            return found[0], text[found.end() :]
+    return None
+
+
+def _readings(part: _Parts, zone_label: str) -> tuple[WrittenTime, ...]:
+    readings = (_written(part, *date, _labelled_zone(zone_label)) for date in _dates(part))
+    return tuple(filter(None, readings))
+
+
+def _dates(part: _Parts) -> list[tuple[int, int, bool | None]]:
+    """Return month, day and whether the day stands first, for each way in which the date can be read."""
+    if "name" in part:
+        name = part["name"] or ""
+        month = MONTHS.get(name) or MONTHS.get(name[:3])
+        return [(month, int(part["day"] or 0), None)] if month else []
+    if "first" not in part:
+        return [(int(part["month"] or 0), int(part["day"] or 0), None)]
+    first, other = int(part["first"] or 0), int(part["other"] or 0)
+    if part["mark"] == "." or first == other:  # no country puts the month first with dots
+        return [(other, first, None)]
+    dates: list[tuple[int, int, bool | None]] = [(other, first, True), (first, other, False)]
+    # The month stands first in the United States, where the clock has twelve hours.
+    return [date for date in (dates[::-1] if part["half"] else dates) if date[0] <= _MONTHS]
+
+
+def _written(part: _Parts, month: int, day: int, day_first: bool | None, zone: tzinfo | None) -> WrittenTime | None:
+    hour, minute, second = (int(part[name] or 0) for name in ("hour", "minute", "second"))
+    if part["half"]:
+        hour = hour % _NOON + (_NOON if part["half"] in "pP" else 0)
+    fraction, year = part["fraction"] or part["millisecond"], part["year"] or part["late_year"]
+    try:
+        naive = datetime(int(year or _LEAP_YEAR), month, day, hour, minute)  # noqa: DTZ001 - the zone follows
+    except ValueError:
+        return None
+    time_us = (int((naive - datetime(1970, 1, 1)).total_seconds()) + second) * SECOND + microseconds(fraction)  # noqa: DTZ001
+    clock = f"{hour:02}:{minute:02}:{second:02}" + (f".{fraction}" if fraction else "")
+    if year is None:
+        return WrittenTime(f"{_ENGLISH[month]} {day:2} {clock}", Moment(time_us, absolute=False, dated=False))
+    offset = (part["zone"] or f"{naive.replace(tzinfo=zone):%z}"[:5]).replace("UTC", "Z").replace("GMT", "Z")
+    moment = Moment(time_us - (utc_offset_s(offset or None) or 0) * SECOND, absolute=bool(offset), dated=True)
+    return WrittenTime(f"{year}-{month:02}-{day:02}T{clock}{offset}", moment, day_first)
+
+
+@lru_cache(maxsize=16)
+def _labelled_zone(label: str) -> tzinfo | None:
+    """Return the zone that the label of a column names; None if it names none, as "Local Time"."""
+    if label in ("UTC", "GMT"):
+        return named_zone("UTC")
+    cities = [city.strip().replace(" ", "_") for city in label[:100].split(",")]
+    zones = (named_zone(f"{area}/{city}") for city in cities if re.fullmatch(r"[A-Za-z_]+", city) for area in _AREAS)
+    return next(filter(None, zones), None)
