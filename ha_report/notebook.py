@@ -117,11 +117,13 @@ def load(
     begin: str | None = None,
     end: str | None = None,
     knowledge: str | PathLike[str] | None = None,
+    cluster: str | None = None,
 ) -> Loaded:
     """Read sources of one incident: bundles, folders, logs, snapshots.
 
     Times without a zone are in `timezone`; `begin` and `end` are as --from and --to: "14:00", "2d", ISO 8601.
     `knowledge` is a folder with symptoms, as --knowledge.
+    `cluster` is as --cluster: the name or a node of one of several clusters in the files.
     Raises ha_report.errors.UserError for what cannot be read.
     """
     if not sources:
@@ -133,7 +135,7 @@ def load(
     files, unused = site_files([] if knowledge is None else [Path(knowledge)])
     with (
         using_files(files),
-        read_incident([str(source) for source in sources], zone, lambda _line: None, window) as (incident, problems),
+        read_incident([*map(str, sources)], zone, lambda _line: None, window, cluster=cluster) as (incident, problems),
     ):
         conclusions = in_original_lines(tuple(findings_of(incident)), incident.line_maps)
         return Loaded(with_original_lines(incident), conclusions, (*unused, *problems))

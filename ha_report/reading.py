@@ -10,6 +10,7 @@ from pathlib import Path
 
 from collectors.archives.limits import Limits
 from collectors.archives.unpack import LIMITS
+from ha_report.diagnosis.chosen_cluster import of_one_cluster
 from ha_report.diagnosis.evidence.pasted_errors import has_known_error
 from ha_report.errors import NothingToRead
 from ha_report.files import bundle
@@ -44,6 +45,8 @@ def read_incident(
     window: Window = ALL_TIMES,
     limits: Limits | None = None,
     jobs: int | None = None,
+    *,
+    cluster: str | None = None,
 ) -> Iterator[tuple[Incident, list[str]]]:
     """Give the incident that `sources` describe, and a line for each part of them that could not be read.
 
@@ -52,6 +55,8 @@ def read_incident(
 
     Times without a zone are in `zone`; if that is None, in the zone that the files name, else in the user's.  `progress` is
     called with what is being read.  Events outside `window` are left out.  Raises NothingToRead if no source can be read.
+
+    Of several clusters in the files, the incident is of that with the name or node `cluster`, else of that with most trouble.
     """
     problems: list[str] = []
     with _scratch(sources) as folder:
@@ -72,6 +77,7 @@ def read_incident(
         silent = [f"{name}: {_UNKNOWN}" for name in _silent_sources(opened, alone, readings.inputs)]
         silent += [f"{name}: {_FOREIGN}" for name in sorted(readings.foreign & {source.given for source in opened})]
         if any(_was_read(entry) or (entry.skipped or "").startswith(_LEFT_FOR_LATER) for entry in readings.inputs):
+            readings = of_one_cluster(readings, window, cluster)
             yield build([shown(source) for source in sources], readings, window), problems + silent
             return
         incident = build([shown(source) for source in sources], readings, window)

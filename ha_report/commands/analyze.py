@@ -47,6 +47,7 @@ def analyze(
     begin: str | None,
     end: str | None,
     zone: tzinfo | None,
+    cluster: str | None,
     language: str,
     limits: Limits | None,
     jobs: int | None,
@@ -70,7 +71,10 @@ def analyze(
         raise click.UsageError("--anonymize also masks secrets: leave out --no-redact.")
     window = options.window_of(begin, end, zone)
     dest = dest or Path(default_name(sources[0]))
-    write_report(sources, dest, zone, force, quiet, window, language, limits, jobs, redact=redact, anonymize=anonymize)
+    write_report(
+        sources, dest, zone, force, quiet, window, language, limits, jobs,
+        redact=redact, anonymize=anonymize, cluster=cluster,
+    )  # fmt: skip
 
 
 def write_report(
@@ -86,14 +90,13 @@ def write_report(
     *,
     redact: bool = True,
     anonymize: bool = False,
+    cluster: str | None = None,
 ) -> None:
     """Read `sources`, write the report into `dest`, and print where it is."""
     check_destination(dest, force=force)
     pseudonyms = _pseudonyms_for(dest, force=force) if anonymize else None
-    with read_incident(sources, zone, _no_progress if quiet else print_progress, window, limits, jobs) as (
-        incident,
-        problems,
-    ):
+    progress = _no_progress if quiet else print_progress
+    with read_incident(sources, zone, progress, window, limits, jobs, cluster=cluster) as (incident, problems):
         mask = Mask(incident, secrets=redact, pseudonyms=pseudonyms)
         page = reports.write_report(
             incident,

@@ -101,7 +101,12 @@ _jobs = click.option(
     show_envvar=True,
     help="Read large logs with N processes. [default: one for each core]",
 )
-reading = together(_from, _to, timezone("as the files say, else yours"), language, unpack_limit, _jobs)
+cluster = click.option(
+    "--cluster",
+    metavar="NAME",
+    help="Of several clusters in the files, the one with this name or node. [default: the one with most trouble]",
+)
+reading = together(_from, _to, timezone("as the files say, else yours"), cluster, language, unpack_limit, _jobs)
 
 
 def window_of(begin: str | None, end: str | None, zone: tzinfo | None) -> Window:

@@ -31,6 +31,7 @@ def show(
     begin: str | None,
     end: str | None,
     zone: tzinfo | None,
+    cluster: str | None,
     language: str,
     limits: Limits | None,
     jobs: int | None,
@@ -46,7 +47,7 @@ def show(
     ssh node01 journalctl -o short-iso -u pacemaker | ha-report show -
     """  # noqa: D301 - click wants the backspace itself
     window = options.window_of(begin, end, zone)
-    with read_incident(sources, zone, _print_progress, window, limits, jobs) as (incident, problems):
+    with read_incident(sources, zone, _print_progress, window, limits, jobs, cluster=cluster) as (incident, problems):
         findings = findings_of(incident)
         report = Mask(incident, secrets=redact)(build_report(incident, findings, version=__version__))
     encoding = sys.stdout.encoding or "ascii"

@@ -40,6 +40,7 @@ _MOST_NAMED = 20
 @click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", show_default=True,
               help="Format of the output.")  # fmt: skip
 @options.timezone("as the files say, else yours")
+@options.cluster
 @options.language
 @options.unpack_limit
 @options.redact
@@ -52,6 +53,7 @@ def why(
     moves: bool,
     form: str,
     zone: tzinfo | None,
+    cluster: str | None,
     language: str,
     limits: Limits | None,
     redact: bool,
@@ -69,7 +71,7 @@ def why(
     """  # noqa: D301 - click wants the backspace itself
     if at is not None:
         options.moment_of("--at", at, zone)
-    with read_incident([source], zone, lambda _line: None, limits=limits) as (incident, problems):
+    with read_incident([source], zone, lambda _line: None, limits=limits, cluster=cluster) as (incident, problems):
         mask = Mask(incident, secrets=redact)
         page = Page(incident, mask, language_of(language), colour=sys.stdout.isatty())
         if moves:

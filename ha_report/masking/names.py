@@ -38,7 +38,7 @@ def learn_names(pseudonyms: Pseudonyms, incident: Incident, settings: Iterable[t
 
 
 def _hosts(incident: Incident) -> Iterator[str | None]:
-    yield from (incident.cluster.dc, *known_nodes(incident))
+    yield from (incident.cluster.dc, *known_nodes(incident), *incident.other_hosts)
     yield from (entry.node for entry in incident.inputs if entry.node and not ARCHIVE.search(entry.node))
     for event in incident.event_rows:
         yield from (event.writer, event.node)

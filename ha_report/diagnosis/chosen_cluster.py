@@ -1,0 +1,84 @@
+"""Chooses the cluster to report on where the files have several, and names the others."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from ha_report.diagnosis.engine import findings_of
+from ha_report.errors import UserError
+from ha_report.incident.history.service_state import service_state
+from ha_report.incident.incident import Readings, Window, build
+from ha_report.incident.phrases import listed
+from ha_report.incident.separate_clusters import Cluster, clusters_in, readings_by_cluster, without_others
+from ha_report.translation import Phrase
+
+
+class _Trouble(NamedTuple):
+    """What is wrong in a cluster; the greater, the graver."""
+
+    has_outage: bool
+    has_lasting_trouble: bool  # such as a node that is down
+    has_error: bool
+    has_failure: bool
+    latest_us: int  # of its findings
+
+
+def of_one_cluster(readings: Readings, window: Window, wanted: str | None) -> Readings:
+    """Return the rows of the cluster that has the name or the node `wanted`; without one, of that with most trouble.
+
+    Raises UserError if the files have no such cluster.
+    """
+    clusters = clusters_in(readings)
+    if not clusters:
+        if wanted is not None and not _only_cluster(readings).is_called(wanted):
+            raise UserError(
+                f"The files have no cluster or node {wanted!r}.\nThey are of one cluster: leave out --cluster."
+            )
+        return readings
+    candidates = [cluster for cluster in clusters if wanted is None or cluster.is_called(wanted)]
+    if not candidates:
+        choices = ", ".join(cluster.name or cluster.nodes[0] for cluster in clusters)
+        raise UserError(f"The files have no cluster or node {wanted!r}.\nGive --cluster one of these: {choices}.")
+    parts = readings_by_cluster(readings, clusters)
+    troubles = {cluster: _trouble(part, window) for cluster, part in zip(clusters, parts, strict=True)}
+    chosen = max(candidates, key=troubles.__getitem__)
+    others = sorted((cluster for cluster in clusters if cluster is not chosen), key=troubles.__getitem__, reverse=True)
+    own = without_others(readings, clusters, chosen)
+    caveat = Phrase(
+        "only the cluster of {nodes}, one of {count} in these files (--cluster chooses)",
+        nodes=listed(chosen.nodes),
+        count=len(clusters),
+    )
+    own.caveats = [caveat, *readings.caveats]
+    own.notes = [*(_note(cluster, troubles[cluster]) for cluster in others), *readings.notes]
+    return own
+
+
+def _only_cluster(readings: Readings) -> Cluster:
+    hosts = {host for event in readings.events for host in (event.writer, event.node) if host}
+    hosts |= {node.name for snapshot in readings.snapshots for node in snapshot.nodes}
+    hosts |= {snapshot.cluster.name for snapshot in readings.snapshots if snapshot.cluster.name}
+    return Cluster((), frozenset(hosts), None)
+
+
+def _trouble(readings: Readings, window: Window) -> _Trouble:
+    incident = build([], readings, window)
+    state, findings = service_state(incident), findings_of(incident)
+    errors = [finding for finding in findings if finding.severity == "error"]
+    times = (int(finding.time.timestamp() * 1e6) for finding in errors or findings if finding.time)
+    return _Trouble(
+        bool(state.outages),
+        state.has_trouble,
+        bool(errors),
+        bool(incident.failed_operations),
+        max(times, default=0),
+    )
+
+
+def _note(cluster: Cluster, trouble: _Trouble) -> str:
+    words = {"nodes": listed(cluster.nodes), "name": cluster.name or cluster.nodes[0]}
+    if trouble.has_lasting_trouble or trouble.has_error or trouble.has_failure:
+        return Phrase(
+            "The cluster of {nodes} had trouble, too. It is left out; --cluster {name} reports on it.", **words
+        )
+    return Phrase("The cluster of {nodes} is left out; --cluster {name} reports on it.", **words)

@@ -1,0 +1,103 @@
+"""Of several clusters in the same files, the report is on the one with the trouble, and names the others."""
+
+import json
+
+import pytest
+from click.testing import CliRunner
+
+import ha_report
+from ha_report.commands.main import main
+
+
+def cluster(first, second, *, minute=1, stop="ok"):
+    """Return the lines of two nodes; app starts on the second, stops there with this result, and moves if it can."""
+    rows = [(host, f"notice: Node {node} state is now member") for host in (first, second) for node in (first, second)]
+    rows += [(second, f"notice: Result of start operation for app on {second}: ok")]
+    rows += [(second, f"notice: Result of stop operation for app on {second}: {stop}")]
+    rows += [(first, f"notice: Result of start operation for app on {first}: ok")] * (stop == "ok")
+    return [
+        f"2026-11-23T02:0{minute}:0{second}+00:00 {host} pacemaker-controld[7]:  {message}\n"
+        for second, (host, message) in enumerate(rows)
+    ]
+
+
+SHOP, MAIL = cluster("shop1", "shop2", stop="error"), cluster("mail1", "mail2", minute=2)
+
+
+@pytest.fixture
+def central(tmp_path):
+    path = tmp_path / "central.log"
+    path.write_text("".join(SHOP + MAIL))
+    return path
+
+
+def run(*arguments):
+    return CliRunner().invoke(main, list(map(str, arguments)))
+
+
+def nodes(*sources, **options):
+    return [node.name for node in ha_report.load(*sources, **options).incident.nodes]
+
+
+@pytest.mark.parametrize("lines", [SHOP + MAIL, cluster("web1", "web2", minute=0) + SHOP])
+def test_the_report_is_on_the_cluster_with_the_trouble(tmp_path, lines):
+    (tmp_path / "central.log").write_text("".join(lines))
+    assert nodes(tmp_path) == ["shop1", "shop2"]
+
+
+def test_the_answer_says_that_there_is_another_cluster_and_a_note_names_it(central):
+    text = " ".join(run("show", central).output.split())
+    assert "only the cluster of shop1 and shop2, one of 2 in these files" in text
+    assert "The cluster of mail1 and mail2 is left out; --cluster mail1 reports on it." in text
+    assert "to mail" not in text
+
+
+def test_an_option_chooses_the_cluster_by_a_node_and_the_trouble_of_the_other_is_named(central):
+    assert nodes(central, cluster="mail2") == ["mail1", "mail2"]
+    assert "shop1 and shop2 had trouble, too" in " ".join(run("show", "--cluster", "mail2", central).output.split())
+
+
+def test_a_cluster_that_the_files_lack_is_refused_with_those_that_they_have(central, tmp_path):
+    result = run("analyze", "--cluster", "web1", central, "-o", tmp_path / "report")
+    assert (result.exit_code, "one of these: mail1, shop1" in result.output) == (1, True)
+
+
+def test_with_one_cluster_the_option_must_name_it(tmp_path):
+    (tmp_path / "log").write_text("".join(SHOP))
+    assert [run("show", "--cluster", name, tmp_path).exit_code for name in ("shop2", "mail1")] == [0, 1]
+
+
+def status(*names):
+    return f"Current DC: {names[0]} - partition with quorum\nOnline: [ {' '.join(names)} ]\n"
+
+
+def test_the_files_of_the_other_cluster_are_listed_as_such(tmp_path):
+    for name, text in {"shop": SHOP, "mail": MAIL, "mail-status": [status("mail1", "mail2")]}.items():
+        (tmp_path / name).write_text("".join(text))
+    incident = ha_report.load(tmp_path).incident
+    assert [entry.path for entry in incident.inputs if entry.skipped == "of another cluster"] == ["mail", "mail-status"]
+    assert not incident.snapshots
+
+
+def test_partitions_that_a_status_lists_together_are_one_cluster(central):
+    (central.parent / "status").write_text(status("shop1", "shop2", "mail1", "mail2"))
+    assert len(nodes(central.parent)) == 4
+
+
+def test_nodes_that_name_only_themselves_may_be_cut_off_and_stay_together(tmp_path):
+    (tmp_path / "log").write_text("".join(cluster("node01", "node01") + cluster("node02", "node02")))
+    assert nodes(tmp_path) == ["node01", "node02"]
+
+
+def test_the_nodes_of_the_other_cluster_get_pseudonyms_too(tmp_path):
+    (tmp_path / "a").write_text("".join(SHOP))
+    (tmp_path / "b").write_text("".join(cluster("heron", "egret")))
+    run("analyze", "--anonymize", tmp_path / "a", tmp_path / "b", "-o", tmp_path / "report")
+    report = (tmp_path / "report/report.md").read_text()
+    assert ("is left out" in report, "heron" in report, "egret" in report) == (True, False, False)
+
+
+def test_the_central_log_from_the_field_shows_the_outage(field, tmp_path):
+    run("analyze", field / "small/two-clusters-in-one-log/in", "-o", tmp_path / "report")
+    report = json.loads((tmp_path / "report/report.json").read_text())
+    assert [outage["resource"] for outage in report["state"]["outages"]] == ["r_app"]
