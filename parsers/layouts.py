@@ -57,7 +57,7 @@ _SOS: Rows = (
     (r"hostname|etc/hostname|sos_commands/(?:host|general)/hostname", HOST),
     (r"uname|sos_commands/kernel/uname_-a", UNAME),
     (r"sos_commands/date/date_--utc", UTC_DATE),
-    (r"date|sos_commands/(?:date|general)/date|sos_commands/systemd/timedatectl", BY_CONTENT),
+    (r"date|sos_commands/(?:date|general)/(?:date|hwclock.*)|sos_commands/systemd/timedatectl", BY_CONTENT),
     (r"sos_commands/(?:pacemaker|corosync|cluster|cman|dlm|saphana)/.*", BY_CONTENT),
     (r"etc/corosync/corosync\.conf|etc/(?:cluster/)?cluster\.conf|etc/ha\.d/ha\.cf|var/lib/pacemaker/(?:cib/cib\.xml|pengine/.*)", BY_CONTENT),
     (r"etc/(?:sysconfig|default)/sbd", "sbd-settings"),
