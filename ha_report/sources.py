@@ -83,7 +83,7 @@ class Opener:
             for file, archive in _archives_in(holder):
                 name = above / file
                 if limit := _limit_at(len(found), depth):
-                    holder.archives[file] = f"{BEYOND_LIMIT}: {limit}"
+                    holder.archives[file] = f"{BEYOND_LIMIT}: {limit}; give it by itself"
                     beyond.setdefault(limit, []).append(str(name))
                     continue
                 self.progress(f"Unpacking {Path(source.given, name)}")
