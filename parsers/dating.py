@@ -22,6 +22,7 @@ from parsers.logs.years import QuotedYear, latest_undated, quoted_year, year_in_
 
 _LATER = 30 * DAY  # other logs of an incident may go on for so long after one whose year is known
 _QUARTER_US = QUARTER_S * SECOND
+_FIRST_EVENTS = 500  # of each log; they usually show that all nodes agree
 _STEP_BACK = 600 * SECOND  # a clock that goes back by more was wrong
 
 
@@ -156,8 +157,11 @@ class BundleDates:
         movable = hosts - self._nodes_with_zone()
         if len(hosts) <= 1 or not movable:
             return []
-        events = chain.from_iterable(dated.events for dated in self._logs)
-        found = [moved for moved in alignments(events, movable) if not self._was_clock_set(moved.node)]
+        first = alignments(chain.from_iterable(dated.events[:_FIRST_EVENTS] for dated in self._logs), movable)
+        if sum(not moved.shift_s for moved in first) >= min(len(movable), len(hosts) - 1):
+            return []
+        every = alignments(chain.from_iterable(dated.events for dated in self._logs), movable)
+        found = [moved for moved in every if moved.shift_s and not self._was_clock_set(moved.node)]
         if not found:
             return []
         self._shifts = {moved.node: moved.shift_s * SECOND for moved in found}

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.incident.history.service_state import service_state
 from ha_report.incident.incident import Readings, Window, build
@@ -62,6 +61,8 @@ def _only_cluster(readings: Readings) -> Cluster:
 
 
 def _trouble(readings: Readings, window: Window) -> _Trouble:
+    from ha_report.diagnosis.engine import findings_of  # noqa: PLC0415 - reading one cluster needs no rule
+
     incident = build([], readings, window)
     state, findings = service_state(incident), findings_of(incident)
     errors = [finding for finding in findings if finding.severity == "error"]

@@ -31,7 +31,7 @@ class Alignment(NamedTuple):
 
 
 def alignments(events: Iterable[Event], movable: Collection[str]) -> list[Alignment]:
-    """Return how to move those of the `movable` nodes whose times differ from their peers' by a zone.
+    """Return how to move those of the `movable` nodes that share events with a peer; most by 0 seconds.
 
     The other nodes stay, and so does the one that logged most where there are no others.
     """
@@ -52,7 +52,7 @@ def alignments(events: Iterable[Event], movable: Collection[str]) -> list[Alignm
                     found.append(Alignment(node, peer, shifts[node], agreed[1]))
                     settled.append(node)
                     waiting.remove(node)
-    return [alignment for alignment in found if alignment.shift_s]
+    return found
 
 
 def _times_by_node(events: Iterable[Event]) -> dict[str, _Times]:

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from datetime import datetime, timedelta, tzinfo
 from itertools import islice, pairwise
+from operator import sub
 from pathlib import Path
 from typing import NamedTuple
 
@@ -111,6 +112,8 @@ def changes_between(before_us: int, after_us: int) -> Iterator[ClockChange]:
 
 def jumps(times_us: Sequence[int]) -> Iterator[tuple[int, int]]:
     """Yield the neighbours among naive times between which the clocks may have changed."""
+    if max(map(abs, map(sub, times_us[1:], times_us)), default=0) < HOUR - _SILENCE:
+        return
     for before_us, after_us in pairwise(times_us):
         if before_us != after_us and before_us // HOUR % 24 in _HOURS:
             step_us = after_us - before_us

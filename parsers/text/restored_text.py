@@ -40,7 +40,7 @@ from parsers.text.forms.log_times import NEWEST_FIRST, OTHER_TIMES
 from parsers.text.forms.mail import MAIL, QUOTED_PRINTABLE, UUENCODED
 from parsers.text.forms.prefixes import PREFIXED
 from parsers.text.forms.rtf import RTF
-from parsers.text.forms.table import KEYS_AND_VALUES, TABLE
+from parsers.text.forms.table import KEYS_AND_VALUES, TABLE, XML_TABLE
 from parsers.text.forms.terminal import BARE_COLOURS, REDRAWN, RETURNS, SEQUENCES
 from parsers.text.forms.wrapped import FLOWED, WRAPPED
 from parsers.text.forms.xml_lines import ONE_LINE_XML, WRAPPED_XML, XML_IN_TEXT
@@ -48,7 +48,7 @@ from parsers.text.forms.yaml_text import YAML
 
 # Tried in this order, again from the first one after each that was found: a mail may contain a page with a log.
 FORMS: tuple[Form | Export, ...] = (
-    MAIL, UUENCODED, QUOTED_PRINTABLE, RTF, *JOURNAL_FORMS, RETURNS, LINE_SEPARATORS, SEQUENCES, BARE_COLOURS, REDRAWN, HTML_PAGE, XML_PAGE, REFERENCES, MISREAD, UNUSUAL_SPACES,
+    MAIL, UUENCODED, QUOTED_PRINTABLE, RTF, *JOURNAL_FORMS, RETURNS, LINE_SEPARATORS, SEQUENCES, BARE_COLOURS, REDRAWN, XML_TABLE, HTML_PAGE, XML_PAGE, REFERENCES, MISREAD, UNUSUAL_SPACES,
     YAML, TYPOGRAPHIC_QUOTES, MARKDOWN_ESCAPES, BULLETS, *JSON_FORMS, ESCAPED_LINES, TABLE, KEYS_AND_VALUES, OTHER_TIMES, PREFIXED, WRAPPED_XML, FLOWED, WRAPPED,
     XML_IN_TEXT, ONE_LINE_XML, INDENTED, NEWEST_FIRST,
 )  # fmt: skip

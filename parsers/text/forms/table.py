@@ -5,6 +5,7 @@ from __future__ import annotations
 import csv
 from collections.abc import Iterator
 from functools import lru_cache
+from html import unescape
 from itertools import chain, dropwhile, islice
 
 from ha_report.files.safe_regex import when_used
@@ -20,6 +21,9 @@ _HEADINGS = 4  # lines that may stand above the rows: Grafana lists labels and l
 _FRAME = frozenset("+-=| \t")  # characters of the lines that a database client draws
 
 _PAIR = when_used(r'(?<!\S)([\w.@-]{1,60})=(?:"((?:[^"\\]|\\.)*)"|(\S*))')
+# Splunk's XML, as the tests of its SDKs have it: <result><field k='host'><value><text>node02</text></value></field>...
+_RESULTS = when_used(r"\s*(?:<\?xml[^<>]{0,80}>\s*)?<results preview=")
+_XML_PART = when_used(r"""<field k=['"](?P<name>[^'"<>]*)['"]>|(?P<end></(?:field|result)>)|<[^<>]*>|(?P<text>[^<]+)""")
 
 
 def _by_names(lines: list[str]) -> tuple[str, Columns] | None:
@@ -101,6 +105,28 @@ def _pairs_entry(place: int, text: str) -> Entry | None:
     return row_entry(place, [value.replace('\\"', '"') for value in pairs.values()], columns)
 
 
+def _from_results(lines: Lines) -> Iterator[Entry]:
+    """Yield the rows of a table in XML; a value may have marks inside, and several lines."""
+    fields: dict[str, list[str]] = {}
+    value: list[str] = []
+    place = 0
+    for number, text in lines:
+        for part in _XML_PART.finditer(f"{text}\n"):
+            if part["name"] is not None:
+                value, place = fields.setdefault(part["name"], []), place or number
+            elif part["text"] is not None:
+                value.append(unescape(part["text"]))
+            elif part["end"] == "</result>":
+                if columns := columns_by_name(fields):
+                    yield row_entry(place, ["".join(pieces) for pieces in fields.values()], columns)
+                elif "_raw" in fields:
+                    yield Entry(place, "".join(fields["_raw"]).strip())
+                fields, place = {}, 0
+            elif part["end"]:
+                value = []
+
+
+XML_TABLE = Export("XML of a log viewer", lambda head: _RESULTS.match(head) is not None, _from_results)
 TABLE = Export("table of a log viewer", lambda head: _layout(head) is not None, _from_table)
 KEYS_AND_VALUES = Export(
     "keys and values of a log viewer",

@@ -49,6 +49,12 @@ WHOLE_LINES = {
     "Splunk, CSV": table(("_raw", "_time"), *((line, time) for time, _, line, _ in ROWS)),
     "Splunk, JSON": each_line({"result": {"_raw": line, "_time": time}} for time, _, line, _ in ROWS),
     "Splunk, rows": json.dumps({"fields": ["_time", "_raw"], "rows": [[time, line] for time, _, line, _ in ROWS]}),
+    "Splunk, XML": "<?xml version='1.0'?>\n<results preview='0'>\n"
+    + each_line(
+        f"<result>\n<field k='_raw'><v>{line.replace('ok', '<sg>ok</sg>')}</v></field>\n"
+        f"<field k='_time'>\n<value><text>{time}</text></value>\n</field>\n</result>"
+        for time, _, line, _ in ROWS
+    ),
     "raw lines, as of journalctl --reverse": each_line(LINES[::-1]),
     "Google Cloud, JSON": json.dumps(GOOGLE, indent=2),
     "Google Cloud, YAML": yaml.safe_dump_all(GOOGLE, explicit_start=True, width=50),
