@@ -85,7 +85,7 @@ def test_of_a_sosreport_the_files_about_the_cluster_are_read_and_the_others_coun
     }
     assert (
         "case: 5 files are not about the cluster and were not opened: proc/ (2), etc/ (1), sys/ (1), var/ (1)."
-        in incident.notes[1]
+        in incident.notes[-1]
     )
 
 
@@ -117,7 +117,8 @@ def test_damage_among_unrelated_members_is_named(tmp_path, damaged):
 
 def test_an_archive_that_only_looks_like_a_sosreport_is_read_whole(tmp_path):
     incident, _ = read_packed(tmp_path, tar_with({"proc/1/cmdline": "init\n", "home/me/notes": RESULT}))
-    assert (failed(incident), incident.notes) == (["r_ip"], [])
+    assert failed(incident) == ["r_ip"]
+    assert not any("not opened" in note for note in incident.notes)
 
 
 @pytest.mark.parametrize(
@@ -173,7 +174,7 @@ def test_of_sos_collect_the_sosreports_are_read_and_not_its_own_log(tmp_path):
 def test_the_script_of_crm_report_is_not_read_as_a_log(tmp_path):
     incident, _ = read(write(tmp_path, {"report.summary": "", "collector": DECOY, "node02/my-own.log": RESULT}))
     assert failed(incident) == ["r_ip"]
-    assert "not opened: collector." in incident.notes[1]
+    assert "not opened: collector." in incident.notes[-1]
 
 
 def test_the_zone_of_a_sosreport_is_not_that_of_date_in_utc_or_of_the_kernels_build(tmp_path):
@@ -187,7 +188,7 @@ def test_the_zone_of_a_sosreport_is_not_that_of_date_in_utc_or_of_the_kernels_bu
 
 def test_report_json_says_what_was_not_opened(tmp_path):
     CliRunner().invoke(analyze, [str(write(tmp_path / "case", SOS)), "-q", "-o", str(tmp_path / "report")])
-    assert "5 files are not about the cluster" in json.loads((tmp_path / "report/report.json").read_text())["notes"][1]
+    assert "5 files are not about the cluster" in json.loads((tmp_path / "report/report.json").read_text())["notes"][-1]
 
 
 def section(kind, title, text=""):
@@ -227,16 +228,16 @@ def test_of_a_supportconfig_the_sections_about_the_cluster_are_read(tmp_path):
     [disks] = [file.facts for file in incident.facts if file.file == "basic-health-check.txt"]
     assert [row[:3] for row in disks.file_systems] == [("/var", 100, False)]
     assert (inputs(incident)["messages.txt"].events, incident.zone.utcoffset(None)) == (1, timedelta(hours=9))
-    assert "1 file is not about the cluster and was not opened: y2log.txt." in incident.notes[1]
+    assert "1 file is not about the cluster and was not opened: y2log.txt." in incident.notes[-1]
 
 
 @pytest.mark.parametrize(
     ("message", "counts"),
     [
-        ("Unit cups.service could not be found.", False),
+        ("Unit cups.service not found.", False),
         ("Unit pacemaker.service could not be found.", True),
         ("Failed to start corosync.service: Unit cups.service not found.", True),
-        ("Unit nginx.service could not be found.", True),
+        ("Unit nginx.service not found.", True),
     ],
 )
 @pytest.mark.parametrize("other_lines", [0, 500])
