@@ -52,7 +52,8 @@ class Loaded:
     @cached_property
     def findings(self) -> pd.DataFrame:
         """One row for each finding, the root cause first; `evidence` has the lines that prove it."""
-        return _frame(Finding, map(_plain, self.conclusions))
+        frame: pd.DataFrame = _frame(Finding, map(_plain, self.conclusions)).drop(columns="claim")
+        return frame
 
     @cached_property
     def history(self) -> pd.DataFrame:

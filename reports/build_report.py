@@ -10,6 +10,7 @@ from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.service_state import service_state
 from ha_report.incident.history.stays import placement
 from ha_report.incident.line_map import in_original_lines
+from ha_report.incident.model import NodeState
 from ha_report.incident.story import steps
 from ha_report.incident.story_step import Step
 from ha_report.times import instant, utc
@@ -73,6 +74,7 @@ def build_report(
         verdict=verdict,
         cluster=incident.cluster,
         nodes=tuple(incident.nodes),
+        left_over=tuple(NodeState(name, "offline", roles=("left over",)) for name in incident.strangers),
         resources=tuple(incident.resources),
         fail_counts=tuple(incident.fail_counts),
         cards=cards,

@@ -5,9 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from ha_report.incident.chapters import Chapter, chapters, is_outdated
+from ha_report.incident.claim import Topic
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-from reports.report_data import STILL_LISTED, ChapterTab, Verdict
+from reports.report_data import ChapterTab, Verdict
 from reports.verdict import error_verdict
 
 if TYPE_CHECKING:
@@ -47,9 +48,9 @@ def tab(finding: Finding, verdict: Verdict, others: tuple[Finding, ...], chapter
 
 def name_of(finding: Finding) -> str:
     """Return a few words for an incident: "node07 lost", "app_web11"."""
-    if finding.rule == "split-brain":
+    if finding.claim.topic == Topic.SPLIT:
         return Phrase("split brain")
-    if finding.rule == "node-lost" and finding.node:
+    if finding.claim.topic == Topic.LOST_NODE and finding.node:
         return Phrase("{node} lost", node=finding.node)
     return finding.resource or finding.node or finding.title
 
@@ -58,7 +59,7 @@ def older_failures(incident: Incident, findings: Sequence[Finding], verdict: Ver
     """Return the failures from before the logs, which only a status output or the CIB still records."""
     found: dict[tuple[str | None, str | None], Finding] = {}  # one for each resource and node
     for finding in findings:
-        is_failure = finding.severity == "error" or finding.rule == STILL_LISTED
+        is_failure = finding.severity == "error" or finding.claim.topic == Topic.OLD_RECORD
         if is_failure and finding is not verdict.finding and is_outdated(incident, finding):
             found.setdefault((finding.resource, finding.node), finding)
     return tuple(found.values())

@@ -72,7 +72,7 @@ def without_events(report: Report) -> dict[str, Any]:
         },
         "nodes": [
             {"name": node.name, "state": node.state, "roles": list(node.roles), "clock_offset_s": node.clock_offset_s}
-            for node in report.nodes
+            for node in (*report.nodes, *report.left_over)
         ],
         "resources": [resource_entry(resource, counts) for resource in report.resources],
         "failed_operations": [failed_entry(failed) for failed in report.failed_operations],

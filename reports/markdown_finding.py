@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 from reports.control_characters import one_line
 from reports.markdown_text import escaped, fenced, shortened
 from reports.remedy_steps import RemedyStep, StepCommand, all_steps
-from reports.verdict import has_open_cause
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Iterator
@@ -53,7 +52,7 @@ def new_sentences(text: str, printed: set[str]) -> str:
 
 def certainty(finding: Finding, say: Language) -> str:
     """Return how grave and how certain a finding is, and the rule that found it."""
-    confidence = "cause not known" if has_open_cause(finding) else finding.confidence
+    confidence = "cause not known" if finding.claim.is_cause_unknown else finding.confidence
     return f"{say(finding.severity)}, {say(confidence)} ({say('rule {rule}', rule=escaped(finding.rule))})."
 
 

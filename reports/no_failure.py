@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING
 
+from ha_report.incident.claim import Topic
 from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.history.periods import history_of
 from ha_report.times import local
 from ha_report.translation import Phrase
 from reports.answer import count_parts
 from reports.formatting import list_text, window_text
-from reports.report_data import ADVICE, NOT_STARTED, STILL_LISTED, EventRow, Verdict
+from reports.report_data import EventRow, Verdict
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Sequence
@@ -64,7 +65,7 @@ def is_healthy(state: ServiceState, findings: Sequence[Finding]) -> bool:
         state.has_status
         and state.members.online > 0
         and not (state.has_trouble or state.fence_devices_down or state.hidden)
-        and all(finding.severity == "notice" or finding.rule in ADVICE for finding in findings)
+        and all(finding.severity == "notice" or finding.claim.is_about_future for finding in findings)
     )
 
 
@@ -73,7 +74,9 @@ def healthy_verdict(
 ) -> Verdict:
     """Return how many nodes and resources are up, then what an administrator changed, such as a node in standby."""
     counts = Phrase.joined([part.whole for part in count_parts(state) if part.label is None], ", ")
-    changes = [finding for finding in findings if finding.rule not in (*ADVICE, STILL_LISTED)]
+    changes = [
+        finding for finding in findings if not finding.claim.is_about_future and finding.claim.topic != Topic.OLD_RECORD
+    ]
     cause = Phrase.joined(
         [
             *(Phrase("{title}. {cause}", title=finding.title, cause=finding.cause) for finding in changes[:1]),
@@ -88,7 +91,12 @@ def healthy_verdict(
         else Phrase("{counts}; no failure is listed, but no log of this period was read", counts=counts)
     )
     reminder = next(
-        (finding for finding in changes if finding.rule == NOT_STARTED and finding.node in state.members.standby), None
+        (
+            finding
+            for finding in changes
+            if finding.claim.topic == Topic.HELD_BACK and finding.node in state.members.standby
+        ),
+        None,
     )
     return Verdict(sentence, "notice", None, cause, None, is_healthy=True, reminder=reminder)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, NamedTuple, Protocol, cast
 
+from ha_report.incident.claim import Topic
 from ha_report.translation import Phrase
 from reports.formatting import list_text
 
@@ -110,7 +111,7 @@ def verify_steps(texts: Iterable[str], nodes: Collection[str], place: str | None
 def all_steps(finding: Finding, nodes: Collection[str]) -> tuple[list[RemedyStep], list[RemedyStep]]:
     """Return the steps of a finding's remedy, and those of its verification, which repeats commands on their machines."""
     # A finding on fencing has the node that was to be fenced, or that on which the device failed.
-    place = None if finding.rule == "fencing-failed" else finding.node
+    place = None if finding.claim.topic == Topic.FENCING else finding.node
     remedy = remedy_steps(finding.remedy, nodes, place)
     machines = {command.text: command.machine for step in remedy for command in step.commands}
     return remedy, [

@@ -30,11 +30,6 @@ if TYPE_CHECKING:
     )
     from ha_report.incident.node_answers import ClusterAnswers
 
-ADVICE = frozenset(
-    {"risky-configuration", "known-issue", "node-left-over"}
-)  # rules about what may happen, not about what happened
-STILL_LISTED = "failure-still-listed"  # the rule for failures that are over but not cleaned up
-NOT_STARTED = "start-refused"  # the rule for resources that the cluster does not start, or does not manage
 SCHEMA = "ha-report/1"  # of report.json, which begins with it
 
 
@@ -318,6 +313,7 @@ class Report:
     proof_contexts: Mapping[tuple[Evidence, ...], ProofContext] = field(default_factory=dict)  # by proof
     answers: ClusterAnswers | None = None  # None: no CIB shows the state of the nodes
     chapters: tuple[ChapterTab, ...] = ()  # the incidents, if there are several; the first has the verdict
+    left_over: tuple[NodeState, ...] = ()  # listed by the status, but no nodes of the cluster
     older: tuple[Finding, ...] = ()  # failures from before the logs
 
     @property
@@ -345,7 +341,7 @@ class Report:
     @property
     def advice(self) -> tuple[Finding, ...]:
         """Those of the other findings that are about what may happen, not about what happened."""
-        return tuple(finding for finding in self.other_findings if finding.rule in ADVICE)
+        return tuple(finding for finding in self.other_findings if finding.claim.is_about_future)
 
     @cached_property
     def node_names(self) -> frozenset[str]:

@@ -4,12 +4,18 @@ from dataclasses import replace
 from datetime import datetime, timedelta, timezone
 
 import pytest
+from click.testing import CliRunner
 
+from ha_report.commands.show import show
 from ha_report.diagnosis import engine
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.engine import findings_of, rules
+from ha_report.diagnosis.engine import diagnosis_of, findings_of, rules
+from ha_report.diagnosis.graph import TESTS
+from ha_report.diagnosis.trace import trace_of
+from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Evidence
+from ha_report.knowledge.base import daemon_symptoms, links
 from tests.growth import grows_evenly
 from tests.rules.incidents import DATA, copied, incident_of
 
@@ -30,7 +36,7 @@ def diagnosed_with(monkeypatch, incident, *findings):
     rows = {rule.id: rule for rule in rules()}
     made = [replace(rows[finding.rule], find=lambda *_, finding=finding: iter([finding])) for finding in findings]
     monkeypatch.setattr(engine, "rules", lambda: tuple(made))
-    return findings_of(incident)
+    return [finding._replace(claim=Claim()) for finding in findings_of(incident)]
 
 
 def test_of_two_causes_of_one_failure_the_surer_stays(monkeypatch, failed):
@@ -79,6 +85,102 @@ def test_what_happened_stands_before_what_may_happen(monkeypatch, failed):
     risk = PLAIN._replace(rule="risky-configuration", severity="warning", confidence="certain")
     shutdown = PLAIN._replace(rule="node-shutdown", severity="notice")
     assert diagnosed_with(monkeypatch, incident, risk, shutdown) == [shutdown, risk]
+
+
+WARNING = PLAIN._replace(rule="clock-skew", severity="warning", resource=None, node=None)
+
+
+@pytest.fixture
+def degraded(tmp_path):
+    """An incident in which node02 is offline and r_db stopped, though nothing failed."""
+    (tmp_path / "crm_mon.txt").write_text(
+        "Online: [ node01 ]\nOFFLINE: [ node02 ]\n\nFull List of Resources:\n"
+        "  * r_web\t(ocf:heartbeat:Dummy):\t Started node01\n  * r_db\t(ocf:heartbeat:Dummy):\t Stopped\n"
+    )
+    with incident_of(tmp_path) as incident:
+        yield incident
+
+
+@pytest.mark.parametrize(
+    "explanation",
+    [
+        WARNING._replace(resource="r_db"),
+        WARNING._replace(claim=Claim(resources=("r_db",))),
+        WARNING._replace(rule="start-refused"),
+        WARNING._replace(rule="node-shutdown", severity="notice", node="node02"),
+    ],
+    ids=["subject", "affected", "held back", "node"],
+)
+def test_what_explains_something_that_is_down_leads_other_warnings(monkeypatch, degraded, explanation):
+    later = explanation._replace(title="why it is down", time=NOON + timedelta(minutes=5))
+    advice = later._replace(rule="risky-configuration", title="advice")
+    found = diagnosed_with(monkeypatch, degraded, advice, WARNING._replace(resource="r_web"), later)
+    assert [finding.title for finding in found] == ["why it is down", "a title", "advice"]
+
+
+def test_a_name_in_a_sentence_decides_nothing(monkeypatch, degraded):
+    mentioning = WARNING._replace(title="r_db is in this title", time=NOON + timedelta(minutes=5))
+    assert diagnosed_with(monkeypatch, degraded, mentioning, WARNING) == [WARNING, mentioning]
+
+
+def test_a_chain_gets_its_cause_although_it_does_not_lead(monkeypatch, degraded):
+    offline = WARNING._replace(rule="node-lost", node="node02", claim=Claim(depth=Depth.STATE), remedy=("Look.",))
+    full = PLAIN._replace(rule="disk-full", title="/var is full", resource=None, node="node02", remedy=("Make room.",))
+    first, _, last = diagnosed_with(monkeypatch, degraded, offline, full, PLAIN)
+    assert first == PLAIN
+    assert (last.cause, last.remedy) == ("Most likely cause: /var is full. a cause", ("Make room.",))
+
+
+def test_an_error_on_a_node_that_is_up_is_no_cause_of_another_node_being_down(monkeypatch, degraded):
+    offline = WARNING._replace(rule="node-lost", node="node02")
+    full = PLAIN._replace(rule="disk-full", resource=None)
+    assert diagnosed_with(monkeypatch, degraded, offline, full) == [full, offline]
+
+
+def test_a_warning_on_resources_that_an_error_shows_held_back_is_dropped(monkeypatch, degraded):
+    error = PLAIN._replace(rule="start-refused", claim=Claim(resources=("r_db",)))
+    same = error._replace(severity="warning", title="the same")
+    other = same._replace(title="another", claim=Claim(resources=("r_db", "r_web")))
+    found = diagnosed_with(monkeypatch, degraded, same, other, error)
+    assert [finding.title for finding in found] == ["a title", "another"]
+
+
+def test_links_name_rules_symptoms_and_tests_that_exist():
+    ids = {rule.id for rule in rules()}
+    for link in links():
+        assert set(link.effects) <= ids
+        assert set(link.causes) <= ids | {row.id for row in daemon_symptoms()}
+    assert {link.test for link in links()} == set(TESTS)
+
+
+def test_the_trace_shows_each_claim_with_its_edges_and_why_it_led_or_lost(monkeypatch, failed):
+    incident, line = failed
+    likely = PLAIN._replace(evidence=(line,))
+    certain = likely._replace(rule="promote-failed", confidence="certain", title="the surer one")
+    diagnosed_with(monkeypatch, incident, likely, certain, WARNING)
+    diagnosis = diagnosis_of(incident)
+    lines = [line for line in trace_of(incident, diagnosis, diagnosis.claims) if line.startswith(("#", "  e", "  re"))]
+    assert lines == [
+        "#2 promote-failed: the surer one",
+        "  edge: #2 explains the same failure better than #1",
+        "  result: leads",
+        "#3 clock-skew: a title",
+        "  result: follows #2 by urgency: none",
+        "#1 start-failed: a title",
+        "  edge: #2 explains the same failure better than #1",
+        "  result: dropped",
+    ]
+
+
+def test_show_prints_the_trace_without_secrets(tmp_path):
+    reason = "login with password=Kx7.pQ2z-long refused"
+    (tmp_path / "crm_mon.txt").write_text(
+        "Online: [ node01 ]\n\nFailed Resource Actions:\n"
+        f"  * r_db start on node01 returned 'error' ({reason}) at Mon Nov 23 02:00:00 2026\n"
+    )
+    masked, plain = (CliRunner().invoke(show, [str(tmp_path), "--trace", *more]) for more in ([], ["--no-redact"]))
+    assert (masked.exit_code, "  result: leads" in masked.output.splitlines()) == (0, True)
+    assert ("Kx7" in masked.output, "Kx7" in plain.output) == (False, True)
 
 
 def test_a_node_that_is_lost_again_and_again_is_one_finding_with_its_count(monkeypatch, failed):

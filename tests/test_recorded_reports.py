@@ -42,6 +42,7 @@ symptoms/drbd-not-up-to-date/positive-composed symptoms/glue-ipmi-login/positive
 symptoms/httpd-port-taken/positive-holder symptoms/ipaddr2-host-route/positive-composed
 """.split()
 LEFT_OUT = {
+    "claim",
     "generator",
     "schema",
     "sources",

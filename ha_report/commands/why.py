@@ -14,8 +14,8 @@ from ha_report.commands.problems import exit_with_problems
 from ha_report.commands.why_json import answers_as_json, moves_as_json
 from ha_report.commands.why_text import Page
 from ha_report.diagnosis.engine import findings_of
+from ha_report.diagnosis.subjects import affected_resources
 from ha_report.errors import UserError
-from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
@@ -135,14 +135,10 @@ def _some(names: dict[str, None]) -> str:
 
 def _without_state(incident: Incident, mask: Mask, resource: str, page: Page) -> str:
     """Return what the rules of the diagnosis found on a resource, where no CIB shows the state of the cluster."""
-    findings = [finding for finding in findings_of(incident) if _is_about(finding, resource)]
+    findings = [finding for finding in findings_of(incident) if resource in affected_resources(incident, finding)]
     if not findings:
         raise UserError(
             f"These files do not show why {resource} is where it is: they contain no CIB with the state of the cluster.\n"
             "Give a bundle with cib.xml or inputs of the scheduler (pe-input-*.bz2), or the output of `cibadmin --query`."
         )
     return page.findings(resource, mask(findings))
-
-
-def _is_about(finding: Finding, resource: str) -> bool:
-    return base_name(finding.resource or "") == resource or resource in str(finding.title).replace(",", " ").split()

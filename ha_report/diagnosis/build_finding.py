@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.diagnosis.advice import cleanup
 from ha_report.diagnosis.advice.resources import CLEAN_UP
 from ha_report.diagnosis.evidence.consequences import aftermath_of
+from ha_report.incident.claim import Claim
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_about, quotes
 from ha_report.incident.failure_wording import NO_RESULT, attempted
 from ha_report.incident.failures import Failure, failures, lines_of_agent, result_lines
@@ -41,6 +42,7 @@ class Conclusion(NamedTuple):
     references: tuple[str, ...] = ()
     severity: str = "error"
     symptom: str | None = None  # id of the symptom that has the texts
+    claim: Claim = Claim()
     outcome: tuple[str, ...] = ()  # sentences on the cluster's reaction, which stay if a symptom gives the cause
 
 
@@ -91,6 +93,7 @@ def finding_from(incident: Incident, failures: list[Failure], why: Conclusion, a
         verify=why.verify,
         references=why.references,
         symptom=why.symptom,
+        claim=why.claim,
     )
 
 

@@ -9,14 +9,14 @@ from ha_report.knowledge.model import OPEN_CAUSE
 if TYPE_CHECKING:
     from ha_report.incident.finding import Finding
 
-__all__ = ["OPEN_CAUSE", "rank_of", "with_shown_confidence"]
+__all__ = ["CONFIDENCES", "OPEN_CAUSE", "rank_of", "with_shown_confidence"]
 
-_CONFIDENCES = ("certain", "likely", "possible")
+CONFIDENCES = ("certain", "likely", "possible")
 
 
 def rank_of(confidence: str) -> int:
     """Return a sort key, the surest first; a proved failure ranks first even if its cause is open."""
-    return _CONFIDENCES.index("certain" if confidence == OPEN_CAUSE else confidence)
+    return CONFIDENCES.index("certain" if confidence == OPEN_CAUSE else confidence)
 
 
 def with_shown_confidence(finding: Finding) -> Finding:

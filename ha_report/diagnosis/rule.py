@@ -6,6 +6,8 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from ha_report.incident.claim import Depth, Topic
+
 if TYPE_CHECKING:
     from ha_report.incident.finding import Finding
     from ha_report.incident.incident import Incident
@@ -23,15 +25,16 @@ class Rule:
     find: Callable[..., Iterator[Finding]]
     looks_at: tuple[str, ...]  # the evidence that it needs, and how it differs from similar rules
     example: str  # real lines
-    advice: bool = False  # is about risks or missing data, so it comes after what happened
+    topic: Topic = Topic.FAULT  # of its claims
+    depth: Depth = Depth.CAUSE  # the most that they explain
     repeats: bool = False  # repeated findings on a node or resource are merged into one with a count
     general: bool = False  # only names the failed operation: of two equally good explanations, the other stays
-    background: bool = False  # its notices do not explain an outage, so they are never the only findings of one
     last_resort: bool = False  # is dropped if any other rule explains the same failure
     until_node_returns: bool = False  # is about a node that is down, so it is over when the node is back
     after_others: bool = False  # looks at what no other rule explains
-    quotes_unknown: bool = False  # what it finds "possible" is a message of unknown meaning
 
     def __call__(self, incident: Incident, findings: Sequence[Finding] = ()) -> Iterator[Finding]:
         """Yield the findings of the rule; `findings` are those of the other rules."""
-        return self.find(incident, findings) if self.after_others or self.last_resort else self.find(incident)
+        for finding in self.find(incident, findings) if self.after_others or self.last_resort else self.find(incident):
+            claim = finding.claim._replace(topic=self.topic, depth=max(finding.claim.depth, self.depth))
+            yield finding._replace(claim=claim)

@@ -20,6 +20,7 @@ from ha_report.diagnosis.evidence.pasted_symptoms import pasted_symptom
 from ha_report.diagnosis.evidence.path_users import named, path_users
 from ha_report.diagnosis.evidence.port_holder import port_holder
 from ha_report.diagnosis.symptom_match import FoundSymptom, sentence, symptom_in_messages
+from ha_report.incident.claim import Depth
 from ha_report.incident.configuration import OpenFile
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import results_of
@@ -158,6 +159,7 @@ def with_symptom(incident: Incident, failures: list[Failure], why: Conclusion) -
     lift = why.remedy if only_waited else (CLEAN_UP, *cleanups(incident, failures))
     return why._replace(
         symptom=found_symptom.symptom.id,
+        claim=why.claim._replace(depth=Depth.CAUSE),
         confidence=_confidence(why.confidence, proof) if only_waited else proof,
         title=title,
         cause=Phrase.joined(

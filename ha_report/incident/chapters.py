@@ -10,7 +10,7 @@ from ha_report.incident.event_lookups import IncidentKey
 from ha_report.incident.failures import failures
 from ha_report.incident.history.gaps import downtime
 from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.history.service_state import impaired_resources
+from ha_report.incident.history.service_state import impaired_resources, is_fence_device_down
 from ha_report.incident.model import Source
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, microseconds
@@ -105,5 +105,6 @@ def is_outdated(incident: Incident, finding: Finding) -> bool:
     if finding.time is None or not is_older_than_logs(incident, microseconds(finding.time)):
         return False
     if finding.resource is not None:
-        return base_name(finding.resource) not in impaired_resources(incident)
+        name = base_name(finding.resource)
+        return name not in impaired_resources(incident) and not is_fence_device_down(incident, name)
     return finding.node is None or is_node_up(incident, finding.node) is True

@@ -14,7 +14,6 @@ from ha_report.translation import Phrase
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-UNKNOWN_WAIT = Phrase("No line in these files shows what the agent waited for.")
 NO_RESULT = Phrase("No line in these files shows how the operation ended.")
 _ATTEMPTED = {
     "start": Phrase("could not start"),

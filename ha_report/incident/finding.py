@@ -3,6 +3,7 @@
 from datetime import datetime
 from typing import NamedTuple
 
+from ha_report.incident.claim import Claim
 from ha_report.incident.model import Evidence
 
 
@@ -22,3 +23,4 @@ class Finding(NamedTuple):
     verify: tuple[str, ...] = ()
     references: tuple[str, ...] = ()
     symptom: str | None = None  # id of the row of ha_report.knowledge that has the cause
+    claim: Claim = Claim()  # the same as data, for decisions

@@ -17,13 +17,10 @@ from ha_report.incident.fencing import fencings
 from ha_report.incident.members_left import changes_of_members, node_names
 from ha_report.incident.model import Event
 from ha_report.times import SECOND
-from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-# Why a node was lost, where no line tells which of these it was.
-UNKNOWN_FAULT = Phrase("it crashed, froze, or lost power or its network")
 _GONE = ("lost", "dead")
 _THERE = ("member", "active", "up")
 _TOGETHER = 60 * SECOND  # between the reports of several nodes and daemons on one departure

@@ -17,7 +17,7 @@ from typing import Any, TypeVar, cast
 
 from ha_report.knowledge.event_pattern import Pattern
 from ha_report.knowledge.index import INDEX
-from ha_report.knowledge.model import Affected, KnownIssue, Shell, Symptom, symptom_from
+from ha_report.knowledge.model import Affected, KnownIssue, Link, Shell, Symptom, symptom_from
 
 Function = TypeVar("Function", bound=Callable[..., Any])
 
@@ -106,6 +106,12 @@ def lone_reports() -> tuple[Symptom, ...]:
 def commands() -> Mapping[str, Shell]:
     """Return the commands that are the same for all clusters, by names such as "system.disks"."""
     return {name: Shell(command, effect) for name, command, effect in _index()["commands"]}
+
+
+@cache
+def links() -> tuple[Link, ...]:
+    """Return which findings cause which."""
+    return tuple(Link(tuple(row["causes"]), tuple(row["effects"]), row["test"]) for row in _index()["links"])
 
 
 def is_harmless(message: str) -> bool:

@@ -52,6 +52,7 @@ def index_text() -> str:
             for path in sorted(DATA.glob("commands/*.toml"))
             for name, row in built_in(f"commands/{path.name}").items()
         ),
+        "links": built_in("links.toml")["link"],
         "harmless": built_in("harmless.toml")["regexes"],
         "known_issues": built_in("known_issues.toml")["issue"],
     }

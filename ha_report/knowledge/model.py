@@ -216,6 +216,14 @@ def _step(written: str | Table) -> Step:
     return Shell(written["command"], written["effect"])
 
 
+class Link(NamedTuple):
+    """A row of links.toml: findings of these rules or symptoms cause findings of those rules."""
+
+    causes: tuple[str, ...]
+    effects: tuple[str, ...]
+    test: str  # the name of a function that must hold for the two findings
+
+
 class Affected(NamedTuple):
     """Releases of a branch that have a bug."""
 

@@ -9,6 +9,7 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import doubles
 from ha_report.incident.lost_nodes import departures
 from ha_report.placement.moves import moves
+from reports import json_report
 from reports.build_report import build_report
 from tests.incident.excerpts import (
     agent,
@@ -30,6 +31,7 @@ from tests.incident.excerpts import (
     status,
     stop,
 )
+from tests.rules.incidents import DATA, copied, incident_of
 
 WEB = '<primitive id="web" class="ocf" provider="heartbeat" type="apache"/>'
 GROUP = "primitive ip ocf:heartbeat:IPaddr2\nprimitive web ocf:heartbeat:apache\ngroup site ip web\n"
@@ -307,3 +309,10 @@ def test_an_error_of_an_agent_is_no_failure_without_a_result_or_with_a_good_one(
 def test_why_has_the_moves_of_which_the_dcs_log_is_missing(read):
     [move] = moves(read(start(0), stop(10), start(12, node="blue")), "web")
     assert (move.before, move.after, seconds(move.time_us)) == ("red", "blue", 10)
+
+
+def test_report_json_lists_a_left_over_node_but_does_not_count_it():
+    with copied(DATA / "node-left-over/positive") as folder, incident_of(folder) as incident:
+        data = json_report.without_events(build_report(incident, [], version="0"))
+    assert [node["roles"] for node in data["nodes"] if node["state"] == "offline"] == [["left over"]]
+    assert data["state"]["nodes"] == len(data["nodes"]) - 1

@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.node_answers import answers_of
-from ha_report.incident.configuration_lookups import primitives_in
+from ha_report.incident.configuration_lookups import parents_of, primitives_in
 from ha_report.incident.history.last_state import is_down_now, is_node_up
 from ha_report.incident.history.members import members_of
 from ha_report.incident.history.model import DOES_NOT_RUN, RUNS
@@ -77,6 +77,7 @@ def disagreements(incident):
     down = {name for name, trouble in troubles.items() if trouble == "down"}
     not_running = {name for name, trouble in troubles.items() if trouble in ("down", "unsure")}
     broken_groups = {row.parent for row in incident.resources if row.id in not_running}
+    broken_groups |= {parent.id for name in not_running for parent in parents_of(incident, name)}
     running = {name for name in history_of(incident).periods if is_down_now(incident, name) is False}
     first_line = " ".join(part.whole for part in report.answer)
     claims = {

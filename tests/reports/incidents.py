@@ -2,6 +2,8 @@
 
 from datetime import datetime, timezone
 
+from ha_report.diagnosis.engine import rules
+from ha_report.incident.claim import Claim
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import (
@@ -91,6 +93,12 @@ NO_ROUTE = Finding(
     ),
     references=("https://github.com/ClusterLabs/resource-agents/blob/main/heartbeat/findif.sh",),
 )
+
+
+def of_rule(finding, name, **changes):
+    """Return a finding as another rule would claim it."""
+    rule = next(rule for rule in rules() if rule.id == name)
+    return finding._replace(rule=name, claim=Claim(rule.topic, rule.depth), **changes)
 
 
 def incident(events=(), **changes):

@@ -5,14 +5,14 @@ from datetime import timedelta
 from ha_report.incident.model import NodeState, ResourceState, Snapshot
 from reports.build_report import build_report
 from reports.html.page import MOST_FINDINGS, findings_with_card, render
-from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, incident, log, nic_none
+from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, incident, log, nic_none, of_rule
 
 WEB = NO_ROUTE._replace(title="web died", resource="web", time=NO_ROUTE.time + timedelta(minutes=20))
-LOST = NO_ROUTE._replace(
-    title="node02 was lost", rule="node-lost", resource=None, time=NO_ROUTE.time + timedelta(minutes=40)
+LOST = of_rule(
+    NO_ROUTE, "node-lost", title="node02 was lost", resource=None, time=NO_ROUTE.time + timedelta(minutes=40)
 )
 OLD = NO_ROUTE.time - timedelta(days=3)
-STILL_LISTED = NO_ROUTE._replace(rule="failure-still-listed", severity="notice", title="still listed", time=OLD)
+STILL_LISTED = of_rule(NO_ROUTE, "failure-still-listed", severity="notice", title="still listed", time=OLD)
 
 
 def report(*findings):
@@ -86,7 +86,7 @@ def test_there_are_six_tabs_at_most():
 
 
 def test_the_tab_of_a_split_brain_names_no_node():
-    assert [chapter.name for chapter in report(WEB, LOST._replace(rule="split-brain")).chapters] == [
+    assert [chapter.name for chapter in report(WEB, of_rule(LOST, "split-brain")).chapters] == [
         "web",
         "split brain",
     ]

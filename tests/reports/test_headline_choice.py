@@ -12,13 +12,13 @@ from ha_report.translation import Phrase
 from reports.answer import Clock, answer_of
 from reports.build_report import build_report
 from reports.no_failure import counted_failures, coverage
-from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, agent, event, incident, nic_none, result
+from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, agent, event, incident, nic_none, of_rule, result
 
 CALM = ServiceState(None, has_status=True, members=Members(2, 2), resources=1, resources_running=1,
                     outages=(), disabled=(), recoveries=())  # fmt: skip
 NODES, RESOURCES, NO_FAILURE = "2 of 2 nodes online", "1 of 1 resources running", "nothing failed in this period"
 WEB = ResourceState("web", None, "Started", "node01")
-WARNING = NO_ROUTE._replace(rule="clock-skew", severity="warning", resource=None, node=None, time=None)
+WARNING = of_rule(NO_ROUTE, "clock-skew", severity="warning", resource=None, node=None, time=None)
 
 
 def answer(**changes):
@@ -78,27 +78,9 @@ def test_a_status_without_nodes_does_not_show_a_healthy_cluster():
 
 def test_a_healthy_cluster_reminds_only_of_what_a_standby_holds_back():
     about_node = WARNING._replace(severity="notice", node="node02")
-    elsewhere = about_node._replace(rule="start-refused", node="node01")
-    standby = about_node._replace(rule="start-refused")
+    elsewhere = of_rule(about_node, "start-refused", node="node01")
+    standby = of_rule(about_node, "start-refused")
     assert verdict(shown(node01="online", node02="standby"), about_node, elsewhere, standby).reminder == standby
-
-
-def test_a_warning_on_a_stopped_resource_leads_before_other_warnings_and_advice():
-    on_db = WARNING._replace(resource="db")
-    others = (WARNING, on_db._replace(rule="risky-configuration"), on_db._replace(severity="notice"))
-    made = shown([WEB, ResourceState("db", role="Stopped")], node01="online")
-    assert verdict(made, *others, on_db).finding == on_db
-
-
-def test_a_warning_that_the_cluster_would_not_start_something_leads_before_other_warnings():
-    refused = WARNING._replace(rule="start-refused")
-    assert verdict(shown(node01="online"), WARNING, refused).finding == refused
-
-
-def test_the_reason_why_a_node_is_down_leads_before_advice_on_it():
-    shutdown = WARNING._replace(rule="node-shutdown", severity="notice", node="node02")
-    advice = shutdown._replace(rule="known-issue")
-    assert verdict(shown(node01="online", node02="OFFLINE"), advice, shutdown).finding == shutdown
 
 
 @pytest.mark.parametrize(
@@ -116,7 +98,7 @@ def test_a_failed_start_on_another_node_says_first_where_the_resource_runs(attem
 
 
 def test_a_failure_that_no_rule_explains_has_no_confidence():
-    assert verdict(nic_none(), NO_ROUTE._replace(rule="unexplained")).confidence is None
+    assert verdict(nic_none(), of_rule(NO_ROUTE, "unexplained")).confidence is None
 
 
 def test_the_errors_of_the_agent_come_first_among_the_lines_about_a_failure():

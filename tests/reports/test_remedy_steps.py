@@ -6,7 +6,7 @@ from ha_report.diagnosis.advice.command_type import Command
 from reports.build_report import build_report
 from reports.html.page import render
 from reports.remedy_steps import all_steps, remedy_steps
-from tests.reports.incidents import NO_ROUTE, VERSION, nic_none
+from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, of_rule
 
 NODES = ("node01", "node02")
 
@@ -52,7 +52,7 @@ def test_a_command_names_its_machine_and_its_effect(sentence, command, expected)
     ],
 )
 def test_commands_run_where_it_failed_unless_their_sentence_says_where(rule, sentence, command, machine):
-    finding = NO_ROUTE._replace(rule=rule, remedy=(sentence, Command(command)))
+    finding = of_rule(NO_ROUTE, rule, remedy=(sentence, Command(command)))
     [step], _ = all_steps(finding, NODES)
     assert step.commands[0].machine == machine
 

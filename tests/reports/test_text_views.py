@@ -15,7 +15,7 @@ from reports.markdown_finding import new_sentences
 from reports.markdown_text import fenced, shortened
 from reports.remedy_steps import all_steps, remedy_steps
 from reports.terminal_wrapping import wrapped
-from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, event, incident, log, nic_none
+from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, event, incident, log, nic_none, of_rule
 
 
 def report_of(made, *findings):
@@ -38,8 +38,8 @@ def test_the_terminal_has_no_headings_above_nothing():
 
 
 def test_the_terminal_lists_advice_apart_from_what_happened():
-    lost = NO_ROUTE._replace(rule="node-lost", title="node02 was lost", cause="It hung.")
-    advice = NO_ROUTE._replace(rule="known-issue", severity="notice", title="A known bug")
+    lost = of_rule(NO_ROUTE, "node-lost", title="node02 was lost", cause="It hung.")
+    advice = of_rule(NO_ROUTE, "known-issue", severity="notice", title="A known bug")
     assert section("Also found", nic_none(), NO_ROUTE, lost, advice) == ["  node02 was lost (certain)", "    It hung."]
     assert section("Advice on the configuration, and known bugs", nic_none(), NO_ROUTE, lost, advice) == [
         "  A known bug"

@@ -2,11 +2,10 @@ import dataclasses
 
 import pytest
 
+from ha_report.incident.claim import Claim, Depth, Topic
 from ha_report.incident.configuration import Configuration, ConfiguredResource
-from ha_report.incident.failure_wording import UNKNOWN_WAIT
 from ha_report.incident.incident import FileFacts
 from ha_report.incident.model import FailCount, NodeState, ResourceState, Snapshot, Source
-from ha_report.translation import Phrase
 from reports.build_report import build_report
 from tests.reports.incidents import (
     FAILED_START,
@@ -30,11 +29,12 @@ def failing(*changes):
     return incident(failed_operations=[FAILED_START._replace(**change) for change in changes])
 
 
-def test_the_verdict_is_the_first_finding_of_severity_error():
-    warning = NO_ROUTE._replace(severity="warning", title="A warning")
+def test_the_verdict_is_the_first_finding():
+    warning = NO_ROUTE._replace(severity="warning", title="A node is lost")
     later = NO_ROUTE._replace(title="A consequence")
-    headline = verdict(nic_none(), warning, NO_ROUTE, later)
+    headline = verdict(nic_none(), NO_ROUTE, later, warning)
     assert (headline.sentence, headline.confidence, headline.finding) == (NO_ROUTE.title, "certain", NO_ROUTE)
+    assert verdict(nic_none(), warning, NO_ROUTE).finding == warning
 
 
 def test_without_a_finding_the_failed_operation_is_the_verdict_and_the_cause_is_said_to_be_unknown():
@@ -45,9 +45,8 @@ def test_without_a_finding_the_failed_operation_is_the_verdict_and_the_cause_is_
     assert "No rule" in headline.cause
 
 
-def test_a_timeout_of_which_no_line_shows_the_reason_has_no_known_cause():
-    cause = Phrase.joined([UNKNOWN_WAIT, "r_ip runs nowhere."])
-    assert verdict(nic_none(), NO_ROUTE._replace(cause=cause)).confidence is None
+def test_a_finding_that_claims_no_cause_is_shown_without_a_confidence():
+    assert verdict(nic_none(), NO_ROUTE._replace(claim=Claim(depth=Depth.FAILURE))).confidence is None
 
 
 def test_a_warning_does_not_hide_a_failed_operation():
@@ -201,9 +200,11 @@ def test_what_is_disabled_and_failed_all_the_same_is_amiss():
 
 def test_why_something_does_not_run_is_the_verdict_and_advice_on_it_is_not():
     barred = NO_ROUTE._replace(rule="start-refused", severity="warning", title="r_ip is barred")
-    advice = barred._replace(rule="risky-configuration", title="r_ip has no monitor")
+    advice = barred._replace(
+        rule="risky-configuration", title="r_ip has no monitor", claim=Claim(Topic.RISK, Depth.ADVICE)
+    )
     stopped = with_target_roles(IP, stopped=["r_ip"])
-    assert verdict(stopped, advice, barred).sentence == "r_ip is barred"
+    assert verdict(stopped, barred, advice).sentence == "r_ip is barred"
     assert verdict(stopped, advice).sentence == "No failed operation found in 1 file"
 
 
@@ -218,8 +219,10 @@ def test_why_a_node_is_down_is_the_verdict():
 
 def test_what_happened_says_more_than_that_no_operation_failed():
     flapping = NO_ROUTE._replace(rule="network-link-lost", severity="notice", title="A link went down 6 times")
-    gap = NO_ROUTE._replace(rule="log-gap", severity="warning", title="Lines are missing")
-    assert verdict(quiet(), gap, flapping).sentence == "A link went down 6 times"
+    gap = NO_ROUTE._replace(
+        rule="log-gap", severity="warning", title="Lines are missing", claim=Claim(Topic.MISSING_DATA, Depth.ADVICE)
+    )
+    assert verdict(quiet(), flapping, gap).sentence == "A link went down 6 times"
     assert verdict(quiet(), gap).sentence == "No failed operation found in 1 file"
 
 
@@ -230,7 +233,10 @@ def test_files_without_a_message_are_said_to_have_none():
 
 
 STILL_LISTED = NO_ROUTE._replace(
-    rule="failure-still-listed", severity="notice", title="r_ip runs well, and its failure is still listed"
+    rule="failure-still-listed",
+    severity="notice",
+    title="r_ip runs well, and its failure is still listed",
+    claim=Claim(Topic.OLD_RECORD),
 )
 
 

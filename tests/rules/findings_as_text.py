@@ -3,8 +3,6 @@
 import textwrap
 from itertools import groupby
 
-from reports.report_data import ADVICE
-
 WIDTH = 140
 
 
@@ -16,7 +14,7 @@ def lines_of(findings):
     """Yield all that the findings say; of advice that follows the first finding only the title, as most cases have the same."""
     for number, finding in enumerate(findings):
         yield f"{finding.rule} ({finding.severity}, {finding.confidence}): {finding.title}"
-        if number == 0 or finding.rule not in ADVICE:
+        if number == 0 or not finding.claim.is_about_future:
             yield from wrapped(finding.cause, "")
             yield from (line for step in finding.remedy for line in wrapped(step, "- "))
             yield from (line for step in finding.verify for line in wrapped(step, "= "))

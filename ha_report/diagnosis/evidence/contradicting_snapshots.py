@@ -14,6 +14,7 @@ from ha_report.diagnosis.advice import COROSYNC_FILES, LINKS, copy_corosync_file
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.inactive_cluster import needs_quorum
 from ha_report.diagnosis.evidence.start_refused import named
+from ha_report.incident.claim import Claim
 from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.event_lookups import IncidentKey, events_of, quotes
 from ha_report.incident.finding import Finding
@@ -131,8 +132,10 @@ def lacks_quorum_by_split(incident: Incident) -> bool:
 def separate_clusters(incident: Incident, separated: SeparatedNodes, rule: str) -> Finding:
     """Return the finding that the nodes run as separate clusters, with the reason if it is known."""
     nodes = listed(separated.nodes)
+    down = _without_quorum(incident)
     return Finding(
         rule=rule,
+        claim=Claim(resources=tuple(down), nodes=tuple(separated.nodes), includes_quorum=bool(down)),
         severity="error",
         confidence="likely"
         if not separated.mutual
@@ -212,10 +215,14 @@ def _on_both_sides(incident: Incident, separated: SeparatedNodes) -> Iterator[st
         yield Phrase("This is a split brain: both nodes run {resources}.", resources=named(names))
 
 
-def _not_started(incident: Incident) -> Iterator[str]:
-    """Yield which resources are down for want of quorum."""
+def _without_quorum(incident: Incident) -> list[str]:
+    """Return the resources that are down for want of quorum."""
     down = [name for name in stopped_everywhere(incident) if serves(incident, name) and is_down_now(incident, name)]
-    if down and lacks_quorum_by_split(incident):
+    return down if lacks_quorum_by_split(incident) else []
+
+
+def _not_started(incident: Incident) -> Iterator[str]:
+    if down := _without_quorum(incident):
         yield Phrase.counted(
             "So there is no quorum, and {resources} is not started.",
             "So there is no quorum, and {resources} are not started.",

@@ -12,6 +12,7 @@ from ha_report.diagnosis.advice import QUORUM, node_command, set_property, start
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.start_refused import RULE, line_of, named, not_started, stop_of_all
 from ha_report.diagnosis.evidence.waiting_for_members import nodes_that_wait, start_others, waits_for_members
+from ha_report.incident.claim import Claim
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import known_nodes, properties_of, property_source, serves
 from ha_report.incident.event_lookups import events_of, quotes
@@ -56,6 +57,7 @@ def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:
         cause=Phrase("It was shut down cleanly on each of them. Nothing failed.")
         + (Phrase(" Down since then: {resources}.", resources=named(down)) if down else ""),
         resource=down[0] if down else None,
+        claim=Claim(resources=tuple(down)),
         time=utc(max(times, default=None)),
         evidence=quotes(incident, (end.source for end in ends.values())),
         remedy=(Phrase("Start the cluster on each node:"), start_cluster(incident)),
@@ -178,12 +180,28 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
         cause = Phrase.joined([cause, again])
     if stopped or failed:
         yield not_started(
-            incident, [*stopped, *failed], why, cause, lines, remedy, confidence="certain" if lines else "likely"
+            incident,
+            [*stopped, *failed],
+            why,
+            cause,
+            lines,
+            remedy,
+            confidence="certain" if lines else "likely",
+            lacks_quorum=True,
         )
     else:
         severity = "error" if any(facts.quorate is False for facts in _votes(incident)) else "warning"
-        yield Finding(RULE, severity, "certain" if lines else "likely", Phrase("No resource is started: {why}", why=why), cause,
-                      evidence=lines, remedy=remedy, verify=(Phrase("It must say: Quorate: Yes"), QUORUM))  # fmt: skip
+        yield Finding(
+            rule=RULE,
+            severity=severity,
+            confidence="certain" if lines else "likely",
+            title=Phrase("No resource is started: {why}", why=why),
+            cause=cause,
+            evidence=lines,
+            remedy=remedy,
+            verify=(Phrase("It must say: Quorate: Yes"), QUORUM),
+            claim=Claim(includes_quorum=True),
+        )
 
 
 def _lacks_quorum(incident: Incident) -> bool:

@@ -7,6 +7,7 @@ from collections import defaultdict
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking
+from ha_report.incident.claim import Claim
 from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.lost_nodes import Departure, departures
@@ -93,6 +94,7 @@ def cut_off(incident: Incident, lonely: Lonely) -> Finding:
             node=lonely.node,
         ),
         node=name_of(lonely.node),
+        claim=Claim(includes_quorum=True),
         time=utc(first.time_us),
         evidence=quotes(
             incident,

@@ -18,6 +18,7 @@ from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.daemon_problems import daemon_problems
 from ha_report.diagnosis.evidence.missing_fence_device import unclean_nodes, warning_of_pcs
 from ha_report.diagnosis.evidence.start_refused import line_of
+from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.fence_devices import failed_devices, waiting_resources
 from ha_report.incident.fencing import fencings
@@ -108,6 +109,7 @@ def _not_formed(incident: Incident) -> Finding:
             " corosync and of the controller show why."
         ),
         evidence=_line_with(incident, incident.snapshots[-1], nodes[0]),
+        claim=Claim(nodes=tuple(nodes)),
         remedy=(Phrase("Check whether corosync runs on each node, and has quorum:"), QUORUM, LINKS),
         verify=(watch(incident),),
     )
@@ -143,6 +145,7 @@ def _offline(incident: Incident, node: NodeState) -> Finding:
         else "possible",
         title=title,
         cause=cause,
+        claim=Claim(depth=Depth.CAUSE if stopped else Depth.FAILURE if silent else Depth.STATE),
         node=node.name,
         time=utc(snapshot.time_us) if shown and snapshot else utc(stopped.time_us) if stopped else None,
         evidence=quotes(incident, [stopped, *silent[:1], *lost[:1]]) or _line_with(incident, snapshot, node.name),
@@ -228,13 +231,8 @@ def _words(node: NodeState, stopped: Event | None, lost: list[Event], silent: li
         )
     return (
         Phrase("{name} was lost", name=node.name) if lost else Phrase("{name} is offline", name=node.name),
-        no_reason(node.name),
+        Phrase("These files do not show why. Look for the reason in the logs of {name} itself.", name=node.name),
     )
-
-
-def no_reason(name: str) -> Phrase:
-    """Return the cause for a node of which nothing shows why it is down."""
-    return Phrase("These files do not show why. Look for the reason in the logs of {name} itself.", name=name)
 
 
 def _line_with(incident: Incident, snapshot: Snapshot | None, name: str) -> tuple[Evidence, ...]:

@@ -13,6 +13,7 @@ from ha_report.diagnosis.evidence.pasted_lines import (
 )
 from ha_report.diagnosis.symptom_match import FoundSymptom, sentence, symptom_in_messages
 from ha_report.diagnosis.symptom_search import cause_of
+from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.finding import Finding
 from ha_report.incident.message_clarity import Clarity
 from ha_report.incident.reported_failures import events_with_results
@@ -100,6 +101,7 @@ def unknown_error(lines: list[PastedLine]) -> Finding:
         rule="unexplained-errors",
         severity="warning",
         confidence="possible",
+        claim=Claim(depth=Depth.QUOTATION),
         title=Phrase("{writer} reports: {words}", writer=_writer(first, _THE_LOG), words=bare_message(first.message)),
         cause=Phrase.joined(
             [

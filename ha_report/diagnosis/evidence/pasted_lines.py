@@ -11,6 +11,7 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.evidence.ended_units import is_about_other_unit
+from ha_report.incident.claim import Topic
 from ha_report.incident.event_lookups import IncidentKey
 from ha_report.incident.message_clarity import clarity
 from ha_report.incident.model import CLUSTER_STOPPED, Evidence, Source
@@ -104,8 +105,8 @@ def pasted_warnings(incident: Incident) -> list[PastedLine]:
 
 def is_unanswered(incident: Incident, findings: Iterable[Finding]) -> bool:
     """Say whether the findings are only notices; advice on the configuration is no answer to a few pasted lines, either."""
-    ignored = "risky-configuration" if is_excerpt(incident) and not incident.snapshots else None
-    return all(finding.severity == "notice" or finding.rule == ignored for finding in findings)
+    ignored = Topic.RISK if is_excerpt(incident) and not incident.snapshots else None
+    return all(finding.severity == "notice" or finding.claim.topic == ignored for finding in findings)
 
 
 def _lines_of(incident: Incident, entry: InputFile) -> Iterator[PastedLine]:

@@ -12,6 +12,7 @@ from ha_report.diagnosis.advice import cleanup, node_command, set_property, watc
 from ha_report.diagnosis.evidence.spare_nodes import active_nodes
 from ha_report.diagnosis.evidence.start_refused import RULE, TRUE, in_maintenance, line_of, named
 from ha_report.diagnosis.evidence.unwatched_services import DeadService, dead_services
+from ha_report.incident.claim import Claim
 from ha_report.incident.configuration import Configuration
 from ha_report.incident.configuration_lookups import properties_of, property_source
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
@@ -115,6 +116,7 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     yield Finding(
         rule=RULE,
         severity="error" if down else "notice",
+        claim=Claim(resources=tuple(down)),
         confidence="certain",
         title=Phrase.counted(
             "{resources} is down and is not started: the whole cluster is in maintenance",

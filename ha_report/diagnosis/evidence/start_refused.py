@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import watch
+from ha_report.incident.claim import Claim
 from ha_report.incident.configuration_lookups import properties_of, property_source
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
@@ -50,6 +51,7 @@ def not_started(
     *,
     node: str | None = None,
     confidence: str = "certain",
+    lacks_quorum: bool = False,
 ) -> Finding:
     """Return the finding "vip and app are not started: ..."."""
     return Finding(
@@ -65,6 +67,7 @@ def not_started(
         ),
         cause=cause,
         resource=names[0],
+        claim=Claim(resources=tuple(names), includes_quorum=lacks_quorum),
         node=node,
         time=utc(down_since(incident, names)),
         evidence=evidence,

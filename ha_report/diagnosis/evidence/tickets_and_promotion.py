@@ -6,7 +6,7 @@ Sources: Pacemaker Explained, on ticket constraints and promotion scores; crm_ti
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, watch_attributes
@@ -16,6 +16,7 @@ from ha_report.diagnosis.evidence.inactive_cluster import needs_quorum
 from ha_report.diagnosis.evidence.no_eligible_node import no_healthy_node, no_node_opted_in
 from ha_report.diagnosis.evidence.scheduler_reasons import promotion_obstacles
 from ha_report.diagnosis.evidence.start_refused import RULE, TRUE
+from ha_report.incident.claim import Claim
 from ha_report.incident.configuration import ConfiguredResource, Constraint
 from ha_report.incident.configuration_lookups import (
     configurations,
@@ -49,15 +50,26 @@ def waiting(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     yield from no_node_opted_in(incident, stopped)
 
 
-def _waits(title: str, cause: str, confidence: str, resource: str | None, evidence: Iterable[Source | Event | None],
-           remedy: tuple[str, ...], verify: tuple[str, ...], incident: Incident, severity: str = "error") -> Finding:  # fmt: skip
+def _waits(
+    title: str,
+    cause: str,
+    confidence: str,
+    resources: Sequence[str],
+    evidence: Iterable[Source | Event | None],
+    remedy: tuple[str, ...],
+    verify: tuple[str, ...],
+    incident: Incident,
+    severity: str = "error",
+) -> Finding:
+    """Return the finding on `resources`, of which the others wait for the first."""
     return Finding(
         rule=RULE,
         severity=severity,
         confidence=confidence,
         title=title,
         cause=cause,
-        resource=resource,
+        resource=resources[0],
+        claim=Claim(resources=tuple(resources)),
         evidence=quotes(incident, evidence),
         remedy=remedy,
         verify=verify,
@@ -77,7 +89,7 @@ def _forbidden_promotions(incident: Incident, stopped: list[str]) -> Iterator[Fi
             + _waiting_for_one(following),
             found.cause,
             "likely",
-            name,
+            [name, *following],
             found.sources(found.roots),
             found.remedy(incident),
             (Phrase("One instance must be promoted:"), watch_attributes(incident)),
@@ -144,7 +156,7 @@ def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
             + _forbidden(bars)
             + _may_have_newer_data(offline),
             "likely",
-            name,
+            [name, *following],
             [
                 *(constraint.source for constraint in bars),
                 clone.source if clone else None,
@@ -289,7 +301,7 @@ def _without_ticket(incident: Incident, stopped: list[str]) -> Iterator[Finding]
                 " that it was granted to this one."
             ),
             "likely",
-            names[0],
+            names,
             [constraint.source],
             (*grant_ticket(incident, ticket),),
             (Phrase("The ticket must be granted:"), SHOW_TICKETS),

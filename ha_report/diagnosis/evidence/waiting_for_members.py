@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import LINKS, QUORUM, start_cluster
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.start_refused import RULE
+from ha_report.incident.claim import Claim
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
@@ -80,6 +81,7 @@ def nodes_that_wait(incident: Incident) -> Iterator[Finding]:
                 expected=event.reason or "?",
             ),
             node=node,
+            claim=Claim(includes_quorum=True),
             time=utc(event.time_us),
             evidence=quotes(incident, [event]),
             remedy=start_others(incident, ()),

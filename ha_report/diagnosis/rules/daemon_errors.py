@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import lines_of
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.clearest_line import Clue, clearest_before
+from ha_report.diagnosis.evidence.clearest_line import Clue, clearest_before, named_resources
 from ha_report.diagnosis.evidence.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.evidence.network_cards import card_fault
 from ha_report.diagnosis.evidence.original_words import original_words, with_clue
@@ -18,6 +18,7 @@ from ha_report.diagnosis.evidence.sbd_timeouts import watchdog_verdict
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.started_outside import started_outside
 from ha_report.diagnosis.symptom_match import sentence
+from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.failures import failures
 from ha_report.incident.finding import Finding
@@ -94,6 +95,7 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
         ),
         node=problem.node,
         resource=problem.names.get("resource"),
+        claim=Claim(resources=tuple(named_resources(incident) & set(problem.names.values()))),
         time=utc(problem.first_us),
         evidence=(
             *quotes(incident, (problem.events[0], clue.source if clue else None, *_proof(problem))),
@@ -149,6 +151,7 @@ RULES = (
     Rule(
         id="daemon-error",
         find=daemon_error,
+        topic=Topic.MESSAGE,
         looks_at=(
             "messages of corosync, Pacemaker's daemons, sbd, the quorum device, booth and Heartbeat that name the reason",
             "whether the cluster started again on that node afterwards",

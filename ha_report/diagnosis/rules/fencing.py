@@ -31,6 +31,7 @@ from ha_report.diagnosis.evidence.fencing_by_others import (
 from ha_report.diagnosis.evidence.fencing_of_strangers import is_stranger, no_such_node
 from ha_report.diagnosis.evidence.start_refused import named
 from ha_report.diagnosis.rule import Rule
+from ha_report.incident.claim import Topic
 from ha_report.incident.configuration_lookups import fencing_option
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
 from ha_report.incident.failures import Failure, failures, result_lines
@@ -378,6 +379,7 @@ def _remedy(incident: Incident, attempt: _Attempt) -> Iterator[str]:
 RULES = (
     Rule(
         id="fencing-failed",
+        topic=Topic.FENCING,
         until_node_returns=True,
         find=fencing_failed,
         looks_at=(

@@ -26,6 +26,7 @@ from ha_report.diagnosis.evidence.start_refused import line_of, named
 from ha_report.diagnosis.evidence.stopped_by_hand import stopped_by_hand
 from ha_report.diagnosis.evidence.unusable_fence_devices import UnusableDevice, unusable_devices
 from ha_report.diagnosis.rule import Rule
+from ha_report.incident.claim import Claim
 from ha_report.incident.configuration_lookups import configurations, property_source
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.failures import failures
@@ -105,6 +106,7 @@ def _cannot_fence(
         severity="error",
         confidence="likely" if not (refused or proof) else "certain" if none_at_all else OPEN_CAUSE,
         title=_title(node, blocked, none_at_all=none_at_all),
+        claim=Claim(resources=tuple(blocked)),
         cause=Phrase.joined(_cause(node, refused, blocked, silent, unusable, none_at_all=none_at_all, is_test=is_test)),
         node=node,
         time=utc(refused.begin_us if refused else departure.time_us if departure else None),
@@ -227,6 +229,7 @@ def _nothing_starts(incident: Incident, stopped: list[str], proof: tuple[Evidenc
             " defined."
         ),
         resource=stopped[0],
+        claim=Claim(resources=tuple(stopped)),
         evidence=joined(proof, quotes(incident, [source])),
         remedy=(*add_fence_devices(incident),),
         verify=(CHECK_CONFIGURATION,),

@@ -15,6 +15,7 @@ from ha_report.diagnosis.advice import cluster_daemons, node_command, reset_hung
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_search import symptom_of_failure
+from ha_report.incident.claim import Claim
 from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.failures import Failure, failures, result_lines
 from ha_report.incident.fencing import fencings
@@ -95,6 +96,7 @@ def _hung(incident: Incident, node: str, group: list[Failure], signs: list[Event
     shown = {event.kind: event for event in reversed(signs)}
     return Finding(
         rule="node-hung",
+        claim=Claim(resources=tuple(names)),
         severity="error",
         confidence="certain",
         title=Phrase(

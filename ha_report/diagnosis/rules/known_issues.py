@@ -15,6 +15,7 @@ from ha_report.diagnosis.affected_versions import (
 )
 from ha_report.diagnosis.known_issue_symptoms import SYMPTOMS, UNSPECIFIC
 from ha_report.diagnosis.rule import Rule
+from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration import VersionFacts
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
@@ -180,12 +181,12 @@ RULES = (
     Rule(
         id="known-issue",
         find=known_issue,
+        topic=Topic.KNOWN_BUG,
+        depth=Depth.ADVICE,
         looks_at=(
             "versions of packages and programs on each node",
             "the symptoms of the known bugs of these versions",
         ),
         example="resource-agents 4.16.0, and: ERROR: More than 1 routes match 192.168.200.50. Unable to decide which route to use.",
-        advice=True,
-        background=True,
     ),
 )

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import cluster_daemons, remove_node_entry, watch
 from ha_report.diagnosis.rule import Rule
+from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration_lookups import node_list
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.fence_devices import fencing_is_off
@@ -116,11 +117,12 @@ RULES = (
     Rule(
         id="node-left-over",
         find=node_left_over,
+        topic=Topic.RISK,
+        depth=Depth.ADVICE,
         looks_at=(
             "a node that a status lists as offline",
             "the names, addresses and ids in the node list of corosync.conf",
         ),
         example="OFFLINE: [ node1 ]",
-        advice=True,
     ),
 )

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.rule import Rule
+from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.failures import failures
 from ha_report.incident.finding import Finding
@@ -144,6 +145,8 @@ RULES = (
     Rule(
         id="log-gap",
         find=log_gap,
+        topic=Topic.MISSING_DATA,
+        depth=Depth.ADVICE,
         looks_at=(
             "nodes of the cluster without a log",
             "failures at a time that the logs of their node do not cover",
@@ -151,13 +154,13 @@ RULES = (
             "files that the manifest of a bundle lists, and the bundle lacks",
         ),
         example="Online: [ node01 node02 ], and no log of node02",
-        advice=True,
     ),
     Rule(
         id="rate-limited",
         find=rate_limited,
+        topic=Topic.MISSING_DATA,
+        depth=Depth.ADVICE,
         looks_at=("messages of rsyslog and journald about dropped lines",),
         example="rsyslogd: imuxsock lost 361 messages from pid 2204 due to rate-limiting",
-        advice=True,
     ),
 )

@@ -29,6 +29,7 @@ from ha_report.diagnosis.evidence.start_refused import line_of
 from ha_report.diagnosis.evidence.watched_interfaces import watched_interfaces
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.split_brain import is_split, links_lost, paused, stood_still
+from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.configuration_lookups import property_source, serves
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
 from ha_report.incident.fencing import Fencing, fencings
@@ -109,6 +110,7 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
         + (Phrase(": {fault}", fault=card.fault) if card else ""),
         cause=Phrase.joined(_cut_off_cause(incident, partition, nodes, fenced)),
         node=nodes[0] if sides else None,
+        claim=Claim(nodes=tuple(nodes), includes_quorum=bool(quorum)),
         time=utc(partition.begin_us),
         evidence=joined(
             card.lines if card else (), quotes(incident, _cut_off_sources(incident, partition, nodes, fenced))
@@ -230,6 +232,7 @@ def _shown_without_ping(incident: Incident, name: str, nodes: list[str], others:
         else Phrase("No node reaches it, so the target itself is most likely down."),
         node=nodes[0],
         evidence=line_of(incident, name, ": 0"),
+        claim=Claim(resources=tuple(stopped), nodes=tuple(nodes)),
         remedy=(
             Phrase("Check the network of {nodes}, and the hosts that are pinged.", nodes=listed(nodes)),
             networking.INTERFACES,
@@ -265,6 +268,7 @@ def _lost_ping(incident: Incident, lost_ping: Event) -> Finding:
         rule="network-link-lost",
         severity="error" if moved or stopped else "warning",
         confidence="certain" if links else "likely",
+        claim=Claim(resources=(*moved, *stopped)),
         title=Phrase(
             "{node} lost its connection to the ping target at {time}: {reason} fell to 0",
             node=lost_ping.node,
@@ -342,6 +346,7 @@ RULES = (
     Rule(
         id="network-link-lost",
         find=network_link_lost,
+        topic=Topic.NETWORK,
         looks_at=(
             "a node that was cut off: it and the others reported each other lost, and it lost quorum or was fenced",
             "links of corosync or Heartbeat that went down",

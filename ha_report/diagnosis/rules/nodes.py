@@ -1,4 +1,4 @@
-"""Nodes that left the cluster: lost without a shutdown, fenced, or shut down.
+"""Nodes that left the cluster without a shutdown: lost or fenced.
 
 Sources: `crm_update_peer_state()` and `peer_update_callback()` of the controller, exec/totemsrp.c of corosync,
 heartbeat.c of Heartbeat.
@@ -12,14 +12,11 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import (
     boot_history,
-    is_1_0,
     journal,
     lines_of,
     look_for_node,
-    start_cluster,
     watch,
 )
-from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.contradicting_snapshots import separated_nodes
@@ -33,22 +30,19 @@ from ha_report.diagnosis.evidence.stalls import blind_cause, blind_observer, bli
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_match import FoundSymptom, sentence, symptom_in_messages
 from ha_report.diagnosis.symptom_search import cause_of, names_of
+from ha_report.incident.claim import Claim, Depth, Topic
 from ha_report.incident.daemon_deaths import causing_death
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, quotes, written_by
 from ha_report.incident.failures import failures, result_lines
 from ha_report.incident.fence_devices import fencing_is_off
 from ha_report.incident.fencing import Fencing, fencings
 from ha_report.incident.finding import Finding
-from ha_report.incident.history.gaps import downtime
 from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.history.model import Membership
-from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.stays import placement
-from ha_report.incident.lost_nodes import UNKNOWN_FAULT, Departure, departures
+from ha_report.incident.lost_nodes import Departure, departures
 from ha_report.incident.members_left import name_of
 from ha_report.incident.model import Event, Source
 from ha_report.incident.partitions import seen_only_by_cut_off
-from ha_report.incident.phrases import clock, listed
+from ha_report.incident.phrases import clock
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
@@ -168,6 +162,10 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
         verify=(Phrase("The node must be online again, and fencing must work before the next time:"), watch(incident)),
         references=('corosync: "Failed to receive the leave message" means that the node did not say that it leaves',),
         symptom=found_symptom.symptom.id if found_symptom else None,
+        claim=Claim(
+            depth=Depth.CAUSE if fault or blind or corosync or departure.kind == "left" else Depth.FAILURE,
+            includes_quorum=_lost_quorum(incident, departure) is not None,
+        ),
     )
 
 
@@ -191,7 +189,7 @@ def _lost_title(incident: Incident, departure: Departure, fault: str | None) -> 
         return Phrase("{node} was lost at {time}", **words)
     return Phrase(
         "{node} was lost at {time} without a shutdown: {fault}",
-        fault=fault or UNKNOWN_FAULT,
+        fault=fault or Phrase("it crashed, froze, or lost power or its network"),
         **words,
     )
 
@@ -306,70 +304,10 @@ def _lost_cause(incident: Incident, departure: Departure, fence: Fencing | None,
         yield Phrase("It was back at {time}.", time=clock(departure.back_us))
 
 
-def node_shutdown(incident: Incident) -> Iterator[Finding]:
-    """Say that the cluster was shut down cleanly on a node; its resources moved to other nodes before."""
-    for departure in departures(incident):
-        if departure.kind == "shutdown":
-            yield _shut(incident, departure)
-
-
-def _time_of_shutdown(incident: Incident, departure: Departure) -> int | None:
-    """Return when the history has a node shut down: its own log can show that before the others notice."""
-    before = [
-        period
-        for period in history_of(incident).nodes.get(departure.node, ())
-        if (period.begin_us or 0) <= departure.time_us
-    ]
-    return before[-1].begin_us if before and before[-1].state == Membership.SHUT_DOWN else departure.time_us
-
-
-def _shut(incident: Incident, departure: Departure) -> Finding:
-    events = [event for event in departure.proof if event.kind in ("stack-stopping", "stack-stopped")]
-    back = Phrase(" It was back at {time}.", time=clock(departure.back_us)) if departure.back_us is not None else ""
-    program = "Heartbeat" if is_1_0(incident) or is_heartbeat(incident) else Phrase("Pacemaker and corosync")
-    ran_there = {
-        stay.resource
-        for stay in placement(incident)
-        if stay.node == departure.node
-        and stay.begin_us < departure.time_us
-        and stay.end_us is not None
-        and abs(stay.end_us - departure.time_us) <= _SOON
-    }
-    moved = [
-        gap
-        for gap in downtime(incident)
-        if gap.resource in ran_there and abs(gap.begin_us - departure.time_us) <= _SOON and gap.end_us
-    ]
-    went = Phrase(" {resources} moved.", resources=listed(gap.resource for gap in moved)) if moved else ""
-    return Finding(
-        rule="node-shutdown",
-        severity="notice",
-        confidence="certain" if events else "likely",
-        title=Phrase(
-            "{node} was shut down cleanly at {time}",
-            node=departure.node,
-            time=clock(_time_of_shutdown(incident, departure)),
-        ),
-        cause=Phrase(
-            "An administrator, or the system's shutdown, stopped {program} on it.{went}{back}",
-            program=program,
-            went=went,
-            back=back,
-        ),
-        node=departure.node,
-        time=utc(departure.proof[0].time_us),
-        evidence=quotes(incident, [*departure.proof[:4], departure.reports[0]]),
-        remedy=(
-            Phrase("Nothing failed. To have {node} in the cluster again, start it there:", node=departure.node),
-            start_cluster(incident).on(departure.node),
-        ),
-        verify=(watch(incident),),
-    )
-
-
 RULES = (
     Rule(
         id="node-lost",
+        topic=Topic.LOST_NODE,
         until_node_returns=True,
         find=node_lost,
         looks_at=(
@@ -381,17 +319,6 @@ RULES = (
             "a status output that shows a node as offline, UNCLEAN or pending",
         ),
         example="Nov 23 02:04:10 [66] node01 corosync notice  [TOTEM ] Failed to receive the leave message. failed: 2",
-        repeats=True,
-    ),
-    Rule(
-        id="node-shutdown",
-        find=node_shutdown,
-        looks_at=(
-            'a request for a shutdown: the attribute shutdown, a shutdown request, "Shutting down Pacemaker"',
-            "the node's own log, which reports the stop",
-            "that Heartbeat reports a node dead after a shutdown, too",
-        ),
-        example="Nov 23 02:05:03.567 node02 pacemakerd          [85] (pcmk_shutdown_worker) \tnotice: Shutting down Pacemaker",
         repeats=True,
     ),
 )

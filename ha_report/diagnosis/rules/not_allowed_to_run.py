@@ -42,6 +42,7 @@ from ha_report.diagnosis.evidence.stopped_by_hand import ByHand, stopped_by_hand
 from ha_report.diagnosis.evidence.tickets_and_promotion import waiting
 from ha_report.diagnosis.evidence.unmanaged_running import unmanaged_running
 from ha_report.diagnosis.rule import Rule
+from ha_report.incident.claim import Claim, Depth, Topic
 from ha_report.incident.configuration_lookups import configurations, parents_of, serves
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.failures import failures
@@ -167,6 +168,7 @@ def _by_hand(incident: Incident, names: list[str], setting: ByHand, dependents: 
         cause=Phrase("An administrator stopped it. This is not a failure."),
         resource=name,
         evidence=evidence,
+        claim=Claim(resources=tuple(names)),
         remedy=setting.remedy,
         verify=(watch(incident),),
     )
@@ -235,6 +237,7 @@ def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         title=Phrase("{what}, though no operation is listed as failed", what=what),
         cause=cause,
         resource=stopped[0],
+        claim=Claim(resources=tuple(stopped), depth=Depth.STATE),
         evidence=(*line_of(incident, stopped[0], "topped"), *lines),
         remedy=(
             Phrase("See the configuration, and which score each node has:"),
@@ -309,6 +312,7 @@ RULES = (
     Rule(
         id="start-refused",
         find=start_refused,
+        topic=Topic.HELD_BACK,
         looks_at=(
             "nodes in standby or maintenance, and maintenance-mode and stop-all-resources of the cluster",
             "stopped resources without a failure: target-role and is-managed, also of their groups and clones",

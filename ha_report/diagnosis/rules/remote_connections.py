@@ -14,6 +14,7 @@ from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.daemon_problems import daemon_problems
 from ha_report.diagnosis.evidence.original_words import original_words
 from ha_report.diagnosis.rule import Rule
+from ha_report.incident.claim import Claim
 from ha_report.incident.lost_nodes import departures
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
@@ -66,6 +67,7 @@ def _why(incident: Incident, group: list[Failure]) -> Conclusion:
             *cleanups(incident, group),
         ),
         verify=(watch(incident),),
+        claim=Claim(resources=tuple(inside)),
     )
 
 

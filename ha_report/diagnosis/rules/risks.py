@@ -22,6 +22,7 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.evidence.ipaddr2_starts import addresses
 from ha_report.diagnosis.rule import Rule
+from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration import Configuration, ConfiguredOperation, ConfiguredResource
 from ha_report.incident.configuration_lookups import (
     agent_type,
@@ -318,6 +319,8 @@ RULES = (
     Rule(
         id="risky-configuration",
         find=risky_configuration,
+        topic=Topic.RISK,
+        depth=Depth.ADVICE,
         looks_at=(
             "stonith-enabled and stonith-action (fencing-enabled and fencing-action from 3.0.2 on), no-quorum-policy",
             "addresses without nic, and the interfaces of all nodes",
@@ -325,6 +328,5 @@ RULES = (
             "migration-threshold without failure-timeout",
         ),
         example="\tstonith-enabled=false \\",
-        advice=True,
     ),
 )

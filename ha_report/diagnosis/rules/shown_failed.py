@@ -9,6 +9,7 @@ from ha_report.diagnosis.advice import CLEAN_UP, cleanup, look_closer, watch
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.blocked_resources import blocked_nodes, held_up, until_clean_up
 from ha_report.diagnosis.rule import Rule
+from ha_report.incident.claim import Depth
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.failures import failures
 from ha_report.incident.finding import Finding
@@ -80,6 +81,7 @@ RULES = (
     Rule(
         id="shown-failed",
         find=shown_failed,
+        depth=Depth.STATE,
         looks_at=(
             "resources that a status output marks as FAILED",
             "that no failed operation of theirs is known",

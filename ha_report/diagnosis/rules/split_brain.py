@@ -15,6 +15,7 @@ from ha_report.diagnosis.evidence.ipaddr2_starts import ADDRESS_AGENTS
 from ha_report.diagnosis.evidence.lasting_split import join_sides
 from ha_report.diagnosis.evidence.stalls import PAUSE_MS, SECOND_MS, milliseconds
 from ha_report.diagnosis.rule import Rule
+from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.configuration_lookups import agent_of, agent_type, property_source
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
 from ha_report.incident.fence_devices import fencing_is_off
@@ -109,6 +110,7 @@ def _split(incident: Incident, partition: Partition) -> Finding:
         title=_split_title(partition, names, seconds),
         cause=Phrase.joined(_split_cause(incident, partition)),
         resource=names[0] if names else None,
+        claim=Claim(resources=tuple(names), includes_quorum=not stops_without_quorum(incident)),
         time=utc(partition.begin_us),
         evidence=quotes(incident, _split_sources(incident, partition)),
         remedy=(
@@ -199,6 +201,7 @@ RULES = (
     Rule(
         id="split-brain",
         find=split_brain,
+        topic=Topic.SPLIT,
         looks_at=(
             "nodes that reported each other lost at the same time, while both kept logging",
             '"Another DC detected", "returning after partition"',

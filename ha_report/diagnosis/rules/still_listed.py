@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, forget_failures, watch
 from ha_report.diagnosis.evidence.stale_failures import StaleFailure, stale_failures
 from ha_report.diagnosis.rule import Rule
+from ha_report.incident.claim import Topic
 from ha_report.incident.configuration_lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
@@ -97,12 +98,12 @@ RULES = (
     Rule(
         id="failure-still-listed",
         find=failure_still_listed,
+        topic=Topic.OLD_RECORD,
         looks_at=(
             "failures in the last crm_mon that are at least ten minutes old",
             "that it shows the resource running on the same node, neither failed nor blocked",
             "the successful start since then",
         ),
         example="  * r_app 5s-interval monitor on node01 returned 'not running' at Mon Nov 23 14:10:24 2026",
-        advice=True,
     ),
 )

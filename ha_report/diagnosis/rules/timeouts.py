@@ -21,9 +21,10 @@ from ha_report.diagnosis.rules.failed_stops import blocked_or_fenced
 from ha_report.diagnosis.symptom_search import findings_by_cause
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.agent_log import last_lines, words_in
+from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.configuration_lookups import resource_of
 from ha_report.incident.event_lookups import IncidentKey, between, events_of, results_of
-from ha_report.incident.failure_wording import UNKNOWN_WAIT, attempted, reported_reason
+from ha_report.incident.failure_wording import attempted, reported_reason
 from ha_report.incident.failures import Failure, sources_of
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Event, Evidence, Source
@@ -85,6 +86,7 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
         ),
         cause=Phrase.joined([*last, *load, *failed_alike(incident, first), *outcome]),
         outcome=outcome,
+        claim=Claim(depth=Depth.CAUSE if reason or logged or clue or busy else Depth.FAILURE),
         sources=(
             *_executor_lines(incident, first),
             *((source,) if source else ()),
@@ -129,7 +131,7 @@ def _last_message(error: str | None, logged: list[Evidence], clue: Clue | None) 
     elif clue:
         yield Phrase("The clearest line near that time: {words}.", words=clue.words)
     else:
-        yield UNKNOWN_WAIT
+        yield Phrase("No line in these files shows what the agent waited for.")
 
 
 def _limit(incident: Incident, failure: Failure) -> tuple[int | None, Source | None]:

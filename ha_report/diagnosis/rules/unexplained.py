@@ -6,13 +6,14 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, look_closer, watch
-from ha_report.diagnosis.best_explanations import explained_failures
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, finding_from, related_failures, where
 from ha_report.diagnosis.evidence.clearest_line import clearest_line
 from ha_report.diagnosis.evidence.silent_answers import meaning_of, steps_of
 from ha_report.diagnosis.evidence.simultaneous_failures import failed_alike
 from ha_report.diagnosis.evidence.stale_failures import stale_failures
 from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.subjects import explained_failures
+from ha_report.incident.claim import Depth
 from ha_report.incident.failure_wording import answer_text, attempted, reported_reason
 from ha_report.incident.failures import Failure
 from ha_report.incident.finding import Finding
@@ -96,6 +97,7 @@ RULES = (
     Rule(
         id="unexplained",
         find=unexplained,
+        depth=Depth.FAILURE,
         looks_at=("every failed operation that no other rule explains",),
         example="res_IPaddr2_web_start_0 (node=node01, call=14, rc=1, status=complete): unknown error",
         last_resort=True,

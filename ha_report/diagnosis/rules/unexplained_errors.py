@@ -18,6 +18,7 @@ from ha_report.diagnosis.evidence.pasted_lines import (
     pasted_warnings,
 )
 from ha_report.diagnosis.rule import Rule
+from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.event_lookups import LONGEST, quotes
 from ha_report.incident.failures import agent_message, failures, lines_of_agent
 from ha_report.incident.finding import Finding
@@ -25,6 +26,7 @@ from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
 from ha_report.incident.message_clarity import clarity, crashed_script, without_traceback
 from ha_report.incident.model import Event, Source
 from ha_report.incident.phrases import clean, clock, listed
+from ha_report.incident.resource_names import base_name
 from ha_report.knowledge.base import daemon_symptoms, is_harmless
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -115,7 +117,19 @@ def _explained(incident: Incident, findings: Sequence[Finding]) -> set[str]:
     quoted |= {source for failure in failures(incident) for source in failure.sources}
     agents = {_shape(event) for failure in failures(incident) for event in lines_of_agent(incident, failure)}
     ends = {_shape(event) for event in _errors(incident) if _is_of_problem(event, findings)}
-    return agents | ends | {_shape(event) for event in _errors(incident) if Source(event.file, event.line) in quoted}
+    subjects = {base_name(finding.resource) for finding in findings if finding.resource and finding.severity == "error"}
+    reactions = {_shape(event) for event in _errors(incident) if _is_reaction(event, subjects)}
+    return (
+        agents
+        | ends
+        | reactions
+        | {_shape(event) for event in _errors(incident) if Source(event.file, event.line) in quoted}
+    )
+
+
+def _is_reaction(event: Event, subjects: set[str]) -> bool:
+    """Say whether a message is the cluster's own, on a resource whose failure a finding reports."""
+    return base_name(event.resource or "") in subjects and not event.kind.startswith("agent-")
 
 
 def _is_of_problem(event: Event, findings: Sequence[Finding]) -> bool:
@@ -188,6 +202,7 @@ def _finding(incident: Incident, complaints: list[Complaint]) -> Finding:
         rule="unexplained-errors",
         severity="warning",
         confidence="possible",
+        claim=Claim(depth=Depth.QUOTATION),
         title=title,
         cause=Phrase.joined(
             [
@@ -226,6 +241,5 @@ RULES = (
         ),
         example="Nov 23 02:01:35 node01 pacemaker-based[123]:  error: Could not write the configuration: No space left on device",
         after_others=True,
-        quotes_unknown=True,
     ),
 )

@@ -96,7 +96,7 @@ def service_state(incident: Incident) -> ServiceState:
         disabled=tuple(_with_groups(incident, (name for name in stopped if history.unwanted_now(name) == DISABLED))),
         recoveries=_recoveries(incident),
         hidden=max(hidden.missing - hidden.disabled, 0) if hidden else 0,
-        fence_devices_down=tuple(name for name in stopped if _is_fence_device(incident, name)),
+        fence_devices_down=tuple(name for name in stopped if is_fence_device_down(incident, name)),
         resources_unknown=len(names) - len(stopped) - len(running),
         degraded=degraded_clones(incident),
         flapping=flapping_services(incident),
@@ -139,10 +139,11 @@ def _impaired(key: IncidentKey) -> frozenset[str]:
     return down_resources(incident) | {*_not_promoted(incident), *_promoted_but_failed(incident)}
 
 
-def _is_fence_device(incident: Incident, name: str) -> bool:
-    """Return whether a resource is a fence device that should run."""
+def is_fence_device_down(incident: Incident, name: str) -> bool:
+    """Return whether a resource is a fence device that should run, and does not."""
     is_connection = agent_of(incident, name) == "ocf:pacemaker:remote"
-    return not (serves(incident, name) or is_connection or history_of(incident).unwanted_now(name))
+    is_meant = not (serves(incident, name) or is_connection or history_of(incident).unwanted_now(name))
+    return is_meant and is_down_now(incident, name) is True
 
 
 def _outages(incident: Incident) -> tuple[Outage, ...]:

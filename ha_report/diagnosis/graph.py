@@ -1,0 +1,169 @@
+"""The graph of claims: which are rivals, which repeat each other, and which cause others.
+
+An edge leads from the claim that wins, comes first or is the cause, to the other one.  Claims are numbered.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping
+from enum import Enum
+from fnmatch import fnmatchcase
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.diagnosis.confidence import rank_of
+from ha_report.diagnosis.subjects import affected_nodes, affected_resources, failures_of_each
+from ha_report.incident.claim import Depth, Topic
+from ha_report.incident.finding import Finding
+from ha_report.incident.history.last_state import is_node_up
+from ha_report.incident.resource_names import base_name
+from ha_report.knowledge.base import daemon_symptoms, links
+
+if TYPE_CHECKING:
+    from ha_report.diagnosis.rule import Rule
+    from ha_report.incident.incident import Incident
+
+Claims = Mapping[int, Finding]
+
+_TOGETHER_S = 600  # between the reports of a cause and its consequence
+_CLOCKS_S = 60  # the consequence may have the earlier time
+
+
+class Relation(Enum):
+    """What an edge means, as in "1 outranks 2"."""
+
+    RIVAL = "explains the same failure better than"
+    COVERS = "quotes or explains the message of"
+    REPEAT = "is repeated by"
+    CAUSES = "causes"
+
+
+class Edge(NamedTuple):
+    """A relation between two claims."""
+
+    source: int
+    relation: Relation
+    target: int
+
+
+def rivals(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -> Iterator[Edge]:
+    """Yield an edge to each claim that is the best explanation of none of its failures.
+
+    The deeper claim is better, then the surer one, then the one that explains more failures.
+    """
+    explained = dict(zip(claims, failures_of_each(incident, claims.values()), strict=True))
+
+    def weakness(number: int) -> tuple[bool, int, int, int]:
+        finding = claims[number]
+        return (
+            rules[finding.rule].last_resort,
+            rank_of(finding.confidence),
+            finding.claim.depth,
+            -len(explained[number]),
+        )
+
+    best: dict[int, int] = {}
+    for number in sorted(claims, key=weakness):
+        for failure in explained[number]:
+            best.setdefault(failure, number)
+    winners = set(best.values())
+    for number, own in explained.items():
+        if own and number not in winners:
+            yield Edge(best[min(own)], Relation.RIVAL, number)
+
+
+def rival_obstacles(claims: Claims) -> Iterator[Edge]:
+    """Yield an edge to each warning on resources that may be held back, from an error that proves it for all of them."""
+    held = {number: finding for number, finding in claims.items() if finding.claim.topic == Topic.HELD_BACK}
+    errors = {
+        name: number for number, each in held.items() if each.severity == "error" for name in each.claim.resources
+    }
+    for target, finding in held.items():
+        names = finding.claim.resources
+        if finding.severity == "warning" and names and all(name in errors for name in names):
+            yield Edge(errors[names[0]], Relation.RIVAL, target)
+
+
+def covered(claims: Claims) -> Iterator[Edge]:
+    """Yield an edge to each claim on a daemon's message that an error quotes, or that follows from one by its row."""
+    follows = {row.id: row.follows for row in daemon_symptoms()}
+    errors = {
+        number: finding
+        for number, finding in claims.items()
+        if finding.severity == "error" and finding.claim.topic != Topic.MESSAGE
+    }
+    for target, message in claims.items():
+        if message.claim.topic == Topic.MESSAGE:
+            causes = follows[message.symptom or ""]
+            source = next((number for number, error in errors.items() if _covers(error, message, causes)), None)
+            if source is not None:
+                yield Edge(source, Relation.COVERS, target)
+
+
+def _covers(error: Finding, message: Finding, causes: tuple[str, ...]) -> bool:
+    if message.evidence and message.evidence[0] in error.evidence:
+        return True
+    if not any(fnmatchcase(error.rule, pattern) for pattern in causes):
+        return False
+    if error.time is None or message.time is None:
+        return True
+    return -_CLOCKS_S <= (message.time - error.time).total_seconds() <= _TOGETHER_S
+
+
+def repeats(claims: Claims, rules: Mapping[str, Rule]) -> Iterator[Edge]:
+    """Yield an edge from the first claim of a rule on a subject to each later one."""
+    firsts: dict[tuple[str | None, ...], int] = {}
+    for number, finding in claims.items():
+        if rules[finding.rule].repeats and (finding.node or finding.resource):
+            first = firsts.setdefault((finding.rule, finding.severity, finding.resource, finding.node), number)
+            if first != number:
+                yield Edge(first, Relation.REPEAT, number)
+
+
+def causes(incident: Incident, claims: Claims) -> Iterator[Edge]:
+    """Yield an edge to each claim from the surest other one that a link of the knowledge base names as its cause."""
+    by_id: dict[str | None, list[int]] = defaultdict(list)
+    for number, finding in claims.items():
+        by_id[finding.rule].append(number)
+        by_id[finding.symptom].append(number)
+    for target, effect in claims.items():
+        found = [
+            source
+            for link in links()
+            if effect.rule in link.effects
+            for name in link.causes
+            for source in by_id.get(name, ())
+            if source != target and TESTS[link.test](incident, claims[source], effect)
+        ]
+        if found:
+            yield Edge(
+                min(found, key=lambda source: (rank_of(claims[source].confidence), source)), Relation.CAUSES, target
+            )
+
+
+def as_deep_as(cause: Finding, effect: Finding) -> Finding:
+    """Return a claim as the end of a chain, which explains as much as its cause does."""
+    return effect._replace(claim=effect.claim._replace(depth=min(effect.claim.depth, cause.claim.depth)))
+
+
+def _absent_nodes(incident: Incident, finding: Finding) -> set[str]:
+    return {node for node in affected_nodes(incident, finding) if is_node_up(incident, node) is not True}
+
+
+def _is_error_on_absent_node(incident: Incident, cause: Finding, effect: Finding) -> bool:
+    return cause.severity == "error" and cause.node in _absent_nodes(incident, effect)
+
+
+def _is_about_unexplained_resource(incident: Incident, cause: Finding, effect: Finding) -> bool:
+    if effect.resource is None or effect.symptom is not None or effect.claim.depth > Depth.FAILURE:
+        return False
+    is_named = base_name(effect.resource) in affected_resources(incident, cause)
+    return cause.node == effect.resource or (cause.node == effect.node and is_named)
+
+
+TESTS: dict[str, Callable[[Incident, Finding, Finding], bool]] = {
+    "always": lambda _incident, _cause, _effect: True,
+    "a_node_is_absent": lambda incident, _cause, effect: bool(_absent_nodes(incident, effect)),
+    "error_on_absent_node": _is_error_on_absent_node,
+    "about_unexplained_resource": _is_about_unexplained_resource,
+}

@@ -1,0 +1,63 @@
+"""What a claim is about: the resources and nodes that it affects, and the failed operations that it explains."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.evidence.dependencies import waiting_for
+from ha_report.incident.claim import Topic
+from ha_report.incident.failures import Failure, failures
+from ha_report.incident.history.last_state import cluster_nodes
+from ha_report.incident.history.model import Cause
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.model import Source
+from ha_report.incident.resource_names import base_name
+
+if TYPE_CHECKING:
+    from ha_report.incident.finding import Finding
+    from ha_report.incident.incident import Incident
+
+
+def affected_resources(incident: Incident, finding: Finding) -> frozenset[str]:
+    """Return the resources of a claim, those that were lost with its node, and all that wait for one of them."""
+    names = {base_name(name) for name in (finding.resource, *finding.claim.resources) if name}
+    if finding.claim.topic in (Topic.LOST_NODE, Topic.FENCING) and finding.node is not None:
+        names |= _lost_with(incident, finding.node)
+    return frozenset(names | {waiting.dependent for name in names for waiting in waiting_for(incident, name)})
+
+
+def _lost_with(incident: Incident, node: str) -> set[str]:
+    return {
+        name
+        for name, places in history_of(incident).periods.items()
+        if any(period.cause == Cause.LOST_NODE for period in places.get(node, ())[-1:])
+    }
+
+
+def affected_nodes(incident: Incident, finding: Finding) -> frozenset[str]:
+    """Return the nodes of a claim; a split and a lost quorum concern all nodes."""
+    if finding.claim.topic == Topic.SPLIT or finding.claim.includes_quorum:
+        return frozenset(cluster_nodes(incident))
+    return frozenset(filter(None, (finding.node, *finding.claim.nodes)))
+
+
+def failures_of_each(incident: Incident, findings: Iterable[Finding]) -> list[frozenset[int]]:
+    """Return for each finding the numbers of the failures that it explains: an error does if it quotes one of their lines."""
+    by_line: dict[Source, list[int]] = defaultdict(list)
+    for number, failure in enumerate(failures(incident)):
+        for source in failure.sources:
+            by_line[source].append(number)
+    return [
+        frozenset(number for line in finding.evidence for number in by_line.get(Source(line.file, line.line), ()))
+        if finding.severity == "error"
+        else frozenset()
+        for finding in findings
+    ]
+
+
+def explained_failures(incident: Incident, findings: Sequence[Finding]) -> set[Failure]:
+    """Return the failures that one of `findings` explains."""
+    known = failures(incident)
+    return {known[number] for numbers in failures_of_each(incident, findings) for number in numbers}

@@ -1,0 +1,68 @@
+"""The trace of a diagnosis: each claim, its edges, and why it led or lost."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from enum import Enum
+from itertools import pairwise
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.confidence import CONFIDENCES, with_shown_confidence
+from ha_report.diagnosis.rank import SEVERITIES, Rank
+from ha_report.diagnosis.subjects import affected_resources
+from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.times import utc
+
+if TYPE_CHECKING:
+    from ha_report.diagnosis.engine import Diagnosis
+    from ha_report.incident.finding import Finding
+    from ha_report.incident.incident import Incident
+
+
+def trace_of(incident: Incident, diagnosis: Diagnosis, claims: Sequence[Finding]) -> Iterator[str]:
+    """Yield the lines of the trace, the claims in the order of the findings; `claims` are those of `diagnosis`, masked."""
+    edges: dict[int, list[str]] = defaultdict(list)
+    for source, relation, target in diagnosis.edges:
+        for number in (source, target):
+            edges[number].append(f"#{source + 1} {relation.value} #{target + 1}")
+    places = dict(_places(diagnosis.ranks))
+    for number in (*places, *(number for number in range(len(claims)) if number not in places)):
+        finding = with_shown_confidence(claims[number])
+        names = sorted(affected_resources(incident, finding))
+        yield f"#{number + 1} {finding.rule}{f' ({finding.symptom})' if finding.symptom else ''}: {finding.title}"
+        yield f"  claim: {finding.severity}, {finding.confidence}, {finding.claim.topic.value}, {_word(finding.claim.depth)}"
+        if names:
+            yield f"  affects: {', '.join(names)}"
+        yield from (f"  edge: {edge}" for edge in edges[number])
+        if number in places:
+            rank = diagnosis.ranks[number]
+            yield f"  rank: {'; '.join(_key(rank, name) for name in Rank._fields)}"
+        reason = "dropped" if edges[number] else "dropped: it does not explain the outage"
+        yield f"  result: {places.get(number, reason)}"
+
+
+def _places(ranks: dict[int, Rank]) -> Iterator[tuple[int, str]]:
+    """Yield for each claim that stays the first key in which it loses to the one before."""
+    yield from ((number, "leads") for number in list(ranks)[:1])
+    for before, number in pairwise(ranks):
+        keys = (name for name in Rank._fields if getattr(ranks[before], name) != getattr(ranks[number], name))
+        key = next(keys, None)
+        yield number, f"follows #{before + 1} by {_key(ranks[number], key)}" if key else f"ties with #{before + 1}"
+
+
+def _key(rank: Rank, name: str) -> str:
+    words = {
+        "urgency": _word(rank.urgency),
+        "is_advice": "yes" if rank.is_advice else "no",
+        "severity": SEVERITIES[rank.severity],
+        "outage": _word(rank.outage),
+        "later_incidents": str(rank.later_incidents),
+        "confidence": CONFIDENCES[rank.confidence],
+        "time_us": "unknown" if rank.time_us == END_OF_TIME else f"{utc(rank.time_us):%Y-%m-%d %H:%M:%S} UTC",
+    }
+    return f"{name.removeprefix('is_').removesuffix('_us').replace('_', ' ')}: {words[name]}"
+
+
+def _word(value: Enum) -> str:
+    return value.name.lower().replace("_", " ")

@@ -1,0 +1,116 @@
+"""Puts the graph into words: how often a claim was repeated, what caused it, and what the leading one leaves out."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import for_this_cluster
+from ha_report.diagnosis.confidence import with_shown_confidence
+from ha_report.diagnosis.evidence.inactive_cluster import needs_quorum
+from ha_report.diagnosis.evidence.network_cards import pasted_card_fault
+from ha_report.diagnosis.evidence.pasted_lines import is_excerpt
+from ha_report.diagnosis.graph import Edge, Relation, as_deep_as
+from ha_report.diagnosis.unmentioned_errors import with_unmentioned_error
+from ha_report.incident.claim import Depth, Topic
+from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.fencing import fencings
+from ha_report.incident.phrases import clock
+from ha_report.times import microseconds
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.finding import Finding
+    from ha_report.incident.incident import Incident
+
+_OF_NETWORK = (Topic.SPLIT, Topic.NETWORK, Topic.LOST_NODE)
+_QUOTED = 2  # lines of the cause
+
+
+def findings_in_words(
+    incident: Incident, claims: Sequence[Finding], edges: Sequence[Edge], order: Sequence[int]
+) -> list[Finding]:
+    """Return the findings of the claims with the numbers in `order`."""
+    repeated: dict[int, list[Finding]] = defaultdict(list)
+    for edge in edges:
+        if edge.relation == Relation.REPEAT:
+            repeated[edge.source].append(claims[edge.target])
+    causes = {edge.target: claims[edge.source] for edge in edges if edge.relation == Relation.CAUSES}
+    findings = [_with_cause(_counted(claims[number], repeated[number]), causes.get(number)) for number in order]
+    if findings:
+        first = findings[0] if order[0] in causes else _with_card_fault(incident, findings[0])
+        findings[0] = _with_lost_quorum(incident, _with_planned_fencing(incident, first))
+    return [_finished(incident, finding) for finding in with_unmentioned_error(incident, findings)]
+
+
+def _finished(incident: Incident, finding: Finding) -> Finding:
+    """Return a finding with each line of its proof once, and with commands that its cluster has."""
+    return with_shown_confidence(finding)._replace(
+        evidence=tuple(dict.fromkeys(finding.evidence)),
+        remedy=for_this_cluster(incident, finding.remedy),
+        verify=for_this_cluster(incident, finding.verify),
+    )
+
+
+def _counted(first: Finding, later: Sequence[Finding]) -> Finding:
+    if not later:
+        return first
+    last = later[-1].time
+    until = Phrase(", the last time at {time}", time=clock(microseconds(last))) if last else ""
+    often = Phrase("It happened {count} times{until}.", count=len(later) + 1, until=until)
+    return first._replace(cause=Phrase.joined([first.cause, often]))
+
+
+def _with_cause(effect: Finding, cause: Finding | None) -> Finding:
+    """Return a finding with its cause, unless it quotes that already; one that only knows a state takes the remedy of the cause, too."""
+    if cause is None or (cause.evidence and cause.evidence[0] in effect.evidence):
+        return effect
+    linked = as_deep_as(cause, effect)._replace(evidence=(*effect.evidence, *cause.evidence[:_QUOTED]))
+    sentence = Phrase("Most likely cause: {why}.", why=cause.title)
+    if effect.claim.depth != Depth.STATE:
+        return linked._replace(cause=Phrase.joined([effect.cause, sentence]))
+    return linked._replace(confidence="likely", cause=Phrase.joined([sentence, cause.cause]), remedy=cause.remedy)
+
+
+def _with_card_fault(incident: Incident, first: Finding) -> Finding:
+    """Return a finding on lost nodes or lost quorum with the fault of a network card in a few pasted lines."""
+    is_of_network = first.claim.topic in _OF_NETWORK or (
+        first.claim.topic == Topic.HELD_BACK and needs_quorum(incident)
+    )
+    card = pasted_card_fault(incident) if is_of_network else None
+    if card is None or card.lines[0] in first.evidence:
+        return first
+    sentence = Phrase(
+        "The kernel of {node|the node} reports a likely cause: {fault}.", node=card.node, fault=card.fault
+    )
+    return first._replace(
+        cause=Phrase.joined([first.cause, sentence]),
+        evidence=(*first.evidence, *card.lines),
+        remedy=(*first.remedy, *card.remedy),
+    )
+
+
+def _with_planned_fencing(incident: Incident, first: Finding) -> Finding:
+    """Return a finding on lost links with the nodes that were to be fenced, if a few pasted lines end before the result."""
+    if first.claim.topic != Topic.NETWORK or fencings(incident) or not is_excerpt(incident):
+        return first
+    planned = {(event.writer, event.node): event for event in events_of(incident, "fencing-scheduled") if event.node}
+    sentences = [
+        Phrase("{writer|The cluster} decided to fence {node}.", writer=writer, node=node) for writer, node in planned
+    ]
+    if any((node, writer) in planned for writer, node in planned if node != writer):
+        sentences.append(Phrase("This is a fence race: without a delay on one side, both nodes can be switched off."))
+    if not sentences:
+        return first
+    return first._replace(
+        cause=Phrase.joined([first.cause, *sentences]), evidence=(*first.evidence, *quotes(incident, planned.values()))
+    )
+
+
+def _with_lost_quorum(incident: Incident, first: Finding) -> Finding:
+    """Return a finding on absent nodes with the worst consequence, if it does not have it yet."""
+    if first.claim.topic not in _OF_NETWORK or first.claim.includes_quorum or not needs_quorum(incident):
+        return first
+    sentence = Phrase("Quorum is lost, too. Without it, nodes by default run no resources.")
+    return first._replace(cause=Phrase.joined([first.cause, sentence]))
