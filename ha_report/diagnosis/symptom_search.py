@@ -13,12 +13,15 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import CLEAN_UP, lines_of, watch
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, finding_from
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.clearest_line import clearest_line, clearest_of_agent, lines_pasted_with
 from ha_report.diagnosis.evidence.kernel_and_service_logs import lines_of_service, system_lines, words_of
-from ha_report.diagnosis.evidence.original_words import is_mentioned, original_words, with_clue
+from ha_report.diagnosis.evidence.original_words import original_words
 from ha_report.diagnosis.evidence.pasted_symptoms import pasted_symptom
 from ha_report.diagnosis.evidence.path_users import named, path_users
 from ha_report.diagnosis.evidence.port_holder import port_holder
+from ha_report.diagnosis.investigation.conclusions import with_lead
+from ha_report.diagnosis.investigation.excerpts import lines_pasted_with
+from ha_report.diagnosis.investigation.leads import beside_the_point
+from ha_report.diagnosis.investigation.messages import clause_of, shape_of
 from ha_report.diagnosis.symptom_match import FoundSymptom, sentence, symptom_in_messages
 from ha_report.incident.claim import Depth
 from ha_report.incident.configuration import OpenFile
@@ -80,7 +83,15 @@ def _symptom_of_service(incident: Incident, failure: Failure) -> FoundSymptom | 
 
     If its agent waited for it in vain, the service had refused to run: more time would not have helped.
     """
-    words = [text for line in lines_of_service(incident, failure) for text in (words_of(line), line.text)]
+    lines = lines_of_service(incident, failure)
+    if _symptom_in_lines(failure, lines) is None:
+        return None
+    usual = beside_the_point(incident, failure)
+    return _symptom_in_lines(failure, [line for line in lines if shape_of(clause_of(line.text)) not in usual])
+
+
+def _symptom_in_lines(failure: Failure, lines: list[Evidence]) -> FoundSymptom | None:
+    words = [text for line in lines for text in (words_of(line), line.text)]
     found = [
         found_symptom
         for agent in (failure.agent, failure.agent_type)
@@ -101,7 +112,10 @@ def findings_by_cause(
     `why` makes the conclusion from failures with the same cause, and `also` returns the failures that followed from them.
     """
     for part in by_cause(incident, failures):
-        yield finding_from(incident, part, with_symptom(incident, part, why(part)), also(part))
+        explained = with_symptom(incident, part, why(part))
+        yield finding_from(
+            incident, part, explained if explained.symptom else with_lead(incident, part, explained), also(part)
+        )
 
 
 def by_cause(incident: Incident, failures: list[Failure]) -> list[list[Failure]]:
@@ -125,7 +139,7 @@ def by_cause(incident: Incident, failures: list[Failure]) -> list[list[Failure]]
 
 
 def with_symptom(incident: Incident, failures: list[Failure], why: Conclusion) -> Conclusion:
-    """Return the conclusion `why` with the texts of the failures' symptom; unchanged if they have none."""
+    """Return the conclusion `why` with the texts of the failures' symptom and their lead; unchanged without a symptom."""
     found_symptom, first = next(
         ((found_symptom, failure) for failure in failures if (found_symptom := symptom_of_failure(incident, failure))),
         (None, failures[0]),
@@ -145,35 +159,20 @@ def with_symptom(incident: Incident, failures: list[Failure], why: Conclusion) -
     proof = "likely" if users and found_symptom.proof == OPEN_CAUSE else found_symptom.proof
     only_waited = first.timed_out and found_symptom.symptom.time_helps and not found_symptom.of_service
     title = failure_title(failures, fault)
-    clue = clearest_line(incident, first, found_symptom.symptom.pattern) if found_symptom.symptom.restates else None
-    is_open = found_symptom.proof != "certain" and not found_symptom.symptom.restates
-    detail = clearest_of_agent(incident, first, found_symptom.symptom.pattern) if is_open else None
-    if detail and is_mentioned(detail.words, found_symptom.message):
-        detail = None
     if only_waited:
         title = Phrase("{title}: {why}", title=why.title, why=fault)
-    elif clue:
-        title = with_clue(title, clue.words)
     elif first.is_fence_device:
         title = Phrase("The fence device {title}", title=title)
     lift = why.remedy if only_waited else (CLEAN_UP, *cleanups(incident, failures))
-    return why._replace(
+    explained = why._replace(
         symptom=found_symptom.symptom.id,
         claim=why.claim._replace(depth=Depth.CAUSE),
         confidence=_confidence(why.confidence, proof) if only_waited else proof,
         title=title,
-        cause=Phrase.joined(
-            [
-                *cause_of(found_symptom, names, lines),
-                Phrase("The agent also wrote: {lines}.", lines=detail.words) if detail else "",
-                *(() if only_waited else _waited_in_vain(incident, first)),
-                *why.outcome,
-            ]
-        ),
+        cause=Phrase.joined(cause_of(found_symptom, names, lines)),
         sources=(
             *_matching_agent_lines(incident, found_symptom, failures),
             *_matching_service_lines(incident, found_symptom, failures),
-            *(line.source for line in (clue, detail) if line),
             *(used.source for used in users[:_MOST_USERS]),
             *(Source(line.file, line.line) for line in lines),
             *why.sources,
@@ -183,6 +182,9 @@ def with_symptom(incident: Incident, failures: list[Failure], why: Conclusion) -
         verify=tuple(dict.fromkeys([*lines_of(incident, found_symptom.symptom.verify, names), watch(incident)])),
         references=references_of(found_symptom.symptom),
     )
+    led = with_lead(incident, [first, *failures], explained, found_symptom)
+    waited = () if only_waited else _waited_in_vain(incident, first)
+    return led._replace(cause=Phrase.joined([led.cause, *waited, *why.outcome]))
 
 
 def _confidence(in_timeout: str, in_symptom: str) -> str:

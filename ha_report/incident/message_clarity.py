@@ -108,6 +108,16 @@ def clearest_message(messages: Sequence[str]) -> str | None:
     return next(chain(exceptions, reasons, crashes, words), None)
 
 
+def is_restating(text: str) -> bool:
+    """Say whether a message reports a result, or what the cluster does about it."""
+    return _RESTATING.search(text[:_SEARCHED]) is not None
+
+
+def names_something(text: str) -> bool:
+    """Say whether a message names a path, a file, or something in quotes or brackets."""
+    return _NAMED.search(text[:_SEARCHED]) is not None
+
+
 def clarity(text: str) -> int:
     """Return how clearly a line names a cause, as a number on the scale of `Clarity`."""
     return _clarity(_NUMBER.sub("0", without_chatter(without_traceback(text)[:_SEARCHED])))

@@ -52,6 +52,7 @@ def test_the_log_of_an_unknown_service_is_quoted_where_a_parameter_names_it(tmp_
     (tmp_path / "node01/service_logs.txt").write_text(
         "==> /srv/engine.log\n2026-11-22 02:01:34 ERROR of yesterday\n2026-11-23 02:01:34 ERROR seat 45 is taken\n"
     )
-    cause = diagnosed(tmp_path)[0].cause
-    assert "The log of the service has: ERROR seat 45 is taken." in cause
+    finding = diagnosed(tmp_path)[0]
+    cause = finding.cause
+    assert finding.title.endswith("engine.log has: seat 45 is taken")
     assert "yesterday" not in cause

@@ -1,5 +1,7 @@
 """In a log that is too long for a paste, only the lines of the failed service and of the kernel can be the reason of a failure."""
 
+import re
+
 import pytest
 
 from tests.rules.incidents import diagnosed, set_date
@@ -26,7 +28,7 @@ def reason(folder, files):
     """Return what the finding on a failed start of nginx on red gives as its reason."""
     usual = {"crm.txt": [NGINX], "red/messages": [*NOISE, FAILED], "blue/messages": [STARTED]}
     title = findings(folder, usual | files)[0].title
-    return title.partition("its agent returned 1 (error); ")[2].removeprefix("the log has: ")
+    return re.sub(r"^(?:the log has|\S+ has|\S+ logged): ", "", title.partition("its agent returned 1 (error); ")[2])
 
 
 @pytest.mark.parametrize(
@@ -50,10 +52,11 @@ def test_the_reason_is_taken_from_the_log_of_that_service_node_and_day(tmp_path,
     [
         ("kernel: ledgerfs: superblock is damaged", "ledgerfs: superblock is damaged"),
         ("kernel: ledgerfs: request timed out", UNKNOWN),
-        ("ledgerd[72]: licence has expired", UNKNOWN),
+        ("ledgerd[72]: licence has expired", "licence has expired"),
+        ("sshd[72]: Invalid user admin", UNKNOWN),
     ],
 )
-def test_of_the_other_programs_only_the_kernel_is_quoted_and_only_with_a_reason(tmp_path, line, expected):
+def test_other_programs_are_quoted_only_with_a_reason(tmp_path, line, expected):
     found = reason(tmp_path, {"red/messages": [*NOISE, f"May  4 09:59:58 red {line}", FAILED]})
     assert found == expected
 

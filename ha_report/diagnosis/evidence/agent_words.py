@@ -1,14 +1,11 @@
-"""What an agent and its service wrote about a failure that no symptom explains: the last distinct lines, errors first."""
+"""What an agent wrote about a failure that no symptom explains: the last distinct lines, errors first."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.evidence.kernel_and_service_logs import lines_of_service
-from ha_report.files.safe_regex import when_used
 from ha_report.incident.failures import Failure, agent_message, lines_of_agent
-from ha_report.incident.model import Source
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -17,26 +14,14 @@ if TYPE_CHECKING:
 _QUOTED = 3  # lines of the agent; more of them are in the proof and in the log
 _KINDS = ("agent-error", "fence-agent-output", "agent-warning", "agent-output")  # errors first
 _LONGEST = 160  # characters of a line
-_TIME = when_used(r"^.{0,40}?\d{1,2}:\d\d:\d\d\S*\s+")  # at the head of a line
 
 
 def agent_words(incident: Incident, failure: Failure, reason: str, *, is_known: bool = False) -> Iterator[str]:
-    """Yield sentences that say whose message `reason` is, and what else the agent and its service wrote at that time."""
+    """Yield sentences that say whose message `reason` is, and what else the agent wrote at that time."""
     if not is_known:
         yield Phrase("This is the agent's own message, which ha-report does not know.")
     if more := _other_messages(incident, failure, reason):
         yield Phrase("The agent also wrote: {lines}.", lines=" | ".join(more))
-    if wrote := last_of_service(incident, failure):
-        yield Phrase("The log of the service has: {line}.", line=wrote[0])
-
-
-def last_of_service(incident: Incident, failure: Failure) -> tuple[str, Source] | None:
-    """Return what the service itself wrote last about its trouble, and where."""
-    lines = lines_of_service(incident, failure)
-    if not lines:
-        return None
-    words = _TIME.sub("", lines[-1].text).strip().rstrip(".")
-    return words[:_LONGEST], Source(lines[-1].file, lines[-1].line)
 
 
 def _other_messages(incident: Incident, failure: Failure, reason: str) -> list[str]:

@@ -13,11 +13,13 @@ from itertools import groupby
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.evidence.service_log_files import errors_in_service_log
+from ha_report.diagnosis.investigation.periods import good_periods, period_of
 from ha_report.incident.event_lookups import IncidentKey
 from ha_report.incident.failures import Failure, failures, lines_of_agent
 from ha_report.incident.lost_nodes import departures
 from ha_report.incident.model import Event, Evidence, InputFile, Source
 from ha_report.incident.quotes import NEARBY_LINES
+from ha_report.times import SECOND
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
@@ -25,6 +27,7 @@ if TYPE_CHECKING:
 _MOST_AHEAD = 2000  # places around which lines are read ahead
 _SHOWN = 160  # characters of a line that a sentence quotes
 _SECONDS = 30  # between lines that belong together
+_DAY_S = 86400
 _CLOCK = re.compile(r"(?<!\d)(\d\d):(\d\d):(\d\d)(?!\d)")
 SERVICE_CLASSES = ("systemd", "service", "lsb")
 # Programs that log under another name than their unit, in the packages of Debian, Red Hat and SUSE.
@@ -69,6 +72,40 @@ def system_lines(incident: Incident, node: str | None, time_us: int | None, patt
     return list(found.values())
 
 
+def lines_between(incident: Incident, node: str | None, begin_us: int, end_us: int) -> list[tuple[int, Evidence]]:
+    """Return the lines of a period in the logs of `node` that all programs write to, each with its time in whole seconds.
+
+    Of a busy log they are those near the begin, the middle and the end.
+    """
+    found: dict[Evidence, int] = {}
+    for event in dict.fromkeys(
+        event for at in _instants(begin_us, end_us) for event in _events_near(incident, node, at)
+    ):
+        anchor = Source(event.file, event.line)
+        if incident.quotes.only_from_the_beginning(anchor.file, [_stretch(anchor)]):
+            _read_ahead(IncidentKey(incident))
+        known = clock_of(incident.quotes.evidence(anchor).text)
+        for line in incident.quotes.around(anchor, NEARBY_LINES, NEARBY_LINES):
+            if known is not None and (written := clock_of(line.text)) is not None:
+                second = (event.time_us or 0) // SECOND + (written - known + _DAY_S // 2) % _DAY_S - _DAY_S // 2
+                if begin_us // SECOND <= second <= end_us // SECOND:
+                    found[line] = second * SECOND
+    return sorted(((time_us, line) for line, time_us in found.items()), key=lambda pair: (pair[1].file, pair[1].line))
+
+
+def _instants(begin_us: int, end_us: int) -> tuple[int, ...]:
+    return begin_us, (begin_us + end_us) // 2, end_us
+
+
+def programs_of(incident: Incident, failure: Failure) -> list[str]:
+    """Return the names under which the service of a resource is known to log."""
+    kind, _, unit = (failure.agent or "").partition(":")
+    if kind not in SERVICE_CLASSES:
+        return list(_PROGRAMS_OF_AGENTS.get(_agent_type(incident, failure), ()))
+    name = unit.removesuffix(".service").partition("@")[0]
+    return [name, *_PROGRAMS.get(name, ())]
+
+
 def lines_of_service(incident: Incident, failure: Failure) -> list[Evidence]:
     """Return the lines of a service near the failure of its resource, of its own log too, and those of systemd about it."""
     return list(_lines_of_service(IncidentKey(incident), failure))
@@ -77,20 +114,20 @@ def lines_of_service(incident: Incident, failure: Failure) -> list[Evidence]:
 @lru_cache(maxsize=1024)  # several rules ask for them
 def _lines_of_service(same: IncidentKey, failure: Failure) -> tuple[Evidence, ...]:
     incident = same.incident
-    kind, _, unit = (failure.agent or "").partition(":")
-    if kind in SERVICE_CLASSES:
-        name = unit.removesuffix(".service").partition("@")[0]
-        programs = [name, *_PROGRAMS.get(name, ())]
-    elif not (programs := list(_PROGRAMS_OF_AGENTS.get(_agent_type(incident, failure), ()))):
+    if not (programs := programs_of(incident, failure)):
         return tuple(errors_in_service_log(incident, failure))
     names = "|".join(map(re.escape, programs))
     written_by_service = re.compile(
         rf"\s(?:{names})[\w.-]*(?:\[\d+\])?: |systemd\S*: (?:{re.escape(programs[0])})\S*\.service: "
     )
-    return (
+    period = period_of(incident, failure) if failure.timed_out else None
+    earlier = [line for _, line in lines_between(incident, failure.node, *period)] if period else []
+    lines = (
+        *(line for line in earlier if written_by_service.search(line.text)),
         *system_lines(incident, failure.node, failure.time_us, written_by_service),
         *errors_in_service_log(incident, failure),
     )
+    return tuple(dict.fromkeys(lines))
 
 
 def names_service(failure: Failure, text: str) -> bool:
@@ -109,6 +146,10 @@ def _agent_type(incident: Incident, failure: Failure) -> str:
 
 
 def _anchors(incident: Incident, node: str | None, time_us: int | None) -> Iterator[Source]:
+    return (Source(event.file, event.line) for event in _events_near(incident, node, time_us))
+
+
+def _events_near(incident: Incident, node: str | None, time_us: int | None) -> Iterator[Event]:
     """Yield for each mixed log of `node` the event nearest to `time_us`."""
     if time_us is None or node is None:
         return
@@ -118,7 +159,7 @@ def _anchors(incident: Incident, node: str | None, time_us: int | None) -> Itera
             near = [number for number in (place - 1, place) if 0 <= number < len(times)]
             nearest = min(near, key=lambda number: abs(times[number] - time_us))
             if abs(times[nearest] - time_us) <= _SECONDS * 1_000_000:
-                yield Source(events[nearest].file, events[nearest].line)
+                yield events[nearest]
 
 
 @lru_cache(maxsize=2)
@@ -149,7 +190,7 @@ def _near(incident: Incident, anchor: Source, pattern: re.Pattern[str]) -> Itera
     begin = clock_of(quotes.evidence(anchor).text)
     for line in quotes.matching(anchor, NEARBY_LINES, pattern):
         now = clock_of(line.text)
-        if begin is not None and now is not None and min(abs(now - begin), 86400 - abs(now - begin)) <= _SECONDS:
+        if begin is not None and now is not None and min(abs(now - begin), _DAY_S - abs(now - begin)) <= _SECONDS:
             yield line
 
 
@@ -166,6 +207,13 @@ def _read_ahead(key: IncidentKey) -> None:
     ]
     anchors += [
         source for failure in failures(incident) for source in _anchors(incident, failure.node, failure.time_us)
+    ]
+    anchors += [
+        source
+        for failure in failures(incident)
+        for node, period in ((failure.node, period_of(incident, failure)), *good_periods(incident, failure))
+        for time_us in (_instants(*period) if period else ())
+        for source in _anchors(incident, node, time_us)
     ]
     for file, sources in groupby(sorted([*dict.fromkeys(anchors)][:_MOST_AHEAD]), key=lambda anchor: anchor.file):
         ranges = [stretch for source in sources for stretch in (_stretch(source), (source.line, source.line))]

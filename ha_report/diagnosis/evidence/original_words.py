@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ha_report.diagnosis.investigation.messages import clause_of, has_own_header
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.message_clarity import without_traceback
 from ha_report.incident.phrases import clean, shortened
@@ -28,7 +29,9 @@ def bare_message(text: str) -> str:
 def original_words(message: str, *known: str) -> Iterator[Phrase]:
     """Yield a sentence with the message, unless the `known` texts have all its words."""
     if not is_mentioned(message, *known):
-        yield Phrase("The message: {words}.", words=bare_message(message))
+        yield Phrase(
+            "The message: {words}.", words=bare_message(clause_of(message) if has_own_header(message) else message)
+        )
 
 
 def is_mentioned(message: str, *known: str) -> bool:

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.evidence.clearest_line import lines_pasted_with
 from ha_report.diagnosis.evidence.kernel_and_service_logs import clock_of
 from ha_report.diagnosis.evidence.pasted_lines import PastedLine, is_excerpt
+from ha_report.diagnosis.investigation.excerpts import lines_pasted_with
 from ha_report.diagnosis.symptom_match import FoundSymptom, symptom_in_messages
 from ha_report.incident.failure_wording import reported_reason
 from ha_report.incident.message_clarity import Clarity, clarity

@@ -25,6 +25,7 @@ if TYPE_CHECKING:
 COLLECTED = "service_logs.txt"
 _MOST_LINES = 5000  # of a file, its last ones
 _BEFORE_S, _AFTER_S, _DAY_S = 60, 10, 86400
+_ZONE_STEP_S, _WEST_S = 900, 10 * 3600  # zones are whole quarters of an hour; nearly all are from UTC-10 on
 # Where services write, by the last part of their agent's name or by their unit; Debian, Red Hat and SUSE.
 _POSTGRESQL = r"(?:postgresql|pgsql)/|/pg_log/|postgresql-[^/]*\.log"
 _MYSQL = r"mysqld?\.(?:log|err)|(?:mysql|mariadb)/[^/]*\.(?:log|err)"
@@ -79,11 +80,9 @@ class _Section(NamedTuple):
     lines: tuple[Evidence, ...]
 
 
-def errors_in_service_log(incident: Incident, failure: Failure) -> list[Evidence]:
-    """Return the lines that tell of trouble, in the logs of the service and near the time of the failure."""
-    kind = re.sub(r"@.*|\.service$", "", failure.agent_type or "")
-    usual = _PATHS.get("tomcat" if kind.startswith("tomcat") else kind)  # Debian has a unit for each version
-    configured = [value for value in dict(parameters_of(incident, failure.resource) or {}).values() if value[:1] == "/"]
+def errors_in_service_log(incident: Incident, failure: Failure, *, with_logs: bool = True) -> list[Evidence]:
+    """Return the lines that tell of trouble, near the failure: in checks of the service, and in its logs."""
+    kind = _kind(failure)
     clocks, before_s = _clocks(incident, failure), _length_s(incident, failure)
     found: list[Evidence] = []
     for section in _sections(IncidentKey(incident), failure.node):
@@ -92,9 +91,51 @@ def errors_in_service_log(incident: Incident, failure: Failure) -> list[Evidence
             found += [line for line in _near(section.lines, clocks, before_s) if written.search(line.text)]
         elif section.is_test:
             found += section.lines if kind and kind in section.path else ()
-        elif (usual and re.search(usual, section.path)) or any(section.path.endswith(path) for path in configured):
+        elif with_logs and _is_log_of(incident, failure, section.path):
             found += [line for line in _near(section.lines, clocks, before_s) if _TROUBLE.search(line.text)]
     return found
+
+
+def service_log_between(
+    incident: Incident, failure: Failure, node: str | None, begin_us: int, end_us: int
+) -> Iterator[tuple[int, str, Evidence]]:
+    """Yield the lines of a period in the service's logs on `node`, each with its time in whole seconds and its log's path."""
+    if failure.time_us is None:
+        return
+    ahead = (clock - failure.time_us // SECOND for clock, _ in _clocks(incident, failure))
+    zones_s = {(round(seconds / _ZONE_STEP_S) * _ZONE_STEP_S + _WEST_S) % _DAY_S - _WEST_S for seconds in ahead}
+    for section in _sections(IncidentKey(incident), node):
+        if not section.is_test and _is_log_of(incident, failure, section.path):
+            second = None
+            for line in section.lines:
+                if (written := _clock(line.text)) is not None:
+                    second = _second_in(written, zones_s, begin_us // SECOND, end_us // SECOND)
+                if second is not None:
+                    yield second * SECOND, section.path, line
+
+
+def _second_in(written: tuple[int, tuple[int, int] | None], zones_s: set[int], first: int, last: int) -> int | None:
+    """Return the second from `first` to `last` that a clock in one of the zones shows as `written`."""
+    for zone_s in sorted(zones_s):
+        second = first + (written[0] - zone_s - first) % _DAY_S
+        if second <= last:
+            local = instant((second + zone_s) * SECOND)
+            if written[1] in (None, (local.month, local.day)):
+                return second
+    return None
+
+
+def _kind(failure: Failure) -> str:
+    return re.sub(r"@.*|\.service$", "", failure.agent_type or "")
+
+
+def _is_log_of(incident: Incident, failure: Failure, path: str) -> bool:
+    """Say whether a log is where the failed service usually writes, is named after it, or is in its parameters."""
+    kind = _kind(failure)
+    usual = _PATHS.get("tomcat" if kind.startswith("tomcat") else kind)  # Debian has a unit for each version
+    named = usual or (kind and rf"/log/{re.escape(kind)}[/.]")
+    configured = (value for value in dict(parameters_of(incident, failure.resource) or {}).values() if value[:1] == "/")
+    return bool(named and re.search(named, path)) or any(map(path.endswith, configured))
 
 
 @lru_cache(maxsize=16)

@@ -10,11 +10,12 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import lines_of
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.clearest_line import Clue, clearest_before, named_resources
 from ha_report.diagnosis.evidence.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.evidence.network_cards import card_fault
 from ha_report.diagnosis.evidence.original_words import original_words, with_clue
 from ha_report.diagnosis.evidence.sbd_timeouts import watchdog_verdict
+from ha_report.diagnosis.investigation.excerpts import Clue, clearest_before, named_resources
+from ha_report.diagnosis.investigation.leads import companion_of
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.started_outside import started_outside
 from ha_report.diagnosis.symptom_match import sentence
@@ -79,6 +80,8 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
     title = sentence(symptom.title, _at_start(symptom.title, names, problem))
     cause = sentence(symptom.cause, _at_start(symptom.cause, names, problem))
     clue = _clue(incident, problem)
+    is_open = symptom.confidence_with(problem.names) != "certain"
+    companion = companion_of(incident, problem.node, problem.first_us, problem.last_us) if is_open else None
     card = card_fault(incident, problem.node, problem.first_us) if symptom.needs_network else None
     return Finding(
         rule="daemon-error",
@@ -91,6 +94,13 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
                 cause,
                 *original_words(problem.events[0].text, title, cause),
                 *_course(problem),
+                Phrase(
+                    "From the first report to the last, {program} logged: {words}.",
+                    program=companion.speaker,
+                    words=companion.words,
+                )
+                if companion
+                else "",
             ]
         ),
         node=problem.node,
@@ -98,7 +108,9 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
         claim=Claim(resources=tuple(named_resources(incident) & set(problem.names.values()))),
         time=utc(problem.first_us),
         evidence=(
-            *quotes(incident, (problem.events[0], clue.source if clue else None, *_proof(problem))),
+            *quotes(
+                incident, (problem.events[0], *(line.source for line in (clue, companion) if line), *_proof(problem))
+            ),
             *(card.lines if card else ()),
             *(verdict[1:] if verdict else ()),
         ),

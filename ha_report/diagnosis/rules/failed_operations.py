@@ -11,10 +11,8 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import CLEAN_UP, look_again, look_closer, watch
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, finding_from, related_failures, where
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.agent_words import agent_words, last_of_service
-from ha_report.diagnosis.evidence.clearest_line import clearest_line
+from ha_report.diagnosis.evidence.agent_words import agent_words
 from ha_report.diagnosis.evidence.ipaddr2_starts import is_link_down
-from ha_report.diagnosis.evidence.original_words import with_clue
 from ha_report.diagnosis.evidence.promoted_instance import steps_for_data
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.failed_stops import blocked_or_fenced
@@ -22,7 +20,6 @@ from ha_report.diagnosis.symptom_search import findings_by_cause, symptom_of_fai
 from ha_report.incident.failure_wording import answer_text, reported_reason
 from ha_report.incident.failures import Failure, failures
 from ha_report.incident.finding import Finding
-from ha_report.incident.message_clarity import Clarity, clarity
 from ha_report.incident.model import OcfRc
 from ha_report.translation import Phrase
 
@@ -184,24 +181,16 @@ def _why(incident: Incident, rule: str, failures: list[Failure]) -> Conclusion:
     after = blocked_or_fenced(incident, first) if first.operation == "demote" else None
     outcome = (after.sentence,) if after and _followed(incident, failures) else ()
     more = agent_words(incident, first, reason) if reason else ()
-    logged = last_of_service(incident, first)
-    clue = clearest_line(incident, first) if reason and clarity(reason) < Clarity.EVENT else None
     return Conclusion(
         rule=rule,
         confidence=OPEN_CAUSE if reason and first.operation in ("promote", "demote") else "likely",
         title=failure_title(
             failures,
-            with_clue(reason, clue.words)
-            if reason and clue
-            else reason or state or Phrase("its agent returned {answer}", answer=answer_text(first)),
+            reason or state or Phrase("its agent returned {answer}", answer=answer_text(first)),
         ),
         cause=Phrase.joined([_answered(first, reason), *more, *outcome]),
         outcome=outcome,
-        sources=(
-            *((clue.source,) if clue else ()),
-            *(after.sources if after else ()),
-            *((logged[1],) if logged else ()),
-        ),
+        sources=after.sources if after else (),
         remedy=(
             *_possibly_running(first),
             *(

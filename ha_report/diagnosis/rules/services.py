@@ -12,11 +12,11 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import CLEAN_UP, journal, networking, watch
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures, where
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.clearest_line import clearest_line
 from ha_report.diagnosis.evidence.ipaddr2_starts import is_address, other_stopped, sharing
 from ha_report.diagnosis.evidence.kernel_and_service_logs import names_service, system_lines, words_of
 from ha_report.diagnosis.evidence.lost_interfaces import is_gone, missing_nic, start_without_nic
 from ha_report.diagnosis.evidence.promoted_instance import steps_for_data
+from ha_report.diagnosis.investigation.leads import lead_of
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_search import findings_by_cause
 from ha_report.files.safe_regex import when_used
@@ -198,7 +198,6 @@ def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
     lines = (of_service or [line for line in near if _OUT_OF_MEMORY.search(line.text)])[:3]
     reason = reported_reason(incident, first)
     how = _how(lines)
-    clue = None if lines or reason else clearest_line(incident, first)
     return Conclusion(
         rule="service-died",
         confidence="likely" if how is None or not of_service else OPEN_CAUSE if how == _CRASHED else "certain",
@@ -214,30 +213,45 @@ def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
                 Phrase("The agent's message: {said}.", said=reason) if reason else "",
                 Phrase("The log has at that time: {line}.", line=words_of(lines[0]))
                 if lines
-                else Phrase("The clearest line near that time: {words}.", words=clue.words)
-                if clue
+                else ""
+                if lead_of(incident, first)
                 else Phrase("The service's own log should show why it ended."),
                 *(_ended_by_itself(first) if not lines else ()),
             ]
         ),
         sources=(
             *([last] if last else []),
-            *([clue.source] if clue else []),
             *(Source(line.file, line.line) for line in lines),
         ),
         remedy=(
-            Phrase(
-                "Read the service's own log on {node} around {time}, and the kernel's:",
-                node=listed(failure.node or Phrase("its node") for failure in failures),
-                time=clock(first.time_us),
-            ),
-            journal(incident, first.time_us, words=("oom", "segfault", first.resource)),
+            *(_who_stopped if how == _STOPPED else _why_ended)(incident, failures),
             *steps_for_data(incident, first),
             *_clear(incident, failures),
         ),
         verify=(watch(incident),),
         references=("OCF resource agent API: 7, OCF_NOT_RUNNING",),
     )
+
+
+def _why_ended(incident: Incident, failures: list[Failure]) -> Iterator[str]:
+    first = failures[0]
+    yield Phrase(
+        "Read the service's own log on {node} around {time}, and the kernel's:",
+        node=listed(failure.node or Phrase("its node") for failure in failures),
+        time=clock(first.time_us),
+    )
+    yield journal(incident, first.time_us, words=("oom", "segfault", first.resource))
+
+
+def _who_stopped(incident: Incident, failures: list[Failure]) -> Iterator[str]:
+    first = failures[0]
+    yield Phrase(
+        "Find out who asked systemd to stop it on {node} before {time}: an administrator, a package upgrade or a"
+        " configuration tool:",
+        node=listed(failure.node or Phrase("its node") for failure in failures),
+        time=clock(first.time_us),
+    )
+    yield journal(incident, first.time_us, words=("sudo", "session", "systemctl", "reloading", "stopping"))
 
 
 def _clear(incident: Incident, failures: list[Failure]) -> tuple[str, ...]:
@@ -248,6 +262,7 @@ def _clear(incident: Incident, failures: list[Failure]) -> tuple[str, ...]:
     )
 
 
+_STOPPED = Phrase("stopped by systemd")
 _CRASHED = Phrase("it crashed")
 
 
@@ -257,7 +272,7 @@ def _how(lines: list[Evidence]) -> str | None:
         return Phrase("killed by the kernel because memory ran out")
     if "segfault" in text or "core dumped" in text:
         return _CRASHED
-    return Phrase("stopped by systemd") if re.search(r"systemd\[1\]: Stopp", text) else None
+    return _STOPPED if re.search(r"systemd\[1\]: Stopp", text) else None
 
 
 def _since(last: Event | None) -> str:

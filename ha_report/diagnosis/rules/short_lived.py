@@ -7,9 +7,11 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import CLEAN_UP, agent_log, watch
-from ha_report.diagnosis.build_finding import cleanups, joined
+from ha_report.diagnosis.build_finding import Conclusion, cleanups, joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.ipaddr2_starts import is_address
+from ha_report.diagnosis.investigation.conclusions import with_lead
+from ha_report.diagnosis.investigation.leads import lead_of
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_search import symptom_of_failure
 from ha_report.files.safe_regex import when_used
@@ -95,9 +97,13 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
     nodes = listed(run.start.node for run in runs if run.start.node)
     expiry = failure_timeout_of(incident, resource)
     forgiven = Phrase("failure-timeout ({time}) clears each failure, so the cluster never stops trying.", time=expiry)
-    return Finding(
+    read_log = (
+        Phrase("Read the log of the service itself on {nodes}, and what the agent logged:", nodes=nodes),
+        agent_log(incident, resource),
+    )
+    has_lead = lead_of(incident, failures[0]) is not None
+    why = Conclusion(
         rule="ends-after-start",
-        severity="error",
         confidence=OPEN_CAUSE,
         title=Phrase(
             "{resource} ends within {seconds} s of each start: {count} times on {nodes}",
@@ -109,27 +115,33 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
         cause=Phrase.joined(
             [
                 Phrase(
-                    "From {begin} to {end}, each start worked, but the next monitor no longer found the service. Look"
-                    " for the reason in the service's own log, or in what it prints when it starts.",
+                    "From {begin} to {end}, each start worked, but the next monitor no longer found the service.",
                     begin=clock(first.end_us),
                     end=clock(last.end_us),
                 ),
+                ""
+                if has_lead
+                else Phrase("Look for the reason in the service's own log, or in what it prints when it starts."),
                 *([forgiven] if expiry else []),
             ]
         ),
+        remedy=(*(() if has_lead else read_log), CLEAN_UP, *cleanups(incident, failures)),
+    )
+    why = with_lead(incident, failures, why)
+    return Finding(
+        rule=why.rule,
+        severity=why.severity,
+        confidence=why.confidence,
+        title=why.title,
+        cause=why.cause,
         resource=resource,
         node=first.start.node,
         time=utc(first.end_us),
         evidence=joined(
             *(result_lines(incident, failure) for failure in failures),
-            quotes(incident, [run.start for run in runs[:_QUOTED]]),
+            quotes(incident, [*why.sources, *(run.start for run in runs[:_QUOTED])]),
         ),
-        remedy=(
-            Phrase("Read the log of the service itself on {nodes}, and what the agent logged:", nodes=nodes),
-            agent_log(incident, resource),
-            CLEAN_UP,
-            *cleanups(incident, failures),
-        ),
+        remedy=why.remedy,
         verify=(Phrase("It must still run two minutes after its start:"), watch(incident)),
     )
 

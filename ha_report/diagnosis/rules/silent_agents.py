@@ -14,6 +14,7 @@ from ha_report.diagnosis.advice import CLEAN_UP, kernel_log, look_closer, watch
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, finding_from, related_failures, where
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.ipaddr2_starts import is_address
+from ha_report.diagnosis.investigation.conclusions import with_lead
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.event_lookups import between, events_of, file_rank
 from ha_report.incident.failure_wording import answer_text, reported_reason
@@ -130,7 +131,8 @@ def agent_silent(incident: Incident) -> Iterator[Finding]:
     for failures in related_failures(incident, lambda failure: _is_silent(incident, failure)):
         runs = {failure: run for failure in failures if (run := _ended_run(incident, failure))}
         if runs:
-            yield finding_from(incident, list(runs), _why_silent(incident, list(runs), list(runs.values())))
+            why = _why_silent(incident, list(runs), list(runs.values()))
+            yield finding_from(incident, list(runs), with_lead(incident, list(runs), why))
 
 
 def _is_silent(incident: Incident, failure: Failure) -> bool:

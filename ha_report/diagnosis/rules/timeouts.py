@@ -10,12 +10,13 @@ from collections.abc import Iterator
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import CLEAN_UP, look_closer, set_timeout, watch_operations
+from ha_report.diagnosis.advice import CLEAN_UP, look_closer, set_timeout, watch, watch_operations
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, related_failures, where
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.clearest_line import Clue, clearest_line
 from ha_report.diagnosis.evidence.kernel_and_service_logs import system_lines
 from ha_report.diagnosis.evidence.simultaneous_failures import failed_alike
+from ha_report.diagnosis.investigation.leads import has_given_up, lead_of
+from ha_report.diagnosis.investigation.progress import last_progress
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.failed_stops import blocked_or_fenced
 from ha_report.diagnosis.symptom_search import findings_by_cause
@@ -60,8 +61,10 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
     limit, source = _limit(incident, first)
     after_limit = Phrase(" after {seconds}", seconds=_seconds(limit)) if limit else ""
     reason = reported_reason(incident, first)
-    slow = [line for failure in failures for line in system_lines(incident, failure.node, failure.time_us, _LOAD)][:2]
-    busy = _busy(incident, first, limit)
+    in_vain = has_given_up(incident, first)
+    slow = [] if in_vain else _stalls(incident, failures)
+    busy = [] if in_vain else _busy(incident, first, limit)
+    progress = None if in_vain else last_progress(incident, first)
     after = blocked_or_fenced(incident, first) if first.operation == "stop" else None
     load = (Phrase("The host was under load at that time."),) if slow or busy else ()
     outcome = (after.sentence,) if after else ()
@@ -70,9 +73,11 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
         if reason
         else [line for place in sources_of(first)[:1] for line in last_lines(incident, first.resource, place)]
     )
-    clue = None if reason or logged else clearest_line(incident, first)
-    last = () if busy and not (reason or logged) else _last_message(reason, logged, clue)
+    clue = lead_of(incident, first)
+    last = () if (busy or clue) and not (reason or logged) else _last_message(reason, logged)
+    working = Phrase("The service was still at work: {words}.", words=progress.words) if progress else ""
     longer = max(2 * _longest_s(incident, failures, limit), _SHORTEST_ADVISED_S)
+    more_time = set_timeout(incident, first.resource, first.operation, _interval_s(incident, first), longer)
     return Conclusion(
         rule="operation-timeout",
         confidence=OPEN_CAUSE,
@@ -84,29 +89,35 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
             operation=first.operation,
             after=after_limit,
         ),
-        cause=Phrase.joined([*last, *load, *failed_alike(incident, first), *outcome]),
+        cause=Phrase.joined([*last, working, *load, *failed_alike(incident, first), *outcome]),
         outcome=outcome,
         claim=Claim(depth=Depth.CAUSE if reason or logged or clue or busy else Depth.FAILURE),
         sources=(
             *_executor_lines(incident, first),
             *((source,) if source else ()),
             *(Source(line.file, line.line) for line in logged[-2:]),
-            *((clue.source,) if clue else ()),
+            *((progress.source,) if progress else ()),
             *(after.sources if after else ()),
         ),
         circumstances=(*(Source(line.file, line.line) for line in slow), *busy[:2]),
         remedy=(
             *look_closer(incident, first.resource, first.node, first.time_us),
-            *set_timeout(incident, first.resource, first.operation, _interval_s(incident, first), longer),
+            *(() if in_vain else more_time),
             CLEAN_UP,
             *cleanups(incident, failures),
         ),
-        verify=(
+        verify=(watch(incident),)
+        if in_vain
+        else (
             Phrase("The time that it takes (exec-time) must stay well below the timeout:"),
             watch_operations(incident),
         ),
         references=("Pacemaker Explained: operation timeouts; the default is 20 s",),
     )
+
+
+def _stalls(incident: Incident, failures: list[Failure]) -> list[Evidence]:
+    return [line for failure in failures for line in system_lines(incident, failure.node, failure.time_us, _LOAD)][:2]
 
 
 def _busy(incident: Incident, failure: Failure, limit_ms: int | None) -> list[Event]:
@@ -121,15 +132,13 @@ def _busy(incident: Incident, failure: Failure, limit_ms: int | None) -> list[Ev
     ]
 
 
-def _last_message(error: str | None, logged: list[Evidence], clue: Clue | None) -> Iterator[Phrase]:
+def _last_message(error: str | None, logged: list[Evidence]) -> Iterator[Phrase]:
     """Yield the agent's last messages before the timeout."""
     if error:
         yield Phrase("The agent's last error: {message}.", message=error)
     elif logged:
         messages = Phrase.joined([words_in(line).rstrip(".") for line in logged[-2:]], "; ")
         yield Phrase("The agent's last messages: {messages}.", messages=messages)
-    elif clue:
-        yield Phrase("The clearest line near that time: {words}.", words=clue.words)
     else:
         yield Phrase("No line in these files shows what the agent waited for.")
 
@@ -210,7 +219,7 @@ RULES = (
             "an operation with the status Timed Out (rc -2 in Pacemaker 1.0)",
             "its timeout, by the configuration or the log",
             "the agent's last messages",
-            "signs of load in the same half minute: throttling, blocked tasks, lockups",
+            "unless the service had given up, signs of load in the same half minute: throttling, blocked tasks, lockups",
         ),
         example="Nov 23 02:03:45.735 node01 pacemaker-controld  [95] (log_executor_event) \terror: Result of start operation for"
         " r_delay on node01: Timed Out after 5s (Resource agent did not complete within 5s)",

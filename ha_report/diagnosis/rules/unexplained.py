@@ -6,15 +6,15 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, look_closer, watch
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, finding_from, related_failures, where
-from ha_report.diagnosis.evidence.clearest_line import clearest_line
+from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, finding_from, related_failures
 from ha_report.diagnosis.evidence.silent_answers import meaning_of, steps_of
 from ha_report.diagnosis.evidence.simultaneous_failures import failed_alike
 from ha_report.diagnosis.evidence.stale_failures import stale_failures
+from ha_report.diagnosis.investigation.conclusions import with_lead
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.subjects import explained_failures
 from ha_report.incident.claim import Depth
-from ha_report.incident.failure_wording import answer_text, attempted, reported_reason
+from ha_report.incident.failure_wording import answer_text, reported_reason
 from ha_report.incident.failures import Failure
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc
@@ -42,7 +42,7 @@ def _why(incident: Incident, group: list[Failure]) -> Conclusion:
     reason = reported_reason(incident, first)
     answer = None if reason else meaning_of(first)
     if answer is not None:
-        return Conclusion(
+        meant = Conclusion(
             rule="unexplained",
             confidence="likely" if first.agent_type else "possible",
             title=failure_title(group, answer.title),
@@ -50,6 +50,7 @@ def _why(incident: Incident, group: list[Failure]) -> Conclusion:
             remedy=(*steps_of(incident, first, answer), CLEAN_UP, *cleanups(incident, group)),
             verify=(watch(incident),),
         )
+        return with_lead(incident, group, meant)
     result = (
         Phrase("it did not end in time")
         if first.timed_out
@@ -59,37 +60,26 @@ def _why(incident: Incident, group: list[Failure]) -> Conclusion:
         if first.has_result
         else Phrase("its result is not known")
     )
-    clue = None if reason else next((clue for failure in group if (clue := clearest_line(incident, failure))), None)
-    return Conclusion(
+    why = Conclusion(
         rule="unexplained",
         confidence="possible",
-        title=Phrase(
-            "{resource} {attempted}{where}: {result}; {why}",
-            resource=first.resource,
-            attempted=attempted(first),
-            where=where(group),
-            result=result,
-            why=Phrase("the log has: {words}", words=clue.words) if clue else Phrase("the cause is not known"),
-        ),
+        title=failure_title(group, result),
         cause=Phrase.joined(
-            [
-                Phrase("The agent's message: {said}.", said=reason)
-                if reason
-                else Phrase(
-                    "Of all lines near the failure, that one names a reason most clearly. ha-report does not know the message."
-                )
-                if clue
-                else Phrase("No line in these files shows why."),
-                *failed_alike(incident, first),
-            ]
+            [Phrase("The agent's message: {said}.", said=reason) if reason else "", *failed_alike(incident, first)]
         ),
-        sources=(clue.source,) if clue else (),
         remedy=(
             *look_closer(incident, first.resource, first.node, first.time_us),
             CLEAN_UP,
             *cleanups(incident, group),
         ),
         verify=(watch(incident),),
+    )
+    led = with_lead(incident, group, why, is_last_resort=True)
+    if led.title != why.title:
+        return led
+    no_line = "" if reason or led.sources else Phrase("No line in these files shows why.")
+    return led._replace(
+        title=Phrase("{title}; the cause is not known", title=why.title), cause=Phrase.joined([no_line, led.cause])
     )
 
 

@@ -1,7 +1,4 @@
-"""The line that shows most clearly why an operation failed, for failures of which no known message names the cause.
-
-It can be of any program: the agent, its service, the kernel, or what somebody pasted beside the cluster's log.
-"""
+"""The clearest line where no operation bounds the search: in a pasted excerpt, and before a daemon's message."""
 
 from __future__ import annotations
 
@@ -11,13 +8,12 @@ from functools import lru_cache
 from itertools import chain
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.evidence.kernel_and_service_logs import clock_of, lines_of_service, system_lines, words_of
+from ha_report.diagnosis.evidence.kernel_and_service_logs import clock_of
 from ha_report.diagnosis.evidence.original_words import bare_message
 from ha_report.diagnosis.evidence.pasted_lines import PastedLine, is_excerpt, message_in, pasted_lines
-from ha_report.diagnosis.symptom_match import symptom_in_messages
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import IncidentKey, events_of
-from ha_report.incident.failures import agent_message, lines_of_agent, sources_of
+from ha_report.incident.failures import agent_message, sources_of
 from ha_report.incident.message_clarity import Clarity, clarity
 from ha_report.incident.model import Source
 from ha_report.incident.resource_names import base_name
@@ -32,7 +28,6 @@ if TYPE_CHECKING:
 _BEFORE_S, _JUST_BEFORE_S, _AFTER_S, _DAY_S = 600, 30, 5, 86400
 _LINES_BEFORE = 60
 _ERROR = when_used(r"\s(?:ERROR|error|CRIT|crit):\s")
-_OF_KERNEL = when_used(r"\skernel(?:\[\d+\])?: ")
 
 
 class Clue(NamedTuple):
@@ -43,26 +38,14 @@ class Clue(NamedTuple):
     clarity: int
 
 
-def clearest_line(incident: Incident, failure: Failure, known: re.Pattern[str] | None = None) -> Clue | None:
-    """Return the clearest line, the first of equal ones, as what follows is mostly a consequence.
-
-    `known` matches messages that say only that the operation failed.
-    """
-    clues = [*_of_agent(incident, failure), *_of_system(incident, failure), *_of_paste(incident, failure)]
-    return _clearest(clues, known) or _clearest(list(_of_other_runs(incident, failure)), known)
+def clearest_pasted(incident: Incident, failure: Failure, known: re.Pattern[str] | None) -> Clue | None:
+    """Return the clearest line that somebody pasted with a failure, except those that match `known`."""
+    return _clearest(list(_of_paste(incident, failure)), known)
 
 
-def clearest_of_agent(incident: Incident, failure: Failure, known: re.Pattern[str]) -> Clue | None:
-    """Return the clearest of the lines that the agent itself wrote besides those that match `known`; else an unknown error."""
-    clues = list(_of_agent(incident, failure))
-    if clearest := _clearest(clues, known):
-        return clearest
-    unknown = {
-        Source(event.file, event.line)
-        for event in lines_of_agent(incident, failure)
-        if event.kind == "agent-error" and not symptom_in_messages(failure.agent, [agent_message(event)])
-    }
-    return _clearest([clue for clue in clues if clue.source in unknown], known, Clarity.TROUBLE)
+def clearest_of_other_runs(incident: Incident, failure: Failure, known: re.Pattern[str] | None) -> Clue | None:
+    """Return the clearest line of the agent in any run, if somebody chose the few lines for this failure."""
+    return _clearest(list(_of_other_runs(incident, failure)), known)
 
 
 def clearest_before(
@@ -93,13 +76,7 @@ def _clearest(clues: list[Clue], known: re.Pattern[str] | None, least: int = Cla
     return best if best is not None and best.clarity >= least else None
 
 
-def _of_agent(incident: Incident, failure: Failure) -> Iterator[Clue]:
-    for event in lines_of_agent(incident, failure):
-        yield _clue(Source(event.file, event.line), agent_message(event), event.text)
-
-
 def _of_other_runs(incident: Incident, failure: Failure) -> Iterator[Clue]:
-    """Yield what the agent printed in any run of the resource, if somebody chose the few lines for this failure."""
     for event in events_of(incident, "agent-error", "agent-output") if is_excerpt(incident) else ():
         if base_name(event.resource or "") == failure.resource and not _is_of_other_node(incident, event, failure):
             words = event.reason or event.value or agent_message(event)
@@ -111,18 +88,6 @@ def _is_of_other_node(incident: Incident, event: Event, failure: Failure) -> boo
     named = {node.name for snapshot in incident.snapshots for node in snapshot.nodes}
     named |= {other.node for other in incident.failed_operations if other.node}
     return event.node != failure.node and event.node in named
-
-
-def _of_system(incident: Incident, failure: Failure) -> Iterator[Clue]:
-    """Yield what the service and the kernel wrote near the failure; only reasons, as much else happens on a busy node."""
-    lines: Iterable[Evidence] = (
-        *lines_of_service(incident, failure),
-        *system_lines(incident, failure.node, failure.time_us, _OF_KERNEL),
-    )
-    for line in lines:
-        clue = _clue(Source(line.file, line.line), words_of(line), line.text)
-        if clue.clarity >= Clarity.REASON:
-            yield clue
 
 
 def _of_paste(incident: Incident, failure: Failure) -> Iterator[Clue]:

@@ -1,0 +1,123 @@
+"""What the form of a message shows, whichever program wrote it: its level, its clause, and whether it is specific."""
+
+from __future__ import annotations
+
+from enum import IntEnum
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.message_clarity import Clarity, clarity, is_restating, names_something, without_traceback
+from ha_report.incident.phrases import clean
+
+_LONGEST = 300  # characters of a quotation
+_SEARCHED = 2048  # characters of a message
+# What programs put before a message: a date and a time in any order, then process, level and module.
+_STAMP = when_used(r"^(?:[\d\[\]:/ ._-]|\b[A-Z][a-z]{2}\b|(?<=\d:)[A-Z] |(?<=\d)T){0,40}?(?<![\d:])\d{1,2}:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?(?: \d{4}(?=\])| [A-Z]{3,4}(?= \[))?\]?:?\s+")  # fmt: skip
+_TAGS = when_used(r"^(?:\[[^\]]{0,40}\]:?\s+|\d+#\d+: |\d+ (?=\[)|[#*] |(?:LOG|ERROR|FATAL|PANIC|CRIT|CRITICAL|WARNING|WARN|INFO):?\s+)+")  # fmt: skip
+# Agents log several lines of a program as one; a date shows where the next began.
+_NEXT_LINE = when_used(r"\s(?=\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d:\d\d\S* (?:\S+ )?\[)")
+_WRITER = when_used(r"^(?:.{0,40}?\d\d:\d\d:\d\d\S* )?(?:[\w.-]{1,80} )?[\w./-]{1,80}\[\d+\]: ")
+_LEVEL = when_used(
+    r"(?P<fatal>\b(?:FATAL|PANIC|EMERG|ALERT|CRIT(?:ICAL)?|SEVERE)\b|[\[:=<](?:emerg|alert|crit|fatal)\b|\b(?:[Ff]atal(?: error)?|panic):)"
+    r"|(?P<error>\bERR(?:OR)?\b|[\[:=<](?:err|error|Error)\b|\b[Ee]rror:)"
+    r"|(?P<low>\b(?:WARN(?:ING)?|NOTICE|INFO|DEBUG|HINT|DETAIL|STATEMENT|CONTEXT)\b|[\[:=<](?i:warn(?:ing)?|note|notice|info|debug)\b"
+    r"|\b(?i:warning|notice|info|debug):)"
+)
+# The usual form of an error in Unix: what could not be done, a colon, and why.
+_ACTION_AND_REASON = when_used(
+    r"(?i)(?:\b(?:could ?n[o']t|can(?:no|')t|unable to|failed to|error \w+ing) .{3,200}?|\w.{0,200}? failed)(?:: | \(\d+: )[^\W\d_]{2,}\S* \S"
+)
+# Errors of the C library (strerror(3)) and the like: they do not say what failed.
+_GENERAL = when_used(
+    r"(?i)\W*(?:permission denied|no such (?:file or directory|device(?: or address)?|process)|invalid argument"
+    r"|connection (?:refused|timed out|reset by peer)|operation not (?:permitted|supported)|input/output error"
+    r"|no route to host|network is unreachable|broken pipe|file exists|not found|access denied"
+    r"|no space left on device|read-only file system|name or service not known|temporary failure in name resolution)\W*"
+)
+_ONLY_FAILED = when_used(
+    r"(?i)^command failed\b|Failed with result|Failed to start [^:]*$|(?:process|Process) exited|repeated too quickly|See [\"']?(?:systemctl|journalctl)"
+    r"|(?:is ?n[o']t|not) running|entered failed state|^(?:\S+ ){0,3}(?:failed|aborting|exiting)\W*$"
+)
+# Without a level, a line must complain: "expired" and "certificate" are also in the reports of a healthy service.
+_COMPLAINT = when_used(
+    r"(?i)\b(?:not|(?<!in )no|cannot|unable|bad|wrong|too|invalid|illegal|unknown|missing|denied|refused|in use(?!:)|busy|out of|read-only|must|has expired|is full)\b|n't\b"
+    r"|\b(?:fail|corrupt|damaged|mismatch|malformed|incompatible|exceeded|killed|segfault|un(?:reachable|supported|recogni|expected)|timed out)"
+    r"|(?<!\b0 )(?:error|exception)\b(?![:=] ?0\b)"
+)
+_WELL = when_used(r"(?i)\b(?:ready|listening on|started|done|successfully|resuming normal)\b")
+_ENDING = when_used(r"(?i)shut|stop|exit")
+# What a service tells its clients while it starts or stops.
+_IN_PASSING = when_used(r"(?i)is (?:starting up|shutting down)|not yet accepting|due to administrator command")
+_NUMBER = when_used(r"\b0x[0-9a-f]+|\d+")
+
+
+class Level(IntEnum):
+    """The level that a program gave its message."""
+
+    LOW = 0  # a warning or less
+    NONE = 1
+    ERROR = 2
+    FATAL = 3
+
+
+class Weight(IntEnum):
+    """How much a message tells about a failure."""
+
+    NOTHING = 0
+    TROUBLE = 1  # something specific went wrong
+    REASON = 2  # and why, or the program cannot go on
+
+
+def level_of(text: str) -> Level:
+    """Return the first level that a message names."""
+    found = _LEVEL.search(text[:_SEARCHED])
+    return Level[found.lastgroup.upper()] if found and found.lastgroup else Level.NONE
+
+
+def clause_of(text: str) -> str:
+    """Return a message without its time and tags; of several lines in one, the first grave one."""
+    lines = _NEXT_LINE.split(_WRITER.sub("", clean(without_traceback(text)))[:_SEARCHED])
+    grave = (line for line in lines if level_of(line) >= Level.ERROR or clarity(line) >= Clarity.REASON)
+    words = _TAGS.sub("", _STAMP.sub("", next(grave, " ".join(lines))))
+    words = "; ".join(dict.fromkeys(words.split("; ")))  # an agent's output can repeat a line many times
+    return (words if len(words) <= _LONGEST else words[:_LONGEST].rsplit(" ", 1)[0] + " …").rstrip(".! ")
+
+
+def has_own_header(text: str) -> bool:
+    """Say whether a message begins with a time of its program, or holds several such lines."""
+    return _STAMP.match(_WRITER.sub("", text)) is not None or _NEXT_LINE.search(text[:_SEARCHED]) is not None
+
+
+def weight_of(words: str, level: Level) -> Weight:
+    """Return how much the clause `words` tells.  The words of an unknown program count by their level and form."""
+    if level is Level.LOW or _IN_PASSING.search(words):
+        return Weight.NOTHING
+    if is_general(words):
+        return Weight.TROUBLE
+    if clarity(words) >= Clarity.REASON:
+        return Weight.REASON
+    if is_restating(words) or _ONLY_FAILED.search(words):
+        return Weight.NOTHING
+    if level is Level.FATAL or _ACTION_AND_REASON.search(words):
+        return Weight.REASON
+    is_trouble = clarity(words) >= Clarity.EVENT or (clarity(words) >= Clarity.TROUBLE and names_something(words))
+    return Weight.TROUBLE if is_trouble or level is Level.ERROR else Weight.NOTHING
+
+
+def is_complaint(words: str) -> bool:
+    """Say whether the words of a message alone show that something is wrong."""
+    return _COMPLAINT.search(words) is not None
+
+
+def reports_success(words: str) -> bool:
+    """Say whether a program reports that it got on with its work."""
+    return _WELL.search(words) is not None and not _ENDING.search(words) and not is_complaint(words)
+
+
+def is_general(words: str) -> bool:
+    """Say whether a text is one that any program writes, such as "No such file or directory"."""
+    return _GENERAL.fullmatch(words) is not None
+
+
+def shape_of(words: str) -> str:
+    """Return what stays the same when a program repeats a message."""
+    return _NUMBER.sub("0", words)

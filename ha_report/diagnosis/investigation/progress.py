@@ -1,0 +1,40 @@
+"""Whether a service was still at work when its operation timed out."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.investigation.messages import Level, Weight, shape_of
+from ha_report.diagnosis.investigation.periods import period_of
+from ha_report.diagnosis.investigation.statements import Origin, Statement, statements_of
+from ha_report.files.safe_regex import when_used
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.failures import Failure
+    from ha_report.incident.incident import Incident
+
+_AT_WORK = when_used(
+    r"(?i)\b(?:recover|redo|replay|loading|in progress|syncing|rebuilding|upgrading|migrating|checking)|\d ?%"
+)
+_LAST_LINES = 2 * SECOND  # the cluster's reaction to the timeout can be in them
+
+
+def last_progress(incident: Incident, failure: Failure) -> Statement | None:
+    """Return the service's last line in the second half of the operation that reports work, or anything new but trouble."""
+    if (period := period_of(incident, failure)) is None:
+        return None
+    middle_us = (period.begin_us + period.end_us) // 2
+    lines = [
+        line for line in statements_of(incident, failure) if line.origin is Origin.SERVICE and line.speaker != "systemd"
+    ]
+    early = {shape_of(line.words) for line in lines if line.time_us < middle_us}
+    working = [
+        line
+        for line in lines
+        if middle_us <= line.time_us <= period.end_us - _LAST_LINES
+        and line.level < Level.ERROR
+        and line.weight is Weight.NOTHING
+        and (_AT_WORK.search(line.words) or shape_of(line.words) not in early)
+    ]
+    return max(reversed(working), key=lambda line: line.time_us, default=None)
