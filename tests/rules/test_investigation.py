@@ -91,6 +91,29 @@ def test_a_general_text_comes_with_its_sentence_and_the_full_disk(tmp_path):
     assert "/media" not in finding.cause
 
 
+def test_the_reason_of_the_agent_is_quoted_beside_a_row_that_leaves_the_cause_open(tmp_path):
+    said = (
+        "psql: error: connection to server failed: fe_sendauth: no password supplied",
+        (
+            "Connection error (connection to the server went bad and the session was not interactive) occurred while"
+            " executing the psql command."
+        ),
+    )
+    log = start(TIMED_OUT, *((80, f"pgsql(books)[7]: WARNING: {text}") for text in said))
+    finding = first_finding(tmp_path, log, crm_configure="node 1: node01\nprimitive books ocf:heartbeat:pgsql\n")
+    assert finding.symptom
+    assert finding.title.endswith("no password supplied")
+    assert not any(MORE_TIME in step for step in finding.remedy)
+
+
+def test_no_crash_is_searched_for_if_systemd_stopped_the_service(tmp_path):
+    result = "pacemaker-controld[94]:  notice: Result of monitor operation for books on node01: not running"
+    log = "".join(f"2026-11-23T02:00:00+09:00 node01 {text}\n" for text in ("systemd[1]: Stopping Tally...", result))
+    remedy = " ".join(first_finding(tmp_path, log).remedy)
+    assert "who asked systemd" in remedy
+    assert "segfault" not in remedy
+
+
 def test_output_that_continues_on_the_next_line_is_joined(tmp_path):
     said = ("tally: cannot open /srv/books/seal:", "wrong magic 7f45")
     lines = [(89, f"pacemaker-execd[90]:  notice: books_start_0[7] error output [ {text} ]") for text in said]

@@ -96,7 +96,8 @@ def _adds_to(failure: Failure, found: FoundSymptom, lead: Statement) -> bool:
         return True
     if is_mentioned(lead.words, found.message) or lead.origin > Origin.AGENT:
         return False
-    if clarity(lead.words) < Clarity.EVENT and symptom_in_messages(failure.agent, [lead.words]):
+    is_vague = lead.weight < Weight.REASON and clarity(lead.words) < Clarity.EVENT
+    if is_vague and symptom_in_messages(failure.agent, [lead.words]):
         return False  # another row knows it, and lost against this one
     return found.proof != "certain" or (lead.origin is Origin.SERVICE and lead.weight is Weight.REASON)
 
