@@ -31,6 +31,7 @@ from parsers.configuration import cib_snapshot, cib_tree
 from parsers.dating import BundleDates, DatedFile
 from parsers.documents import pasted_outputs, read_file
 from parsers.logs import event_limit
+from parsers.logs.headers import fields_of
 from parsers.logs.line_counts import LineCounter
 from parsers.logs.node_names import file_node, node_aliases
 from parsers.logs.parallel import Log, read_logs
@@ -84,6 +85,7 @@ def read(
         inputs=[file.input for file in files],
         paths={file.found.name: file.found.path for file in files},
         places={file.found.name: file.log.all_places() for file in files if file.log is not None},
+        fields_of=fields_of,
         notes=notes,
         line_maps={
             file.found.name: file.restored.lines for file in files if file.restored and file.restored.lines.is_needed

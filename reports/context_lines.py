@@ -153,7 +153,7 @@ class ContextReader:
         file, first, last = stretch
         if not (self._quotes.is_at_hand(file, first, last) or self._can_afford(stretch)):
             return []
-        return self._quotes.around(Source(file, first), 0, last - first)
+        return self._quotes.stretch(file, first, last)
 
     def _can_afford(self, stretch: Stretch) -> bool:
         """Return whether the budget allows reading to the end of a stretch, and subtract the bytes if it does."""

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.confidence import rank_of
 from ha_report.diagnosis.evidence.inactive_cluster import needs_quorum
-from ha_report.diagnosis.evidence.pasted_lines import is_excerpt
 from ha_report.diagnosis.subjects import affected_resources
 from ha_report.incident.chapters import chapters, is_outdated
 from ha_report.incident.claim import Depth, Topic
@@ -18,6 +17,7 @@ from ha_report.incident.failures import failures
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.gaps import is_history
 from ha_report.incident.history.last_state import is_node_up, whereabouts
+from ha_report.incident.history.overtaken import is_quotation_overtaken
 from ha_report.incident.history.service_state import down_resources, impaired_resources
 from ha_report.incident.old_records import may_all_be_recovered
 from ha_report.incident.resource_names import base_name
@@ -113,8 +113,12 @@ def _urgency(incident: Incident, finding: Finding, rule: Rule, outage: Outage) -
 
 
 def _severity(incident: Incident, finding: Finding) -> str:
-    """Return the severity for the order: an error of unknown meaning leads only if somebody picked it from the log."""
-    return "notice" if finding.claim.depth == Depth.QUOTATION and not is_excerpt(incident) else finding.severity
+    """Return the severity for the order: an error of unknown meaning does not lead if the cluster worked on after it."""
+    return (
+        "notice"
+        if finding.claim.depth == Depth.QUOTATION and is_quotation_overtaken(incident, finding)
+        else finding.severity
+    )
 
 
 def _outage(

@@ -8,7 +8,7 @@ from fnmatch import fnmatchcase
 from typing import NamedTuple
 
 from ha_report.incident.phrases import clean, without_loose_end
-from ha_report.knowledge.base import cached_by_site, symptoms
+from ha_report.knowledge.base import cached_by_site, site, symptoms
 from ha_report.knowledge.model import OF_FAMILY, OF_ONE_AGENT, Symptom
 from ha_report.translation import Phrase
 
@@ -63,7 +63,24 @@ def symptom_in_messages(
     """
     messages = tuple(dict.fromkeys(clean(text)[:_SEARCHED] for text in texts if text))
     agent = agent or next((match[1] for text in messages if (match := _SHELL_ERROR.search(text))), None)
-    return _seen_in(agent, messages, operation, rc, None if agent else resource)
+    found = _seen_in(agent, messages, operation, rc, None if agent else resource)
+    if agent is not None and (found is None or found.symptom.restates) and _may_be_copy(agent):
+        copied = _seen_in(None, messages, operation, rc, agent.rpartition(":")[2])
+        if copied and _is_of_stock_agent(copied.symptom) and not (found and copied.symptom.restates):
+            return copied
+    return found
+
+
+def _is_of_stock_agent(row: Symptom) -> bool:
+    """Say whether a row is a built-in one of a single agent; a site's own row names all agents for which it holds."""
+    return row.breadth == OF_ONE_AGENT and row not in site().symptoms
+
+
+@cached_by_site(256)
+def _may_be_copy(agent: str) -> bool:
+    """Say whether no row names an OCF agent: sites copy an agent under another name to change it, and keep its messages."""
+    is_ocf = agent.startswith("ocf:") or ":" not in agent
+    return is_ocf and all(row.breadth != OF_ONE_AGENT for row in _rows_for(agent, None, None))
 
 
 @cached_by_site(256)  # repeated failures have the same messages

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.original_words import bare_message, is_mentioned
-from ha_report.diagnosis.evidence.pasted_lines import PastedLine, is_excerpt, pasted_lines
+from ha_report.diagnosis.evidence.pasted_lines import PastedLine, open_lines
 from ha_report.diagnosis.investigation.excerpts import named_resources
 from ha_report.diagnosis.symptom_match import symptom_in_messages
 from ha_report.files.safe_regex import when_used
@@ -34,7 +34,7 @@ _NEVER = 100  # above any clarity
 
 def with_unmentioned_error(incident: Incident, findings: Sequence[Finding]) -> list[Finding]:
     """Return the findings, which are in order, with the clearest such errors added to the first."""
-    if not findings or findings[0].confidence == "certain" or not is_excerpt(incident):
+    if not findings or findings[0].confidence == "certain" or not open_lines(incident):
         return list(findings)
     first, others = findings[0], findings[1:]
     for line in islice(_candidates(incident, first, others), _MOST):
@@ -50,7 +50,7 @@ def _candidates(incident: Incident, first: Finding, others: Sequence[Finding]) -
     }
     taken |= of_others & {(event.file, event.line) for event in incident.event_rows}
     known: list[str] = []
-    for line in pasted_lines(incident):
+    for line in open_lines(incident):
         if not line.is_sure or (line.line.file, line.line.line) in taken:
             continue
         if is_mentioned(line.message, first.title, first.cause, *known):

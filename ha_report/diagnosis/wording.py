@@ -10,7 +10,6 @@ from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.diagnosis.confidence import with_shown_confidence
 from ha_report.diagnosis.evidence.inactive_cluster import needs_quorum
 from ha_report.diagnosis.evidence.network_cards import pasted_card_fault
-from ha_report.diagnosis.evidence.pasted_lines import is_excerpt
 from ha_report.diagnosis.graph import Edge, Relation, as_deep_as
 from ha_report.diagnosis.unmentioned_errors import with_unmentioned_error
 from ha_report.incident.claim import Depth, Topic
@@ -92,8 +91,8 @@ def _with_card_fault(incident: Incident, first: Finding) -> Finding:
 
 
 def _with_planned_fencing(incident: Incident, first: Finding) -> Finding:
-    """Return a finding on lost links with the nodes that were to be fenced, if a few pasted lines end before the result."""
-    if first.claim.topic != Topic.NETWORK or fencings(incident) or not is_excerpt(incident):
+    """Return a finding on lost links with the nodes that were to be fenced, if the logs end before the result."""
+    if first.claim.topic != Topic.NETWORK or fencings(incident):
         return first
     planned = {(event.writer, event.node): event for event in events_of(incident, "fencing-scheduled") if event.node}
     sentences = [

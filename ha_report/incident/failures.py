@@ -23,6 +23,7 @@ from ha_report.incident.phrases import clean
 from ha_report.incident.reported_failures import UNKNOWN_OPERATION, has_result, reported_operations
 from ha_report.incident.resource_names import base_name, looks_like_fence_device
 from ha_report.incident.unnamed_lines import lines_of_renamed, lines_on_same_path
+from ha_report.incident.whole_text import whole_text
 from ha_report.times import SECOND, microseconds
 
 if TYPE_CHECKING:
@@ -33,7 +34,6 @@ _BEFORE = 3 * SECOND
 _AFTER = 2 * SECOND
 _LONGEST_RUN = 30 * SECOND  # how long before the end of an operation its lines are searched for
 _LINES_BEFORE = 100  # in logs without times: how far above the result an agent's lines are searched for
-_SHORT_TEXT = 400  # lines of all files together: longer ones are logs, which have the lines of each run
 _LONGEST_PAUSE = 3600 * SECOND  # the same failure after a longer pause is a new one
 _NOISE = when_used(
     r"^(?:#012)*(?:Usage: |/usr/lib\S*/findif version)|^\s*route [\[{]|<AF>|Address Families|List of possible"
@@ -259,7 +259,7 @@ def _lines_anywhere(key: IncidentKey, failure: Failure) -> tuple[Event, ...]:
 
     People paste a status and some lines of the log, which are often of another attempt.
     """
-    if sum(entry.lines for entry in key.incident.inputs) > _SHORT_TEXT:
+    if not whole_text(key.incident):
         return ()
     near = [event for event in map(_with_own_level, events_of(key.incident, *_AGENT_LINES)) if not _is_noise(event)]
     found = tuple(event for event in near if event.resource and _is_of(event, failure))

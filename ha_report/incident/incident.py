@@ -24,6 +24,7 @@ from ha_report.incident.model import (
     FailCount,
     FailedOperation,
     InputFile,
+    LineFields,
     NodeState,
     OperationRecord,
     ResourceState,
@@ -70,6 +71,7 @@ class Readings:
     places: dict[str, Places] = field(default_factory=dict)  # where lines are in them, as far as that is known
     counters: dict[str, LineCounter] = field(default_factory=dict)  # of the plain logs among them
     cibs: dict[str, CibReader] = field(default_factory=dict)  # of the files that contain one
+    fields_of: Callable[[str], LineFields] = LineFields  # splits a line as the reader of logs does
     notes: list[str] = field(default_factory=list)
     caveats: list[str] = field(default_factory=list)  # notes in a few words, without which the answer would mislead
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
@@ -102,6 +104,7 @@ class Incident:
     caveats: list[str] = field(default_factory=list)  # the notes that belong to the answer, in a few words
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
     quotes: Quotes = field(default_factory=lambda: Quotes({}))  # the inputs' lines, as long as they are open
+    fields_of: Callable[[str], LineFields] = LineFields  # splits any of these lines
     counters: dict[str, LineCounter] = field(default_factory=dict)  # of plain logs, by the names of `inputs`
     cibs: dict[str, CibReader] = field(default_factory=dict)  # by the names of `inputs`
     line_maps: dict[str, LineMap] = field(
@@ -185,6 +188,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         other_hosts=readings.other_hosts,
         caveats=readings.caveats,
         quotes=Quotes(readings.paths, readings.places),
+        fields_of=readings.fields_of,
         counters=readings.counters,
         cibs=readings.cibs,
         line_maps=readings.line_maps,

@@ -14,6 +14,7 @@ from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import node_list
 from ha_report.incident.event_lookups import quote
 from ha_report.incident.model import MEMBER, Evidence, NodeState, Source
+from ha_report.incident.resource_names import has_name
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
@@ -84,7 +85,8 @@ def _in_status(incident: Incident, snapshots: Iterable[Snapshot]) -> Iterator[Le
             )
             matches = [(line, match) for line in lines if (match := entry.search(line.text))]
             proof = (
-                tuple(line for line, _ in matches[:1]) or tuple(line for line in lines if node.name in line.text)[:2]
+                tuple(line for line, _ in matches[:1])
+                or tuple(line for line in lines if has_name(line.text, node.name, of_node=True))[:2]
             )
             node_id = next((match[match.lastgroup or 0] for _, match in matches), None)
             yield LeftoverNode(node.name, node_id, node.state or "offline", proof)

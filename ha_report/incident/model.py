@@ -124,6 +124,17 @@ class FailedOperation(NamedTuple):
     sources: tuple[Source, ...]
 
 
+class LineFields(NamedTuple):
+    """The message of a line, and what stands before it."""
+
+    message: str
+    node: str | None = None
+    program: str | None = None
+    resource: str | None = None
+    level: str | None = None
+    has_time: bool = False
+
+
 class Evidence(NamedTuple):
     """A line that proves something, with its original text."""
 

@@ -10,12 +10,14 @@ from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import lru_cache
+from itertools import islice
 from pathlib import Path
 from typing import BinaryIO
 
 from ha_report.files.compression import DAMAGE, opened
 from ha_report.files.kept_lines import KeptLines
 from ha_report.incident.model import Evidence, Source
+from ha_report.incident.routine_lines import ROUTINE
 
 LONGEST = 2000  # characters of a line that are quoted
 CONTEXT_LINES = 3  # lines before and after a proof that are quoted with it
@@ -26,6 +28,11 @@ _QUOTED_BYTES = 4 * LONGEST  # in which so many characters fit
 _CONTINUED = re.compile(r".* (?:status|origin)=.*,")
 _CONTINUATION = re.compile(r"\s+(?:last-rc-change|last-failed|last-successful|completed)=")
 _BACK = 300  # lines: up to this distance, reading backwards from a known place is faster
+_PAGE, _MOST_PAGES = (
+    500,
+    20,
+)  # routine lines are passed in pages of so many lines, and from an event on in so many pages
+_Numbered = tuple[int, str]
 
 
 @dataclass
@@ -66,6 +73,7 @@ class Quotes:
         self._passed: dict[str, list[tuple[int, int]]] = {}  # of files without places, as far as they were read
         self._ahead: dict[tuple[str, int, int], tuple[str, ...]] = {}
         self._lines = lru_cache(maxsize=4096)(self._read)
+        self._page = lru_cache(maxsize=4 * _MOST_PAGES)(self._read_page)
         self._matched: dict[Source, Evidence] = {}  # the last matches, which are quoted next
 
     def evidence(self, source: Source) -> Evidence:
@@ -82,19 +90,41 @@ class Quotes:
         following = "".join(self._lines(source.file, source.line + 1, source.line + 1))
         return f" {following.strip()}" if _CONTINUATION.match(following) else ""
 
+    def stretch(self, file: str, first: int, last: int) -> list[Evidence]:
+        """Return all lines from `first` to `last`."""
+        return [Evidence(file, number, text) for number, text in enumerate(self._lines(file, first, last), first)]
+
     def around(self, source: Source, before: int, after: int) -> list[Evidence]:
-        """Return the line at `source` with `before` lines before it and `after` lines after it."""
-        first = max(source.line - before, 1)
-        lines = self._lines(source.file, first, source.line + after)
-        return [Evidence(source.file, first + number, text) for number, text in enumerate(lines)]
+        """Return the line at `source` with `before` lines before it and `after` lines after it, without routine lines."""
+        return [Evidence(source.file, *line) for line in self._around(source, before, after)]
 
     def matching(self, source: Source, reach: int, pattern: re.Pattern[str]) -> list[Evidence]:
         """Return the lines that match, up to `reach` lines before and after `source`."""
-        first = max(source.line - reach, 1)
-        lines = self._lines(source.file, first, source.line + reach)
-        found = [(first + number, text) for number, text in enumerate(lines) if pattern.search(text)]
-        self._matched = {Source(source.file, line): Evidence(source.file, line, text) for line, text in found}
+        file, lines = source.file, self._around(source, reach, reach)
+        self._matched = {Source(file, line): Evidence(file, line, text) for line, text in lines if pattern.search(text)}
         return list(self._matched.values())
+
+    def _around(self, source: Source, before: int, after: int) -> list[_Numbered]:
+        """Return the numbered lines around `source`; for each routine line among them, one more from further away."""
+        file, first, last = source.file, max(source.line - before, 1), source.line + after
+        texts = self._lines(file, first, last)
+        near = _without_routine(texts, first)
+        if len(near) == len(texts):
+            return near
+        above = sum(number < source.line for number, _ in near)
+        earlier = (line for page in _pages(first - 1, -1) for line in self._page(file, page)[::-1] if line[0] < first)
+        end = self._places[file].total
+        pages = range(last // _PAGE, end // _PAGE + 1) if source.line == 1 else _pages(last, 1)
+        later = (line for page in pages for line in self._page(file, page) if line[0] > last)
+        wanted_before, wanted_after = before - above, after + 1 - (len(near) - above)
+        return [*reversed([*islice(earlier, max(wanted_before, 0))]), *near, *islice(later, max(wanted_after, 0))]
+
+    def _read_page(self, file: str, page: int) -> list[_Numbered]:
+        """Return the lines of a page that are not routine; none if a long compressed file would have to be unpacked for it."""
+        first, last, places = page * _PAGE + 1, (page + 1) * _PAGE, self._places[file]
+        if first > places.total or (not places.passed and first > _PAGE * _MOST_PAGES):
+            return []
+        return _without_routine(self._read(file, first, last), first)
 
     def distance(self, file: str, line: int) -> int:
         """Return how many lines must be read to get to `line`."""
@@ -150,6 +180,15 @@ class Quotes:
                 return found
         except DAMAGE:
             return ()
+
+
+def _without_routine(texts: Iterable[str], first: int) -> list[_Numbered]:
+    return [(number, text) for number, text in enumerate(texts, first) if not ROUTINE.search(text)]
+
+
+def _pages(line: int, step: int) -> range:
+    """Return the pages that are searched from `line` on, forwards or backwards."""
+    return range(line // _PAGE, max(line // _PAGE + step * _MOST_PAGES, -1), step)
 
 
 def _last_before(passed: list[tuple[int, int]], line: int) -> tuple[int, int]:

@@ -16,3 +16,9 @@ def base_name(resource: str) -> str:
 def looks_like_fence_device(resource: str) -> bool:
     """Say whether a name is one that people give to fence devices; it counts only where no file names the agent."""
     return _FENCE_DEVICE.search(resource) is not None
+
+
+def has_name(text: str, name: str, *, of_node: bool = False) -> bool:
+    """Say whether a text has a name, and not only a longer one: "db" is not in "db_backup".  A node's may have a domain."""
+    domain = "" if of_node else r"|\.\w"
+    return name in text and re.search(rf"(?<![\w.-]){re.escape(name)}(?![\w-]{domain})", text) is not None

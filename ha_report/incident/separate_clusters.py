@@ -77,7 +77,10 @@ def _joined(groups: Iterable[Iterable[str | None]]) -> Iterator[set[str]]:
 def readings_by_cluster(readings: Readings, clusters: list[Cluster]) -> list[Readings]:
     """Return for each cluster the rows that are certainly its own."""
     owners = _Owners(readings, clusters)
-    parts = [Readings(paths=readings.paths, places=readings.places, programs=readings.programs) for _ in clusters]
+    parts = [
+        Readings(paths=readings.paths, places=readings.places, programs=readings.programs, fields_of=readings.fields_of)
+        for _ in clusters
+    ]
     for name, rows in owners.rows().items():
         for owner, row in rows:
             if owner is not None:

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING
 from collectors.redaction.mask_texts import BETWEEN
 from ha_report.incident.configuration import MachineFacts, NetworkFacts, StackFacts
 from ha_report.incident.configuration_lookups import known_nodes
-from ha_report.incident.model import Source
 from ha_report.masking.texts import Place, Texts, encoded
 
 if TYPE_CHECKING:
@@ -27,7 +26,7 @@ def learn_names(pseudonyms: Pseudonyms, incident: Incident, settings: Iterable[t
     for parameter, value in settings:
         pseudonyms.learn_setting(parameter, value)
     for entry in incident.inputs:
-        lines = incident.quotes.around(Source(entry.path, 1), 0, FIRST_LINES)
+        lines = incident.quotes.stretch(entry.path, 1, FIRST_LINES + 1)
         text = encoded("\n".join(line.text for line in lines))
         pseudonyms.learn(entry.path, text)
         pseudonyms.learn_anywhere(text)

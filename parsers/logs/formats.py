@@ -12,6 +12,8 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import NamedTuple
 
+from ha_report.files.safe_regex import when_used
+
 YEARS = range(1970, 2200)  # others are damage
 
 
@@ -111,6 +113,13 @@ _AGENT_MESSAGE = rf"{_LEVEL}:(?P<message>.*)"
 _CLOCK = r"(?:\d\d:\d\d:\d\d(?:[.,]\d{1,9})?Z? +)?"
 _HOST = r"(?:(?!(?i:emerg|alert|crit|error|err|warning|warn|notice|info|debug) )(?!\d+ )(?P<host>[A-Za-z0-9][\w.-]{0,80}) +)?"
 _IS_TAG = r"(?=/?[A-Za-z][\w./-]{0,60}(?:\([^()\s]{1,80}\))?(?:\[\d+\]:|: \[\d+\]:)|(?:kernel|systemd): |(?:pacemaker[a-z-]*|crmd|pengine|lrmd|stonith-ng): +[a-z]+: )"
+
+# Before a message of no known format: "pgsql(r_db): text", "Error: node02: text".  Prose can look the same, so it makes no event.
+# A path of a device or a file, or a script with the number of its line, is a part of the message.
+REST_OF_HEADER = when_used(
+    rf"(?:[A-Z]{{3,5}} \[\d+\] )?(?:{_LEVEL}:\s+)?(?:(?!/\S+: (?:line )?\d+: |/dev/|\S*/(?:var|run|tmp)/|{_unnamed(_LEVEL)}:)"
+    r"(?P<program>[\w./-]+)(?:\((?P<instance>[^()\s]+)\))?(?:\[\d+\])?:\s+)?(?P<message>\S.*)"
+)
 
 FORMATS = (
     LineFormat(
@@ -296,10 +305,10 @@ FORMATS = (
     ),
     LineFormat(
         name="agent",  # copied without time and host
-        marker=")[",
+        marker=")",
         before="",
         stamp="",
-        after=rf"\s*{_AGENT}{_AGENT_MESSAGE}",
+        after=rf"\s*(?P<program>[\w.-]+)\((?P<instance>[^()\s]+)\)(?:\[(?P<pid>\d+)\])?:\s+{_AGENT_MESSAGE}",
         example="drbd(p_drbd)[4872]: ERROR: r0: Exit code 20",
         expect={"host": None, "program": "drbd", "instance": "p_drbd", "level": "error", "message": "r0: Exit code 20"},
     ),

@@ -10,7 +10,8 @@ import re
 from dataclasses import dataclass
 from functools import lru_cache
 
-from parsers.logs.formats import FORMATS, STAMPS, YEARS, Line, LineFormat, Stamp
+from ha_report.incident.model import LineFields
+from parsers.logs.formats import FORMATS, REST_OF_HEADER, STAMPS, YEARS, Line, LineFormat, Stamp
 from parsers.text.dates import MONTHS
 
 _TIME_OF_DAY = re.compile(r"\d\d:\d\d:\d\d")
@@ -20,9 +21,11 @@ _PREFIX = re.compile(
     r"[>\s]{0,8}(?:[a-z0-9]{1,9}\.[a-z]{1,7}<\d{1,3}>: |[^\s:]{1,200}:)?(?:\d{1,9}[:\s-]\s{0,8})?"
     r"(?=[A-Z][a-z]{2} [ \d]\d \d\d:|\d{4}[-/]\d\d[-/]\d\d[T_ ]|[\w.-]{1,80}\([^()\s]{1,80}\)\[\d|<\d{1,3}>1 )"
 )
+_OWN_LABEL = re.compile(r"^[a-zA-Z]+:\s+(?=\S)")  # a level of the program's own, or its name once more
 # These match lines of other formats too, so the others are always tried first.
 _CATCH_ALL = ("dated", "headless", "hostless")
 _LEVELS = {"emerg": "crit", "alert": "crit", "err": "error", "warn": "warning", "trace": "debug"}
+_OF_POSTGRESQL = {"LOG": "info", "WARNING": "warning", "ERROR": "error", "FATAL": "crit", "PANIC": "crit"}
 _NAMED_ZONES = {"Z": 0, "UTC": 0, "GMT": 0}
 _MOST_CACHED = 10_000  # headers; a log of connections has a new pid in each
 
@@ -93,6 +96,23 @@ class LineReader:
         return Line(
             stamp, header.host, header.program, header.instance, header.level, message, header.format, header.pid
         )
+
+
+def fields_of(text: str) -> LineFields:
+    """Return the fields of one line; if it has no known format, those of what is left of a header."""
+    text = text.lstrip("> \t")
+    header, second, _, message = LineReader().split(text)
+    if header.program is None and (rest := REST_OF_HEADER.match(message)):
+        level = (rest["level"] or "").lower()
+        header = Header(
+            header.format, header.host, rest["program"], rest["instance"], _LEVELS.get(level, level) or header.level
+        )
+        message = rest["message"]
+    if header.program in _OF_POSTGRESQL:  # its zone and level stand where syslog has host and program
+        return LineFields(message, level=_OF_POSTGRESQL[header.program], has_time=second is not None)
+    if header.program and not header.level:
+        message = _OWN_LABEL.sub("", message)
+    return LineFields(message, header.host, header.program, header.instance, header.level, second is not None)
 
 
 def parse_header(row: LineFormat, text: str) -> Header:

@@ -61,11 +61,11 @@ def test_other_programs_are_quoted_only_with_a_reason(tmp_path, line, expected):
     assert found == expected
 
 
-@pytest.mark.parametrize(("others", "rules"), [(0, ["lone-report"]), (40, [])])
-def test_a_lost_token_that_nothing_follows_from_is_reported_only_from_a_few_chosen_lines(tmp_path, others, rules):
+@pytest.mark.parametrize(("later", "is_reported"), [([], True), ([STARTED], False)])
+def test_a_lost_token_is_reported_unless_the_cluster_works_on(tmp_path, later, is_reported):
     line = "May  4 10:00:02 red corosync[900]:   [TOTEM ] Token has not been received in 750 ms"
-    files = {"corosync.log": [line], "messages": NOISE[:others]}
-    assert [finding.rule for finding in findings(tmp_path, files)] == rules
+    files = {"corosync.log": [line], "messages": [*NOISE, *later]}
+    assert ("lone-report" in [finding.rule for finding in findings(tmp_path, files)]) == is_reported
 
 
 @pytest.mark.parametrize(("others", "severity"), [(0, "error"), (400, "warning")])

@@ -47,10 +47,10 @@ def test_the_gravest_report_leads(tmp_path):
     assert "has no quorum" in found.title
 
 
-def test_a_longer_log_is_left_to_the_rules(tmp_path):
+def test_a_report_means_the_same_in_a_longer_log(tmp_path):
     usual = [f"{HEADER}Node node01 is online"] * 40
     found = findings(tmp_path, EXAMPLES["cannot-run"], *usual)
-    assert [finding.rule for finding in found] == ["unexplained-errors"]  # quotes it, and claims nothing
+    assert [finding.rule for finding in found] == ["lone-report"]
 
 
 def test_a_raised_fail_count_reports_the_failure(tmp_path):

@@ -1,4 +1,4 @@
-"""An error of unknown meaning leads only if somebody picked it: whole logs of healthy clusters have some."""
+"""An error of unknown meaning does not lead if the cluster worked on after it: whole logs of healthy clusters have some."""
 
 import pytest
 
@@ -17,10 +17,11 @@ ROUTINE = f"{AT} crmd[97]:   notice: State transition S_TRANSITION_ENGINE -> S_I
 
 
 @pytest.mark.parametrize(
-    ("routine_lines", "rules"),
-    [(0, ["unexplained-errors", "start-refused"]), (60, ["start-refused", "unexplained-errors"])],
+    ("status_time", "rules"),
+    [("02:00:00", ["unexplained-errors", "start-refused"]), ("02:05:00", ["start-refused", "unexplained-errors"])],
 )
-def test_what_is_known_comes_before_a_stray_error_of_a_whole_log(tmp_path, routine_lines, rules):
-    (tmp_path / "crm_mon.txt").write_text(STANDBY)
+@pytest.mark.parametrize("routine_lines", [0, 60])
+def test_what_is_known_comes_before_a_stray_error_that_is_over(tmp_path, routine_lines, status_time, rules):
+    (tmp_path / "crm_mon.txt").write_text(STANDBY.replace("02:05:00", status_time))
     (tmp_path / "messages").write_text(STRAY + ROUTINE * routine_lines)
     assert [finding.rule for finding in diagnosed(tmp_path)][:2] == rules

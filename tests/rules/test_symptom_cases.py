@@ -211,12 +211,13 @@ def test_the_same_words_of_an_operation_that_succeeded_are_none(case):
     "case", [case for case in FIRST if case.parent.name not in NO_OPERATION | FENCING], ids=name_of
 )
 def test_the_same_words_of_another_agent_are_none(case):
+    """That is an agent with rows of its own: one of an unknown name may be a copy."""
     [row] = [row for row in symptoms() if row.id == case.parent.name]
     own = "|".join(re.escape(agent.rpartition(":")[2]).replace(r"\*", r"[\w-]+") for agent in row.agents)
 
     def of_another(line):
-        line = re.sub(r"^(primitive \S+) \S+", r"\1 ocf:other:Thing", line)
-        return re.sub(rf"(?<= )(?:{own})(?=[([])", "Thing", line)
+        line = re.sub(r"^(primitive \S+) \S+", r"\1 ocf:heartbeat:tomcat", line)
+        return re.sub(rf"(?<= )(?:{own})(?=[([])", "tomcat", line)
 
     with copied(case) as folder:
         changed(folder, of_another)

@@ -14,14 +14,14 @@ from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.daemon_problems import daemon_problems
 from ha_report.diagnosis.evidence.network_cards import card_fault
-from ha_report.diagnosis.evidence.pasted_lines import is_excerpt
 from ha_report.diagnosis.evidence.watched_interfaces import dead_interfaces
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
 from ha_report.incident.fencing import fencings
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.overtaken import is_overtaken
 from ha_report.incident.lost_nodes import departures
 from ha_report.incident.members_left import label_of, node_names
-from ha_report.incident.model import Event
+from ha_report.incident.model import Event, Source
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
@@ -60,11 +60,12 @@ def links_down(incident: Incident) -> Iterator[Finding]:
 def _is_explained(incident: Incident, down: Event, others: list[int], went: list[int]) -> bool:
     """Say whether a link went down near one of the times of `others`, or of the nodes that `went`.
 
-    Without a time that is not known, so the link counts only in a few pasted lines that have nothing else.
+    Without a time that is not known, so the link counts only if nothing else happened, and nothing was started after it.
     """
     at = down.time_us
     if at is None:
-        return not is_excerpt(incident) or bool(others or went or events_of(incident, "node-left-unclean"))
+        is_over = is_overtaken(incident, Source(down.file, down.line), None)
+        return is_over or bool(others or went or events_of(incident, "node-left-unclean"))
     return any(abs(at - time) <= 3 * _NEAR for time in others) or any(
         -3 * _NEAR <= time - at <= _LONGEST_TOKEN for time in went
     )

@@ -26,7 +26,7 @@ from ha_report.incident.node_network import Ip, ip_of
 from ha_report.incident.node_views import View, last_views
 from ha_report.incident.partitions import partitions, stops_without_quorum
 from ha_report.incident.phrases import clock, listed
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.resource_names import base_name, has_name
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
@@ -265,7 +265,8 @@ def _lines(incident: Incident, views: tuple[View, View]) -> list[Evidence]:
         found += [
             line
             for line in lines
-            if ("Online:" in line.text and view.node in line.text) or f'name="{view.node}"' in line.text
+            if ("Online:" in line.text and has_name(line.text, view.node, of_node=True))
+            or f'name="{view.node}"' in line.text
         ][:1]
         found += [line for line in lines if "OFFLINE:" in line.text or 'online="false"' in line.text][:1]
     return found

@@ -10,7 +10,7 @@ from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.evidence.ended_units import ends_of_units, is_about_other_unit
-from ha_report.diagnosis.evidence.pasted_lines import is_excerpt, pasted_lines
+from ha_report.diagnosis.evidence.pasted_lines import open_lines
 from ha_report.incident.event_lookups import (
     END_OF_TIME,
     LONGEST,
@@ -132,10 +132,9 @@ def _reported(incident: Incident) -> list[DaemonProblem]:
 
 def _other_pasted_lines(incident: Incident) -> Iterator[Event]:
     """Yield the lines of a short text that no parser keeps, such as warnings: in whole logs there are too many of them."""
-    if not is_excerpt(incident):
-        return
-    known = {(event.file, event.line) for event in incident.event_rows}
-    for pasted in pasted_lines(incident):
+    lines = open_lines(incident)
+    known = {(event.file, event.line) for event in incident.event_rows} if lines else set()
+    for pasted in lines:
         line = pasted.line
         if pasted.writer and (line.file, line.line) not in known and not _CHATTER.search(line.text):
             unknown = dict.fromkeys(Event._fields)

@@ -22,7 +22,7 @@ def warning_of_pcs(incident: Incident) -> tuple[Evidence, ...]:
     """
     if fence_devices(incident):
         return ()
-    return line_of(incident, "o stonith devices and stonith-enabled is not false")
+    return line_of(incident, "", "o stonith devices and stonith-enabled is not false")
 
 
 def unclean_nodes(incident: Incident) -> list[NodeState]:

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.evidence.kernel_and_service_logs import system_lines
-from ha_report.diagnosis.evidence.pasted_lines import is_excerpt, pasted_lines
+from ha_report.diagnosis.evidence.pasted_lines import open_lines
 from ha_report.incident.model import Evidence
 from ha_report.translation import Phrase
 
@@ -94,7 +94,7 @@ def card_fault(incident: Incident, node: str | None, time_us: int | None) -> Car
 
 def pasted_card_fault(incident: Incident) -> CardFault | None:
     """Return the gravest fault of a network card in a few pasted lines of one node, whatever their times are."""
-    lines = pasted_lines(incident) if is_excerpt(incident) else []
+    lines = open_lines(incident)
     nodes = {line.node for line in lines} - {None}
     of_kernel = sorted((line.line for line in lines if _OF_KERNEL.search(line.line.text)), key=lambda line: line.line)
     found = _gravest(of_kernel) if len(nodes) <= 1 else None

@@ -106,6 +106,6 @@ def shown_obstacle(incident: Incident, resource: str) -> tuple[Phrase, tuple[Evi
     """Return what a status alone shows that can keep a resource stopped, and the line: a lock, or a revoked ticket."""
     if lines := line_of(incident, resource, "LOCKED"):
         return Phrase("It is locked to a node that was shut down (shutdown-lock), until that node is back."), lines
-    if lines := line_of(incident, ":", "revoked"):
+    if lines := line_of(incident, "", ":", "revoked"):
         return Phrase("A ticket is revoked. What depends on a ticket runs only on the site that has it."), lines
     return None

@@ -28,6 +28,7 @@ from ha_report.incident.lost_nodes import departures
 from ha_report.incident.members_left import other_names
 from ha_report.incident.model import Event, Evidence, NodeState, Snapshot, Source
 from ha_report.incident.phrases import clock, listed
+from ha_report.incident.resource_names import has_name
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -239,4 +240,6 @@ def _line_with(incident: Incident, snapshot: Snapshot | None, name: str) -> tupl
     """Return the line of a snapshot that shows a node offline."""
     lines = incident.quotes.around(Source(snapshot.file, 1), 0, 200) if snapshot else []
     states = ("ffline", "OFFLINE", "UNCLEAN", 'online="false"')
-    return tuple(line for line in lines if name in line.text and any(word in line.text for word in states))[:1]
+    return tuple(
+        line for line in lines if has_name(line.text, name, of_node=True) and any(word in line.text for word in states)
+    )[:1]

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 _SHOWN = 6  # lines that are quoted
 _LONG_MATCH = 30  # characters
 _THE_LOG = Phrase("The log")
-_ANY_AGENT = "ocf:any:any"  # for which only the general rows are
+_ANY_AGENT = "ocf:any:any"  # of which no row is
 _STEM = re.compile(r"[A-Z]{3,}(?=[A-Z][a-z]|[-_\d])|[a-z]{3,}(?=server)|[A-Za-z]+\d*")
 
 
@@ -65,7 +65,8 @@ def _symptom_in(line: PastedLine, lines: list[PastedLine]) -> FoundSymptom | Non
     seen = symptom_in_messages(line.agent, [line.message], resource=line.writer)
     if seen is not None and (_is_long(seen, line) or _is_of_agent_in(seen.symptom, lines)):
         return seen if seen.symptom.breadth == OF_ONE_AGENT or line.is_sure else None
-    return None if not line.is_sure else symptom_in_messages(_ANY_AGENT, [line.message])
+    general = symptom_in_messages(_ANY_AGENT, [line.message]) if line.is_sure else None
+    return general if general and general.agent_known else None
 
 
 def _is_long(seen: FoundSymptom, line: PastedLine) -> bool:

@@ -13,10 +13,12 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.diagnosis.evidence.ended_units import is_about_other_unit
 from ha_report.incident.claim import Topic
 from ha_report.incident.event_lookups import IncidentKey
+from ha_report.incident.history.overtaken import is_overtaken
 from ha_report.incident.message_clarity import clarity
 from ha_report.incident.model import CLUSTER_STOPPED, Evidence, Source
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.shell_prompt import command_in
+from ha_report.incident.whole_text import whole_text
 from ha_report.knowledge.base import is_harmless
 from ha_report.knowledge.model import PACEMAKER
 
@@ -25,25 +27,12 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import InputFile
 
-_MOST_LINES = 400  # of all texts together: more is a log
-_FEW_LINES = 40  # of all logs together: somebody chose each of them; in longer ones healthy clusters warn, too
 _WARNING = re.compile(r"(?<!\S)(?i:warn(?:ing)?):\s")
-_LONGEST = 2000  # characters of a line that are searched
 _NO_TROUBLE = re.compile(
     r"fail[- ]?count|failure-timeout|on-fail|^\s*(?:Hint|Loaded|Active|Process|Main PID): |(?:errors?|failures?|failed)[=: ]+0\b|\bno errors?\b|0 errors|^\s*Failed (?:\w+ )?actions:|^\W*\w*OFFLINE: \[|disables this message|\[<[0-9a-f]{8,16}>\] ",
     re.IGNORECASE,
 )
-_SHELL_ERROR = r"/\S+: (?:line )?\d+: "  # it names the script, not a program that logs
-# "Jun  9 23:29:16 nodeci SAPRh2_10[340480]: text", or no more than "program[123]: text".
 _SCRIPT_ERROR = re.compile(r"/(?:\S+/)?(?:resource\.d|init\.d)/\S+: (?:line )?\d+: ")
-_LEVEL = r"(?i:emerg|alert|crit(?:ical)?|err(?:or)?|fatal|warn(?:ing)?|notice|info|debug):\s+"
-_HEADER = re.compile(
-    r"^[>\s]*(?:(?:(?P<time>(?:[^\W\d]{3,5}\.?|\d{1,2}月) +\d+ [\d:.]+|\d{4}-\d\d-\d\d[T ][\d:.,+Z-]+|\d\d:\d\d:\d\d[\d.,Z]*(?= +(?:[\w.-]+ +)?[\w./()-]+(?:\[\d+\])?: )) +"
-    r"|(?!\d+ )(?=[\w.-]+ (?:[\w./()-]+(?:\[\d+\]|: \[\d+\])|kernel): ))"
-    r"(?:(?:[A-Z]{3,5}|\[\d+\]) +)?(?:(?:crit|error|warning|notice|info|debug|(?P<node>[\w.-]+)) +)?)?"
-    rf"(?P<level>{_LEVEL})?(?!{_LEVEL})(?:(?!{_SHELL_ERROR}|/dev/|\S*/(?:var|run|tmp)/)(?P<program>[\w./-]+)(?:\((?P<resource>[^()\s]+)\))?(?: *\[\d+\] \([\w@.:]+\)|(?:\[\d+\])?:)\s+(?:\[\d+\]:\s+)?(?:[a-zA-Z]+:\s+)?)?"
-    r"(?P<message>\S.*)$"
-)
 # Commands that print a state, a setting or a file: words such as "failed" and "missing" in it are no messages.
 _SHOWS_STATE = re.compile(
     r"^(?:crm_mon|cibadmin|cat|[ef]?grep|tail|head|less|more|vim?|sed|ls|ps|ip|ss|netstat|df|journalctl|dmesg|corosync-\w+tool)\b"
@@ -82,30 +71,30 @@ def pasted_lines(incident: Incident) -> list[PastedLine]:
 @lru_cache(maxsize=2)
 def _pasted_lines(key: IncidentKey) -> list[PastedLine]:
     incident = key.incident
-    read = [entry for entry in incident.inputs if entry.skipped is None]
-    if sum(entry.lines for entry in read) > _MOST_LINES:
-        return []
-    found = [line for entry in read for line in _lines_of(incident, entry)]
+    texts = whole_text(incident)
+    found = [line for entry in incident.inputs if entry.path in texts for line in _lines_of(incident, entry)]
     if not incident.failed_operations:  # else any line may be its reason
         found = [line for line in found if not is_about_other_unit(incident, line.writer, line.message)]
     return sorted(found, key=lambda line: (not line.is_sure, -line.clarity))
 
 
-def is_excerpt(incident: Incident) -> bool:
-    """Say whether the logs have only a few lines."""
-    return sum(entry.lines for entry in incident.inputs if entry.is_log or entry.events) <= _FEW_LINES
+def open_lines(incident: Incident) -> list[PastedLine]:
+    """Return the `pasted_lines` after which the cluster did not recover."""
+    times = {(event.file, event.line): event.time_us for event in incident.event_rows} if whole_text(incident) else {}
+    sources = ((line, Source(line.line.file, line.line.line)) for line in pasted_lines(incident))
+    return [line for line, source in sources if not is_overtaken(incident, source, times.get(source))]
 
 
 def pasted_warnings(incident: Incident) -> list[PastedLine]:
-    """Return the warnings in a few pasted lines, whatever their words are."""
-    if incident.snapshots or not is_excerpt(incident):
+    """Return the warnings among the `open_lines`, whatever their words are."""
+    if incident.snapshots:
         return []
-    return [line for line in pasted_lines(incident) if line.writer and _WARNING.search(line.line.text)]
+    return [line for line in open_lines(incident) if line.writer and _WARNING.search(line.line.text)]
 
 
 def is_unanswered(incident: Incident, findings: Iterable[Finding]) -> bool:
-    """Say whether the findings are only notices; advice on the configuration is no answer to a few pasted lines, either."""
-    ignored = Topic.RISK if is_excerpt(incident) and not incident.snapshots else None
+    """Say whether the findings are only notices; advice on the configuration is no answer to a log without a status, either."""
+    ignored = None if incident.snapshots else Topic.RISK
     return all(finding.severity == "notice" or finding.claim.topic == ignored for finding in findings)
 
 
@@ -117,31 +106,28 @@ def _lines_of(incident: Incident, entry: InputFile) -> Iterator[PastedLine]:
         event.line: base_name(event.resource) for event in incident.event_rows if event.resource and event.file == path
     }
     command = None
-    for line in incident.quotes.around(Source(path, 1), 0, _MOST_LINES):
-        text = line.text[:_LONGEST]
+    for line in whole_text(incident)[path]:
+        text = line.text
         if (prompt := command_in(text.strip())) and (typed := _PROGRAM.match(prompt.command)):
             command = _writer_below(typed["command"], typed["program"])
             continue
-        header = _HEADER.match(text)
-        if header is None or _NO_TROUBLE.search(text) or is_harmless(text):
+        header = incident.fields_of(text)
+        if not header.message or _NO_TROUBLE.search(text) or is_harmless(text):
             continue
         of_kernel = "kernel" if _OF_DMESG.match(text) else None
         is_logged = of_kernel or _OWN_TIME.match(text)
-        if (is_document and not (header["level"] or command or is_logged)) or (is_answer and not is_logged):
+        if (is_document and not (header.level or command or is_logged)) or (is_answer and not is_logged):
             continue
-        of_shell = command if command in ("pcs", "crm") and not header["time"] else None  # they put a node's name first
-        writer = resources.get(line.line) or header["resource"] or of_shell or header["program"] or of_kernel or command
+        of_shell = (
+            command if command in ("pcs", "crm") and not header.has_time else None
+        )  # they put a node's name first
+        writer = resources.get(line.line) or header.resource or of_shell or header.program or of_kernel or command
         names_writer = (
-            header["level"]
-            or writer
-            or (is_logged and _LEVEL_INSIDE.search(text))
-            or _SCRIPT_ERROR.match(header["message"])
+            header.level or writer or (is_logged and _LEVEL_INSIDE.search(text)) or _SCRIPT_ERROR.match(header.message)
         )
-        clear = 0 if _is_routine(header["program"], text) else clarity(_DETAILS.sub("", text))
-        agent = header["program"] if header["resource"] else None
-        yield PastedLine(
-            line, header["node"], writer, header["message"], clear > 0 and bool(names_writer), clear, agent
-        )
+        clear = 0 if _is_routine(header.program, text) else clarity(_DETAILS.sub("", text))
+        agent = header.program if header.resource else None
+        yield PastedLine(line, header.node, writer, header.message, clear > 0 and bool(names_writer), clear, agent)
 
 
 def _is_routine(program: str | None, text: str) -> bool:
@@ -154,9 +140,3 @@ def _writer_below(command: str, program: str) -> str | None:
     if program in _PRINT_FILES and (log := _LOG_FILE.search(command)):
         return log[1]
     return None if _SHOWS_STATE.search(command) else program
-
-
-def message_in(text: str) -> str:
-    """Return a line without what programs write before their message."""
-    header = _HEADER.match(text[:_LONGEST])
-    return header["message"] if header else text[:_LONGEST]

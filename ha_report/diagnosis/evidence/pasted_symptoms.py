@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.evidence.kernel_and_service_logs import clock_of
-from ha_report.diagnosis.evidence.pasted_lines import PastedLine, is_excerpt
+from ha_report.diagnosis.evidence.pasted_lines import PastedLine
 from ha_report.diagnosis.investigation.excerpts import lines_pasted_with
 from ha_report.diagnosis.symptom_match import FoundSymptom, symptom_in_messages
 from ha_report.incident.failure_wording import reported_reason
@@ -24,8 +24,6 @@ def pasted_symptom(
 
     None if the agent names a cause itself: by its symptom `of_agent`, or else in a clear message.
     """
-    if not is_excerpt(incident):
-        return None
     if not (
         of_agent.symptom.restates if of_agent else clarity(reported_reason(incident, failure) or "") < Clarity.EVENT
     ):

@@ -12,6 +12,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.history.gaps import downtime
 from ha_report.incident.model import Evidence, NodeState, Source
 from ha_report.incident.phrases import listed
+from ha_report.incident.resource_names import has_name
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -76,12 +77,21 @@ def not_started(
     )
 
 
-def line_of(incident: Incident, *words: str) -> tuple[Evidence, ...]:
-    """Return the line of the last crm_mon that has all of `words`."""
+def line_of(incident: Incident, name: str, *words: str) -> tuple[Evidence, ...]:
+    """Return the line of the last crm_mon that has all of `words`, and `name` whole: "db" is not in "db_backup"."""
+    of_node = any(node.name == name for node in incident.nodes)
     for snapshot in reversed(incident.snapshots):
         if snapshot.format != "cib":
             lines = incident.quotes.around(Source(snapshot.file, 1), 0, 400)
-            found = next((line for line in lines if all(word in line.text for word in words)), None)
+            found = next(
+                (
+                    line
+                    for line in lines
+                    if all(word in line.text for word in words)
+                    and (not name or has_name(line.text, name, of_node=of_node))
+                ),
+                None,
+            )
             if found is not None:
                 return (found,)
     return ()

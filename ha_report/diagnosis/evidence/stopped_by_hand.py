@@ -74,12 +74,7 @@ def unmanaged_by_configuration(incident: Incident) -> Iterator[Finding]:
 def _by_status(incident: Incident, name: str) -> ByHand | None:
     shown = [state for state in states_of(incident, name) if state.role == "Stopped"]
     line = line_of(incident, name, "topped")
-    if (
-        shown
-        and line
-        and _DISABLED.search(line[0].text)
-        and re.search(rf"(?<![\w.-]){re.escape(name)}(?![\w.-])", line[0].text)
-    ):
+    if shown and line and _DISABLED.search(line[0].text):
         return _disabled(incident, name, line)
     is_unmanaged = any(state.managed is False for state in shown) and not in_maintenance(incident)
     return _unmanaged(incident, name, line) if is_unmanaged else None

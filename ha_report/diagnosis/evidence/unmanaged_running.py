@@ -15,15 +15,15 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parents_of
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
-from ha_report.incident.model import RUNNING, Evidence, ResourceState, Source
+from ha_report.incident.model import RUNNING, Evidence, ResourceState
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
+from ha_report.incident.whole_text import whole_text
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-_SHORT_TEXT = 400  # lines; in longer files only the log's own messages count
 _STOPPING = when_used(
     r"deactivating \(stop|Still waiting for (?:subdaemon )?\S+ (?:\([^)]*\) )?to terminate|Stopping Cluster \(pacemaker\)|Stopping Pacemaker High Availability"
     r"|(?:Waiting|waiting) for (?:the )?(?:cluster|pacemaker|shutdown)|unmanaged, unrunnable stop|\(disabled, unmanaged\)|\(unmanaged, disabled\)"
@@ -109,10 +109,5 @@ def _stopping(incident: Incident) -> tuple[Evidence, ...]:
     begun = [event for event in events_of(incident, "stack-stopping") if event.writer not in ended]
     if begun:
         return quotes(incident, begun[-1:])
-    lines = [
-        line
-        for entry in incident.inputs
-        if entry.skipped is None and entry.lines <= _SHORT_TEXT
-        for line in incident.quotes.around(Source(entry.path, 1), 0, _SHORT_TEXT)
-    ]
+    lines = (line for text in whole_text(incident).values() for line in text)
     return tuple(line for line in lines if _STOPPING.search(line.text))[:2]

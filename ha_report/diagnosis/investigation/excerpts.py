@@ -10,13 +10,14 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.evidence.kernel_and_service_logs import clock_of
 from ha_report.diagnosis.evidence.original_words import bare_message
-from ha_report.diagnosis.evidence.pasted_lines import PastedLine, is_excerpt, message_in, pasted_lines
+from ha_report.diagnosis.evidence.pasted_lines import PastedLine, pasted_lines
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import IncidentKey, events_of
 from ha_report.incident.failures import agent_message, sources_of
 from ha_report.incident.message_clarity import Clarity, clarity
 from ha_report.incident.model import Source
 from ha_report.incident.resource_names import base_name
+from ha_report.incident.whole_text import whole_text
 from ha_report.knowledge.base import is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 
@@ -61,13 +62,15 @@ def clearest_before(
     of_daemon = [line for line in near if (event.program or "") in line.text]
     if of_itself:
         errors = [line for line in of_daemon if _ERROR.search(line.text)]
-        return _clearest(_clues(of_daemon), known, Clarity.EVENT + 2) or _clearest(_clues(errors), known)
-    last_words = _clues(reversed(of_daemon)) if event.program in CLUSTER_DAEMONS else []
-    return _clearest(_clues(near), known) or _clearest(last_words, known, Clarity.TROUBLE)
+        return _clearest(_clues(incident, of_daemon), known, Clarity.EVENT + 2) or _clearest(
+            _clues(incident, errors), known
+        )
+    last_words = _clues(incident, reversed(of_daemon)) if event.program in CLUSTER_DAEMONS else []
+    return _clearest(_clues(incident, near), known) or _clearest(last_words, known, Clarity.TROUBLE)
 
 
-def _clues(lines: Iterable[Evidence]) -> list[Clue]:
-    return [_clue(Source(line.file, line.line), message_in(line.text), line.text) for line in lines]
+def _clues(incident: Incident, lines: Iterable[Evidence]) -> list[Clue]:
+    return [_clue(Source(line.file, line.line), incident.fields_of(line.text).message, line.text) for line in lines]
 
 
 def _clearest(clues: list[Clue], known: re.Pattern[str] | None, least: int = Clarity.EVENT) -> Clue | None:
@@ -77,7 +80,7 @@ def _clearest(clues: list[Clue], known: re.Pattern[str] | None, least: int = Cla
 
 
 def _of_other_runs(incident: Incident, failure: Failure) -> Iterator[Clue]:
-    for event in events_of(incident, "agent-error", "agent-output") if is_excerpt(incident) else ():
+    for event in events_of(incident, "agent-error", "agent-output") if whole_text(incident) else ():
         if base_name(event.resource or "") == failure.resource and not _is_of_other_node(incident, event, failure):
             words = event.reason or event.value or agent_message(event)
             yield _clue(Source(event.file, event.line), words, words)

@@ -14,6 +14,7 @@ from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.agent_words import agent_words
 from ha_report.diagnosis.evidence.ipaddr2_starts import is_link_down
 from ha_report.diagnosis.evidence.promoted_instance import steps_for_data
+from ha_report.diagnosis.evidence.silent_answers import meaning_of, steps_of
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.failed_stops import blocked_or_fenced
 from ha_report.diagnosis.symptom_search import findings_by_cause, symptom_of_failure
@@ -181,14 +182,18 @@ def _why(incident: Incident, rule: str, failures: list[Failure]) -> Conclusion:
     after = blocked_or_fenced(incident, first) if first.operation == "demote" else None
     outcome = (after.sentence,) if after and _followed(incident, failures) else ()
     more = agent_words(incident, first, reason) if reason else ()
+    answer = None if reason or state else meaning_of(first)
     return Conclusion(
         rule=rule,
         confidence=OPEN_CAUSE if reason and first.operation in ("promote", "demote") else "likely",
         title=failure_title(
             failures,
-            reason or state or Phrase("its agent returned {answer}", answer=answer_text(first)),
+            reason
+            or state
+            or (answer and answer.title)
+            or Phrase("its agent returned {answer}", answer=answer_text(first)),
         ),
-        cause=Phrase.joined([_answered(first, reason), *more, *outcome]),
+        cause=Phrase.joined([answer.cause if answer else _answered(first, reason), *more, *outcome]),
         outcome=outcome,
         sources=after.sources if after else (),
         remedy=(
@@ -198,6 +203,7 @@ def _why(incident: Incident, rule: str, failures: list[Failure]) -> Conclusion:
                 if reason
                 else (Phrase("Find out why it failed{where}. The agent names no reason.", where=where([first])),)
             ),
+            *(steps_of(incident, first, answer) if answer else ()),
             *look_closer(incident, first.resource, first.node, first.time_us),
             *steps_for_data(incident, first),
             CLEAN_UP,

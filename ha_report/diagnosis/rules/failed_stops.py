@@ -12,6 +12,7 @@ from ha_report.diagnosis.advice import CLEAN_UP, look_closer, watch
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.fenced_for_failure import Outcome, fenced_for
+from ha_report.diagnosis.evidence.silent_answers import meaning_of, steps_of
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_search import findings_by_cause
 from ha_report.incident.configuration_lookups import parents_of
@@ -74,6 +75,9 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
     )
     after = blocked_or_fenced(incident, first)
     reason = reported or refused
+    answer = None if reason else meaning_of(first)
+    what = answer.title if answer else Phrase("its agent returned {answer}", answer=answer_text(first))
+    outcome = after.sentence if after else Phrase("The agent returned {answer}.", answer=answer_text(first))
     return Conclusion(
         rule="stop-failed",
         confidence="likely"
@@ -81,8 +85,8 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
         else "certain"
         if first.rc in _REFUSES_CONFIGURATION
         else OPEN_CAUSE,
-        title=failure_title(failures, reason or Phrase("its agent returned {answer}", answer=answer_text(first))),
-        cause=after.sentence if after else Phrase("The agent returned {answer}.", answer=answer_text(first)),
+        title=failure_title(failures, reason or what),
+        cause=Phrase.joined([answer.cause, outcome]) if answer else outcome,
         outcome=(after.sentence,) if after else (),
         sources=after.sources if after else (),
         remedy=(
@@ -91,7 +95,11 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
                 resource=first.resource,
                 nodes=listed(failure.node or Phrase("the node") for failure in failures),
             ),
-            *look_closer(incident, first.resource, first.node, first.time_us),
+            *(
+                steps_of(incident, first, answer)
+                if answer
+                else look_closer(incident, first.resource, first.node, first.time_us)
+            ),
             Phrase("The agent refuses its configuration, so another stop fails as well. Correct the parameter first.")
             if first.rc in _REFUSES_CONFIGURATION
             else Phrase("Fix what keeps it from stopping. After the clean-up, the cluster tries the stop again."),

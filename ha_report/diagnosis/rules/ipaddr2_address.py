@@ -18,7 +18,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.model import Evidence, ResourceState, Snapshot, Source
 from ha_report.incident.node_network import Ip, NodeNetwork, bare_name, ip_of, last_networks, networks_of
 from ha_report.incident.phrases import listed
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.resource_names import base_name, has_name
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
@@ -192,7 +192,9 @@ def _shown(incident: Incident, snapshot: Snapshot, resource: ConfiguredResource,
     """Return the line of the snapshot that shows the resource on `node`."""
     lines = incident.quotes.around(Source(snapshot.file, 1), 0, 400)
     name = re.compile(rf"\b{re.escape(resource.id)}\b")
-    return tuple(line for line in lines if name.search(line.text) and node and node in line.text)[:1]
+    return tuple(line for line in lines if name.search(line.text) and node and has_name(line.text, node, of_node=True))[
+        :1
+    ]
 
 
 def _network_with(incident: Incident, snapshot: Snapshot, node: str) -> NodeNetwork | None:

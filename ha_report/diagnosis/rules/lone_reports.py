@@ -1,4 +1,4 @@
-"""Short texts in which the cluster reports a problem and nothing else is known: what the message means.
+"""Messages that report a problem, where nothing else is known and no recovery follows: what they mean.
 
 What each kind of message means is in `ha_report/knowledge/data/lone_reports.toml`.
 """
@@ -11,15 +11,18 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import clear_bans, lines_of
 from ha_report.diagnosis.evidence.original_words import bare_message, with_clue
-from ha_report.diagnosis.evidence.pasted_lines import is_excerpt, is_unanswered, pasted_lines
+from ha_report.diagnosis.evidence.pasted_lines import is_unanswered, open_lines
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_match import sentence
-from ha_report.incident.event_lookups import quotes
+from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.fencing import worked
 from ha_report.incident.finding import Finding
-from ha_report.incident.message_clarity import Clarity
+from ha_report.incident.history.overtaken import is_node_accounted_for, is_overtaken
+from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
+from ha_report.incident.message_clarity import Clarity, clarity
 from ha_report.incident.model import Event, Source
 from ha_report.incident.phrases import listed
+from ha_report.incident.whole_text import whole_text
 from ha_report.knowledge.base import lone_reports
 from ha_report.knowledge.model import Symptom
 from ha_report.times import utc
@@ -28,26 +31,39 @@ from ha_report.translation import Phrase
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-_MOST_LINES = 40  # of each text that are searched for constraints
 _QUOTED = 4
 _LEFTOVER = re.compile(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `crm_resource --move` and `--ban` give
 
 
 def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
-    """Say that a short text names a problem, and what its gravest message means, where no other rule concludes anything from it."""
-    if not (is_unanswered(incident, findings) and is_excerpt(incident)):
+    """Say what the gravest message of a log means, if no other rule concludes anything and no recovery follows it."""
+    if not is_unanswered(incident, findings):
         return
+    told = {finding.node for finding in findings if finding.node and finding.time}
     for row in lone_reports():
         if incident.snapshots and not row.beside_status:
             continue
-        events = [event for event in incident.event_rows if _is_meant(row, event)]
+        events = [
+            event
+            for event in events_of(incident, row.event or "")
+            if _is_meant(row, event) and _stands(incident, event)
+        ]
+        if row.severity != "error":  # a notice on what happened to the node knows more
+            events = [event for event in events if event.node not in told]
         if events:
             yield _finding(incident, row, events)
             return
 
 
+def _stands(incident: Incident, event: Event) -> bool:
+    if is_of_set_up(event.time_us, end_of_set_up(incident)):
+        return False
+    source = Source(event.file, event.line)
+    return not (is_overtaken(incident, source, event.time_us, event.resource) or is_node_accounted_for(incident, event))
+
+
 def _is_meant(row: Symptom, event: Event) -> bool:
-    if event.kind != row.event or (row.values and event.value not in row.values):
+    if row.values and event.value not in row.values:
         return False
     if row.of_itself and (event.node is None or event.node != event.writer or event.operation == "on"):
         return False
@@ -81,6 +97,8 @@ def _finding(incident: Incident, row: Symptom, events: list[Event]) -> Finding:
         evidence=quotes(incident, events[:_QUOTED]),
         remedy=tuple(lines_of(incident, row.remedy, names)),
     )
+    if row.restates and event.reason and clarity(event.text) >= Clarity.REASON:
+        return finding._replace(title=with_clue(finding.title, bare_message(event.text)))
     if row.restates:
         return _with_clearest_line(incident, finding)
     return _with_leftovers(incident, finding) if row.event == "cannot-run" else finding
@@ -88,7 +106,7 @@ def _finding(incident: Incident, row: Symptom, events: list[Event]) -> Finding:
 
 def _with_clearest_line(incident: Incident, finding: Finding) -> Finding:
     """Return the finding with the other line of the text that names a reason most clearly, if there is one."""
-    lines = (line for line in pasted_lines(incident) if line.is_sure and line.line not in finding.evidence)
+    lines = (line for line in open_lines(incident) if line.is_sure and line.line not in finding.evidence)
     clue = next((line for line in lines if line.clarity >= Clarity.EVENT), None)
     if clue is None:
         return finding
@@ -98,9 +116,9 @@ def _with_clearest_line(incident: Incident, finding: Finding) -> Finding:
 
 def _with_leftovers(incident: Incident, finding: Finding) -> Finding:
     """Return the finding with the constraints that a move or ban left behind, if the text has any of the resource."""
-    lines = [line for file in incident.inputs for line in incident.quotes.around(Source(file.path, 1), 0, _MOST_LINES)]
+    lines = [line for text in whole_text(incident).values() for line in text]
     found = {match[0]: line for line in lines if (match := _LEFTOVER.search(line.text))}
-    left = {name: line for name, line in found.items() if finding.resource and finding.resource in name}
+    left = {name: line for name, line in found.items() if _is_for(name, finding.resource or "")}
     if not left or finding.resource is None:
         return finding
     return finding._replace(
@@ -117,13 +135,18 @@ def _with_leftovers(incident: Incident, finding: Finding) -> Finding:
     )
 
 
+def _is_for(constraint: str, resource: str) -> bool:
+    """Say whether an id such as "cli-ban-db-clone-on-red" is of a resource, or of its clone or group."""
+    return re.search(rf"[-_]{re.escape(resource)}(?:-|$)", constraint) is not None
+
+
 RULES = (
     Rule(
         id="lone-report",
         find=lone_report,
         looks_at=(
-            "texts of a few lines, such as one that somebody pasted",
             "messages of the cluster, the kernel and systemd that report a problem by themselves",
+            "later starts, promotions and transitions, nodes that came back, and a later status in which nothing is down",
         ),
         example="Nov 23 02:01:35 node01 pacemaker-controld[95]:  warning: Too many failures (10) to fence node02, giving up",
         after_others=True,

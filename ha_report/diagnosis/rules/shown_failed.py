@@ -15,7 +15,7 @@ from ha_report.incident.failures import failures
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Source
 from ha_report.incident.phrases import listed
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.resource_names import base_name, has_name
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -71,7 +71,11 @@ def _lines(incident: Incident, name: str) -> list[Source]:
     """Return the lines of the last status that show the resource as failed."""
     for snapshot in reversed(incident.snapshots):
         near = incident.quotes.around(Source(snapshot.file, 1), 0, _STATUS_LINES)
-        found = [line for line in near if name in line.text and ("FAILED" in line.text or 'failed="true"' in line.text)]
+        found = [
+            line
+            for line in near
+            if has_name(line.text, name) and ("FAILED" in line.text or 'failed="true"' in line.text)
+        ]
         if found:
             return [Source(line.file, line.line) for line in found]
     return []

@@ -12,8 +12,8 @@ from ha_report.diagnosis.evidence.original_words import bare_message
 from ha_report.diagnosis.evidence.pasted_errors import known_error, unknown_error
 from ha_report.diagnosis.evidence.pasted_lines import (
     PastedLine,
-    is_excerpt,
     is_unanswered,
+    open_lines,
     pasted_lines,
     pasted_warnings,
 )
@@ -27,6 +27,7 @@ from ha_report.incident.message_clarity import clarity, crashed_script, without_
 from ha_report.incident.model import Event, Source
 from ha_report.incident.phrases import clean, clock, listed
 from ha_report.incident.resource_names import base_name
+from ha_report.incident.whole_text import whole_text
 from ha_report.knowledge.base import daemon_symptoms, is_harmless
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -70,7 +71,7 @@ def unexplained_errors(incident: Incident, findings: Sequence[Finding]) -> Itera
     """
     complaints = _complaints(incident, _explained(incident, findings))
     lines = pasted_lines(incident) if is_unanswered(incident, findings) else []
-    if known := known_error(incident, lines):
+    if known := known_error(incident, open_lines(incident) if lines else []):
         yield known
     elif complaints and not _is_clearer(lines, complaints):
         yield _finding(incident, complaints)
@@ -81,8 +82,8 @@ def unexplained_errors(incident: Incident, findings: Sequence[Finding]) -> Itera
 
 
 def _has_only_errors(incident: Incident) -> bool:
-    """Say whether the files have nothing but a few errors, which somebody must have picked."""
-    return is_excerpt(incident) and sum(entry.lines for entry in incident.inputs) == len(_errors(incident))
+    """Say whether the files have nothing but errors, which somebody must have picked."""
+    return sum(map(len, whole_text(incident).values())) == len(_errors(incident))
 
 
 def _is_harmless(event: Event) -> bool:

@@ -10,7 +10,6 @@ from hypothesis import strategies as st
 
 from ha_report.files.kept_lines import KeptLines
 from ha_report.incident.incident import build
-from ha_report.incident.model import Source
 from parsers.logs.context_lines import CONTEXT_LINES, ContextRecorder
 from parsers.read import read
 from tests.parsers.logs.generated_logs import make
@@ -104,14 +103,9 @@ def test_all_around_an_event_of_a_compressed_log_is_there_without_reading_it_aga
     events = [event.line for event in packed.event_rows]
     assert len(events) > 100
     for line in events[:: len(events) // 60]:
-        expected = [
-            quoted.text
-            for quoted in plain.quotes.around(Source("log", line), CONTEXT_LINES, CONTEXT_LINES)
-            if quoted.text
-        ]
-        assert [
-            quoted.text for quoted in packed.quotes.around(Source("log.gz", line), CONTEXT_LINES, CONTEXT_LINES)
-        ] == expected
+        first, last = max(line - CONTEXT_LINES, 1), line + CONTEXT_LINES
+        expected = [quoted.text for quoted in plain.quotes.stretch("log", first, last) if quoted.text]
+        assert [quoted.text for quoted in packed.quotes.stretch("log.gz", first, last)] == expected
 
 
 def kept_around(blocks, events, most_bytes):

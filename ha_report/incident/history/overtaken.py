@@ -1,0 +1,73 @@
+"""Whether the cluster recovered after a message that proves no outage by itself."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.event_lookups import IncidentKey, events_of
+from ha_report.incident.history.last_state import has_outage
+from ha_report.incident.history.model import Membership
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.model import Event, OcfRc, Source
+from ha_report.incident.resource_names import base_name
+from ha_report.times import SECOND, microseconds
+
+if TYPE_CHECKING:
+    from ha_report.incident.finding import Finding
+    from ha_report.incident.incident import Incident
+
+
+_WORKED_ON = 300 * SECOND  # a transition that ends so much later is no longer the answer to a message
+
+
+class _Recoveries(NamedTuple):
+    """The last signs that the cluster works, by resource; None stands for any resource."""
+
+    times_us: dict[str | None, int]
+    lines: dict[tuple[str | None, str], int]  # by resource and file
+    all_well_us: int  # whatever was logged before is over
+
+
+def is_overtaken(incident: Incident, source: Source, time_us: int | None, resource: str | None = None) -> bool:
+    """Say whether the cluster worked on after a line.
+
+    It started or promoted the line's resource (without one, any), ended a transition minutes later, or shows nothing down.
+    """
+    last, name = _recoveries(IncidentKey(incident)), resource and base_name(resource)
+    if last.lines.get((name, source.file), 0) > source.line:
+        return True
+    return time_us is not None and max(last.times_us.get(name, 0), last.all_well_us) > time_us
+
+
+def is_quotation_overtaken(incident: Incident, finding: Finding) -> bool:
+    """Say whether the cluster worked on after the first line that a finding quotes."""
+    time_us = None if finding.time is None else microseconds(finding.time)
+    return any(is_overtaken(incident, Source(line.file, line.line), time_us) for line in finding.evidence[:1])
+
+
+def is_node_accounted_for(incident: Incident, event: Event) -> bool:
+    """Say whether the other node that a message is about came back after it, or was shut down on request."""
+    periods = history_of(incident).nodes.get(event.node or "") if event.node != event.writer else None
+    if not periods or event.time_us is None:
+        return False
+    last = periods[-1]
+    return last.state == Membership.SHUT_DOWN or (
+        last.state == Membership.ONLINE and (last.begin_us or 0) > event.time_us
+    )
+
+
+@lru_cache(maxsize=2)
+def _recoveries(key: IncidentKey) -> _Recoveries:
+    incident = key.incident
+    well = [event.time_us - _WORKED_ON for event in events_of(incident, "transition-ended") if event.time_us]
+    if not has_outage(incident):
+        well += [snapshot.time_us for snapshot in incident.snapshots if snapshot.resources and snapshot.time_us]
+    last = _Recoveries({}, {}, max(well, default=0))
+    for event in events_of(incident, "operation-result", "action-requested"):
+        is_done = event.kind == "operation-result"
+        if event.operation in ("start", "promote") and event.resource and (event.rc == OcfRc.OK or not is_done):
+            for name in (base_name(event.resource), *([None] if is_done else [])):
+                last.times_us[name] = max(last.times_us.get(name, 0), event.time_us or 0)
+                last.lines[name, event.file] = max(last.lines.get((name, event.file), 0), event.line)
+    return last
