@@ -142,12 +142,14 @@ class _Recorder:
         self._status_files = {snapshot.file for snapshot in incident.snapshots}
         self._active: dict[str, dict[str, None]] = defaultdict(dict)  # node -> resources that may run there
         self._removed: set[str] = set()
+        self._membership: dict[str, Membership] = {}
 
     def add(self, evidence: _Evidence) -> None:
         """Add the next piece of evidence."""
         if isinstance(evidence, Observation):
             self._add_result(evidence)
         elif isinstance(evidence, NodePeriod):
+            self._membership[evidence.node] = evidence.state
             self._add_node(evidence)
         elif isinstance(evidence, _Removal):
             self._add_removal(evidence)
@@ -219,6 +221,8 @@ class _Recorder:
                 self._add_shown(status, unknown._replace(state=State.POSSIBLY_RUNNING, cause=Cause.LOST_NODE))
 
     def _add_shown(self, status: Status, observation: Observation) -> None:
+        if observation.cause == Cause.LOST_NODE and self._membership.get(observation.node) == Membership.CUT_OFF:
+            return  # the other side of a partition takes the node for lost, but its own log goes on
         before = self._last(observation.resource, observation.node)
         if before is not None and before.state == observation.state:
             self._observe(observation)
