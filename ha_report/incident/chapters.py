@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
-from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.event_lookups import IncidentKey
+from ha_report.incident.cache import per_incident
 from ha_report.incident.failures import failures
 from ha_report.incident.history.gaps import downtime
 from ha_report.incident.history.last_state import is_node_up
@@ -53,15 +52,15 @@ def chapters(incident: Incident, findings: Iterable[Finding]) -> tuple[Chapter, 
 
 def _end_of_outage(incident: Incident, begin_us: int, end_us: int) -> int:
     """Return when the last resource runs again that stopped during a chapter; at least the end of the chapter."""
-    begins, ends = _outages(IncidentKey(incident))
+    begins, ends = _outages(incident)
     during = ends[bisect_left(begins, begin_us - _TOGETHER) : bisect_right(begins, end_us + _TOGETHER)]
     return max(end_us, *during, 0)
 
 
-@lru_cache(maxsize=2)
-def _outages(key: IncidentKey) -> tuple[list[int], list[int]]:
+@per_incident
+def _outages(incident: Incident) -> tuple[list[int], list[int]]:
     """Return when resources stopped that run again, in order, and when each ran again."""
-    gaps = sorted((gap.begin_us, gap.end_us) for gap in downtime(key.incident) if gap.end_us is not None)
+    gaps = sorted((gap.begin_us, gap.end_us) for gap in downtime(incident) if gap.end_us is not None)
     return [begin for begin, _ in gaps], [end for _, end in gaps]
 
 
@@ -83,17 +82,17 @@ def _span(finding: Finding, ends: Mapping[Source, int]) -> tuple[int, int]:
 
 def is_older_than_logs(incident: Incident, time_us: int) -> bool:
     """Return whether a time is before the first line of all logs, so that only a status output or the CIB records it."""
-    begin = _begin_of_logs(IncidentKey(incident))
+    begin = _begin_of_logs(incident)
     return begin is not None and time_us < begin
 
 
-@lru_cache(maxsize=2)
-def _begin_of_logs(key: IncidentKey) -> int | None:
-    shown = {snapshot.file for snapshot in key.incident.snapshots}
+@per_incident
+def _begin_of_logs(incident: Incident) -> int | None:
+    shown = {snapshot.file for snapshot in incident.snapshots}
     return min(
         (
             entry.first_time_us
-            for entry in key.incident.inputs
+            for entry in incident.inputs
             if entry.first_time_us is not None and entry.path not in shown
         ),
         default=None,

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from functools import lru_cache
 from typing import TYPE_CHECKING
 
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import (
     CollectedNode,
     Configuration,
@@ -17,7 +17,7 @@ from ha_report.incident.configuration import (
     SbdSetting,
     StackFacts,
 )
-from ha_report.incident.event_lookups import IncidentKey, events_of
+from ha_report.incident.event_lookups import events_of
 from ha_report.incident.model import ResourceState, Source
 from ha_report.incident.resource_names import base_name, looks_like_fence_device
 from ha_report.times import SECOND
@@ -44,14 +44,14 @@ CLONES = ("clone", "master", "bundle")  # kinds of resources whose members run o
 
 def configurations(incident: Incident) -> Iterator[Configuration]:
     """Yield the configurations in the files, the latest first."""
-    return (configuration for _, configuration in _dated_configurations(IncidentKey(incident)))
+    return (configuration for _, configuration in _dated_configurations(incident))
 
 
-@lru_cache(maxsize=2)
-def _dated_configurations(key: IncidentKey) -> list[tuple[int | None, Configuration]]:
+@per_incident
+def _dated_configurations(incident: Incident) -> list[tuple[int | None, Configuration]]:
     """Return the same with their times.  Those of nodes on which no cluster runs come last, as these miss all changes."""
-    stopped = {file.node for file in key.incident.inputs if file.node and file.marks_stopped_cluster}
-    files = sorted(key.incident.facts, key=lambda file: file.node not in stopped)
+    stopped = {file.node for file in incident.inputs if file.node and file.marks_stopped_cluster}
+    files = sorted(incident.facts, key=lambda file: file.node not in stopped)
     return [(file.time_us, file.facts) for file in reversed(files) if isinstance(file.facts, Configuration)]
 
 
@@ -68,12 +68,12 @@ def resource_of(incident: Incident, name: str) -> ConfiguredResource | None:
 
     Files that were collected together complete each other.
     """
-    return _resource(IncidentKey(incident), base_name(name))
+    return _resource(incident, base_name(name))
 
 
-@lru_cache(maxsize=1024)
-def _resource(key: IncidentKey, wanted: str) -> ConfiguredResource | None:
-    versions = _configured(key).get(wanted)
+@per_incident
+def _resource(incident: Incident, wanted: str) -> ConfiguredResource | None:
+    versions = _configured(incident).get(wanted)
     if not versions:
         return None
     latest = versions[0][0]
@@ -91,11 +91,11 @@ def _resource(key: IncidentKey, wanted: str) -> ConfiguredResource | None:
     return best
 
 
-@lru_cache(maxsize=2)
-def _configured(key: IncidentKey) -> dict[str, list[tuple[int | None, ConfiguredResource]]]:
+@per_incident
+def _configured(incident: Incident) -> dict[str, list[tuple[int | None, ConfiguredResource]]]:
     """Return the configurations of each resource with the time at which they were collected, the latest first."""
     found: dict[str, list[tuple[int | None, ConfiguredResource]]] = defaultdict(list)
-    for time_us, configuration in _dated_configurations(key):
+    for time_us, configuration in _dated_configurations(incident):
         for resource in configuration.resources:
             found[resource.id].append((time_us, resource))
     return dict(found)
@@ -107,12 +107,12 @@ def _near(first_us: int | None, second_us: int | None) -> bool:
 
 def parents_of(incident: Incident, name: str) -> tuple[ConfiguredResource, ...]:
     """Return the groups and clones that hold the resource `name`, the nearest first."""
-    return _parents(IncidentKey(incident), base_name(name))
+    return _parents(incident, base_name(name))
 
 
-@lru_cache(maxsize=1024)
-def _parents(key: IncidentKey, wanted: str) -> tuple[ConfiguredResource, ...]:
-    for holders, names in _parents_by_child(key):
+@per_incident
+def _parents(incident: Incident, wanted: str) -> tuple[ConfiguredResource, ...]:
+    for holders, names in _parents_by_child(incident):
         found: list[ConfiguredResource] = []
         inner = wanted
         while (
@@ -125,11 +125,11 @@ def _parents(key: IncidentKey, wanted: str) -> tuple[ConfiguredResource, ...]:
     return ()
 
 
-@lru_cache(maxsize=2)
-def _parents_by_child(key: IncidentKey) -> list[tuple[dict[str, ConfiguredResource], frozenset[str]]]:
+@per_incident
+def _parents_by_child(incident: Incident) -> list[tuple[dict[str, ConfiguredResource], frozenset[str]]]:
     """Return for each configuration the parent of each resource and the names of all resources, the latest first."""
     found = []
-    for configuration in configurations(key.incident):
+    for configuration in configurations(incident):
         # The first group that names a resource is its parent: in a dict the last entry stays.
         holders = {child: resource for resource in reversed(configuration.resources) for child in resource.children}
         found.append((holders, frozenset(resource.id for resource in configuration.resources)))
@@ -176,13 +176,13 @@ def serves(incident: Incident, resource: str) -> bool:
 
 def states_of(incident: Incident, name: str) -> list[ResourceState]:
     """Return the instances of a resource in the last known state; `name` has no instance number."""
-    return _states(IncidentKey(incident)).get(name, [])
+    return _states(incident).get(name, [])
 
 
-@lru_cache(maxsize=2)
-def _states(key: IncidentKey) -> dict[str, list[ResourceState]]:
+@per_incident
+def _states(incident: Incident) -> dict[str, list[ResourceState]]:
     found: dict[str, list[ResourceState]] = defaultdict(list)
-    for instance in key.incident.resources:
+    for instance in incident.resources:
         found[base_name(instance.id)].append(instance)
     return dict(found)
 
@@ -228,13 +228,13 @@ def agent_of(incident: Incident, name: str, reported: str | None = None) -> str 
     if resource is not None and resource.agent:
         return resource.agent
     shown = next((instance.agent for instance in states_of(incident, base_name(name)) if instance.agent), None)
-    return shown or _writers(IncidentKey(incident)).get(base_name(name))
+    return shown or _writers(incident).get(base_name(name))
 
 
-@lru_cache(maxsize=2)
-def _writers(key: IncidentKey) -> dict[str, str]:
+@per_incident
+def _writers(incident: Incident) -> dict[str, str]:
     """Return the agents that log lines name with a resource, without their class: "IPaddr2(r_ip)[158]: ERROR: ..."."""
-    lines = events_of(key.incident, "agent-error", "agent-warning")
+    lines = events_of(incident, "agent-error", "agent-warning")
     return {
         base_name(event.resource): event.program
         for event in lines

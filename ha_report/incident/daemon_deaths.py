@@ -10,10 +10,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from ha_report.incident.event_lookups import END_OF_TIME, IncidentKey, between, distinct_events, events_of
+from ha_report.incident.cache import per_incident
+from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of
 from ha_report.incident.lost_nodes import Departure, departures
 from ha_report.incident.model import Event
 from ha_report.times import SECOND
@@ -29,17 +29,12 @@ _LAYER = re.compile("cluster layer|[Cc]orosync|OpenAIS|CPG API")
 _ASKED = ("15", "2", "1")  # signals that ask a process to end
 
 
+@per_incident
 def deaths(incident: Incident) -> list[Event]:
     """Return the unexpected deaths of daemons, each once, without those after a partition ended.
 
     If a log has no line on the death itself, the line on the restart of the daemon counts.
     """
-    return _deaths(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _deaths(key: IncidentKey) -> list[Event]:
-    incident = key.incident
     died = distinct_events(events_of(incident, "daemon-died"))
     respawned = distinct_events(events_of(incident, "daemon-respawned"))
     restarted = [event for event in respawned if not _has_death(event, died)]

@@ -10,6 +10,7 @@ from itertools import chain
 from typing import TYPE_CHECKING
 
 from ha_report.files.rotation import file_order
+from ha_report.incident.cache import per_incident
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
@@ -35,19 +36,6 @@ _OF_RESOURCES = (
 )
 
 
-class IncidentKey:
-    """An incident as a key of a cache, compared by identity."""
-
-    def __init__(self, incident: Incident) -> None:
-        self.incident = incident
-
-    def __hash__(self) -> int:
-        return id(self.incident)
-
-    def __eq__(self, other: object) -> bool:
-        return isinstance(other, IncidentKey) and other.incident is self.incident
-
-
 class _EventsByKind(dict[tuple[str, ...], list[Event]]):
     """The events of some kinds, in order of time, those without a time last; collected on first use."""
 
@@ -71,47 +59,47 @@ def _short(event: Event) -> Event:
     return event._replace(text=event.text[:LONGEST], reason=reason, value=value)
 
 
-@lru_cache(maxsize=2)
-def _by_kind(key: IncidentKey) -> _EventsByKind:
-    return _EventsByKind(key.incident)
+@per_incident
+def _by_kind(incident: Incident) -> _EventsByKind:
+    return _EventsByKind(incident)
 
 
 def events_of(incident: Incident, *kinds: str) -> list[Event]:
     """Return the events of `kinds` in order of time, those without a time last."""
-    return _by_kind(IncidentKey(incident))[kinds]
+    return _by_kind(incident)[kinds]
 
 
 def written_by(incident: Incident, node: str, kinds: tuple[str, ...] = _COMMON_KINDS) -> list[Event]:
     """Return the events of `kinds`, by default a few common ones, in the node's own logs, in order of time."""
-    return _written(IncidentKey(incident), node, kinds)
+    return _written(incident, node, kinds)
 
 
-@lru_cache(maxsize=64)
-def _written(key: IncidentKey, node: str, kinds: tuple[str, ...]) -> list[Event]:
-    return [event for event in events_of(key.incident, *kinds) if event.writer == node]
+@per_incident
+def _written(incident: Incident, node: str, kinds: tuple[str, ...]) -> list[Event]:
+    return [event for event in events_of(incident, *kinds) if event.writer == node]
 
 
 def results_of(incident: Incident, resource: str) -> list[Event]:
     """Return the results of the operations of `resource`, a name without an instance number, in order of time."""
-    return _of_resources(IncidentKey(incident)).get((resource, "operation-result"), [])
+    return _of_resources(incident).get((resource, "operation-result"), [])
 
 
 def events_about(incident: Incident, resources: Iterable[str], *kinds: str) -> list[Event]:
     """Return the events of `kinds` about `resources`, names without an instance number, in order of time."""
-    return _events_about(IncidentKey(incident), frozenset(resources), kinds)
+    return _events_about(incident, frozenset(resources), kinds)
 
 
-@lru_cache(maxsize=256)
-def _events_about(key: IncidentKey, resources: frozenset[str], kinds: tuple[str, ...]) -> list[Event]:
-    by_resource = _of_resources(key)
+@per_incident
+def _events_about(incident: Incident, resources: frozenset[str], kinds: tuple[str, ...]) -> list[Event]:
+    by_resource = _of_resources(incident)
     found = [event for name in resources for kind in kinds for event in by_resource.get((name, kind), ())]
     return sorted(found, key=lambda event: (_when(event), file_order(event.file), event.line))
 
 
-@lru_cache(maxsize=2)
-def _of_resources(key: IncidentKey) -> dict[tuple[str, str], list[Event]]:
+@per_incident
+def _of_resources(incident: Incident) -> dict[tuple[str, str], list[Event]]:
     found: dict[tuple[str, str], list[Event]] = defaultdict(list)
-    for event in events_of(key.incident, *_OF_RESOURCES):
+    for event in events_of(incident, *_OF_RESOURCES):
         if event.resource is not None:
             found[base_name(event.resource), event.kind].append(event)
     return dict(found)

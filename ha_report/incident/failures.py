@@ -9,14 +9,15 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass
-from functools import cached_property, lru_cache
+from functools import cached_property
 from itertools import filterfalse
 from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.agent_log import begin_of_run
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import agent_of, agent_type, known_nodes, states_of
-from ha_report.incident.event_lookups import END_OF_TIME, IncidentKey, between, events_of, file_rank, quotes
+from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, file_rank, quotes
 from ha_report.incident.message_clarity import without_chatter
 from ha_report.incident.model import COMPLETE, RUNNING, TIMED_OUT, Event, Evidence, FailedOperation, OcfRc, Source
 from ha_report.incident.phrases import clean
@@ -150,27 +151,9 @@ class Failure:
         return clean(reason) if reason else None
 
 
+@per_incident
 def failures(incident: Incident) -> tuple[Failure, ...]:
     """Return the failures, repeats folded, in order of the first time, those without a time last."""
-    return _folded(IncidentKey(incident))
-
-
-def failures_at(incident: Incident, resource: str, node: str | None) -> list[Failure]:
-    """Return the failures of a resource on a node, in their order."""
-    return _at_places(IncidentKey(incident)).get((resource, node), [])
-
-
-@lru_cache(maxsize=2)
-def _at_places(key: IncidentKey) -> dict[tuple[str, str | None], list[Failure]]:
-    found: dict[tuple[str, str | None], list[Failure]] = defaultdict(list)
-    for failure in failures(key.incident):
-        found[failure.resource, failure.node].append(failure)
-    return dict(found)
-
-
-@lru_cache(maxsize=2)
-def _folded(key: IncidentKey) -> tuple[Failure, ...]:
-    incident = key.incident
     groups: dict[tuple[object, ...], list[FailedOperation]] = defaultdict(list)
     for operation in (*filterfalse(_has_no_result, incident.failed_operations), *reported_operations(incident)):
         rc = None if operation.status == TIMED_OUT else operation.rc
@@ -197,6 +180,19 @@ def _folded(key: IncidentKey) -> tuple[Failure, ...]:
     return tuple(
         sorted(found, key=lambda failure: (failure.first.time is None, failure.time_us or 0, failure.resource))
     )
+
+
+def failures_at(incident: Incident, resource: str, node: str | None) -> list[Failure]:
+    """Return the failures of a resource on a node, in their order."""
+    return _at_places(incident).get((resource, node), [])
+
+
+@per_incident
+def _at_places(incident: Incident) -> dict[tuple[str, str | None], list[Failure]]:
+    found: dict[tuple[str, str | None], list[Failure]] = defaultdict(list)
+    for failure in failures(incident):
+        found[failure.resource, failure.node].append(failure)
+    return dict(found)
 
 
 def _has_no_result(operation: FailedOperation) -> bool:
@@ -226,21 +222,17 @@ def _runs(operations: list[FailedOperation]) -> Iterator[list[FailedOperation]]:
         yield run
 
 
+@per_incident
 def lines_of_agent(incident: Incident, failure: Failure) -> tuple[Event, ...]:
     """Return what the agent logged in the first failed run, each text once, in order."""
-    return _lines_of_agent(IncidentKey(incident), failure)
-
-
-@lru_cache(maxsize=1024)  # each rule and the story ask for them
-def _lines_of_agent(key: IncidentKey, failure: Failure) -> tuple[Event, ...]:
     if failure.time_us is None:
-        return _lines_at(key, failure) or _lines_anywhere(key, failure)
+        return _lines_at(incident, failure) or _lines_anywhere(incident, failure)
     begin = failure.time_us - (_LONGEST_RUN if failure.timed_out else _BEFORE)
     if failure.timed_out:
-        began = begin_of_run(key.incident, failure.first, failure.time_us)
+        began = begin_of_run(incident, failure.first, failure.time_us)
         begin = begin if began is None else began - SECOND  # the agent's times have no fraction
     kinds = (*_AGENT_LINES, *_DEVICE_LINES) if failure.is_fence_device else _AGENT_LINES
-    lines = map(_with_own_level, between(events_of(key.incident, *kinds), begin, failure.time_us + _AFTER))
+    lines = map(_with_own_level, between(events_of(incident, *kinds), begin, failure.time_us + _AFTER))
     near = [event for event in lines if not _is_noise(event)]
     events = [event for event in near if _is_of(event, failure)]
     events += lines_on_same_path(near, events, failure)
@@ -251,34 +243,34 @@ def _lines_of_agent(key: IncidentKey, failure: Failure) -> tuple[Event, ...]:
     for event in ordered:
         by_message.setdefault(agent_message(event), event)
     found = tuple(sorted(by_message.values(), key=lambda event: (event.file, event.line)))
-    return found or _lines_anywhere(key, failure)
+    return found or _lines_anywhere(incident, failure)
 
 
-def _lines_anywhere(key: IncidentKey, failure: Failure) -> tuple[Event, ...]:
+def _lines_anywhere(incident: Incident, failure: Failure) -> tuple[Event, ...]:
     """Return the agent's lines on this operation in a short text, if another run has none of its own.
 
     People paste a status and some lines of the log, which are often of another attempt.
     """
-    if not whole_text(key.incident):
+    if not whole_text(incident):
         return ()
-    near = [event for event in map(_with_own_level, events_of(key.incident, *_AGENT_LINES)) if not _is_noise(event)]
+    near = [event for event in map(_with_own_level, events_of(incident, *_AGENT_LINES)) if not _is_noise(event)]
     found = tuple(event for event in near if event.resource and _is_of(event, failure))
-    return found or lines_of_renamed(key.incident, failure, near)
+    return found or lines_of_renamed(incident, failure, near)
 
 
-def _lines_at(key: IncidentKey, failure: Failure) -> tuple[Event, ...]:
+def _lines_at(incident: Incident, failure: Failure) -> tuple[Event, ...]:
     """Return the agent's lines among those that report the failure, or just before them: no time tells which ones belong to it."""
     places = failure.sources
     last = {source.file: max(place.line for place in places if place.file == source.file) for source in places}
     before = tuple(
         event
-        for event in map(_with_own_level, events_of(key.incident, *_AGENT_LINES))
+        for event in map(_with_own_level, events_of(incident, *_AGENT_LINES))
         if event.file in last
         and (Source(event.file, event.line) in places or 0 <= last[event.file] - event.line <= _LINES_BEFORE)
         and _is_of(event, failure)
         and not _is_noise(event)
     )
-    return (*before, *_printed_below(key.incident, last))
+    return (*before, *_printed_below(incident, last))
 
 
 def _printed_below(incident: Incident, last: dict[str, int]) -> Iterator[Event]:

@@ -7,11 +7,11 @@ A fence agent writes to stderr, which the fencer logs under the agent's or the d
 from __future__ import annotations
 
 import re
-from functools import lru_cache
 from typing import TYPE_CHECKING
 
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import configurations, parameters_of, properties_of
-from ha_report.incident.event_lookups import IncidentKey, events_of, file_rank, results_of
+from ha_report.incident.event_lookups import events_of, file_rank, results_of
 from ha_report.incident.failures import Failure, agent_message
 from ha_report.incident.model import Event, OcfRc
 from ha_report.incident.phrases import clean
@@ -102,16 +102,12 @@ def has_worked(incident: Incident, device: str) -> bool:
     )
 
 
+@per_incident
 def agent_statements(incident: Incident) -> list[Event]:
     """Return what fence agents report, in order of time; each text once for each second."""
-    return _agent_statements(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _agent_statements(key: IncidentKey) -> list[Event]:
     found: dict[tuple[str, str | None, int | None], Event] = {}
     for event in sorted(
-        events_of(key.incident, *_STATEMENTS), key=lambda event: (file_rank(event.file), event.file, event.line)
+        events_of(incident, *_STATEMENTS), key=lambda event: (file_rank(event.file), event.file, event.line)
     ):
         text = words_of_agent(event)
         if (event.kind != "agent-error" or is_plugin(event)) and text and not _NOISE.search(text):

@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Iterator
-from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.event_lookups import IncidentKey, between, distinct_events, events_of
+from ha_report.incident.cache import per_incident
+from ha_report.incident.event_lookups import between, distinct_events, events_of
 from ha_report.incident.fence_devices import agent_statements
 from ha_report.incident.model import Event
 from ha_report.times import SECOND
@@ -61,14 +61,9 @@ def worked(event: Event) -> bool:
     return (event.status or "").lower() in _GOOD
 
 
+@per_incident
 def fencings(incident: Incident) -> tuple[Fencing, ...]:
     """Return the attempts to fence nodes, in order of time."""
-    return _fencings(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _fencings(key: IncidentKey) -> tuple[Fencing, ...]:
-    incident = key.incident
     by_node: dict[str, list[Event]] = defaultdict(list)
     for event in distinct_events(events_of(incident, "fencing-result")):
         if event.node and event.time_us is not None:

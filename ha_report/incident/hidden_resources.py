@@ -5,11 +5,10 @@ Sources: `print_simple_status()` and "Active Resources" of tools/crm_mon*.c; `pe
 
 from __future__ import annotations
 
-from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.event_lookups import IncidentKey
+from ha_report.incident.cache import per_incident
 from ha_report.incident.model import Source
 
 if TYPE_CHECKING:
@@ -31,22 +30,18 @@ class HiddenResources(NamedTuple):
     source: Source  # the line with the count
 
 
+@per_incident
 def hidden_resources(incident: Incident) -> HiddenResources | None:
     """Return the resources that the last status leaves out; None if it lists all, or if failures or another file name them."""
-    return _hidden(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _hidden(key: IncidentKey) -> HiddenResources | None:
-    shown = [snapshot for snapshot in key.incident.snapshots if snapshot.resources]
+    shown = [snapshot for snapshot in incident.snapshots if snapshot.resources]
     if (
-        key.incident.failed_operations
+        incident.failed_operations
         or not shown
         or shown[-1].format != "crm_mon-text"
         or len({snapshot.format for snapshot in shown}) > 1
     ):
         return None
-    lines = key.incident.quotes.around(Source(shown[-1].file, 1), 0, _LINES)
+    lines = incident.quotes.around(Source(shown[-1].file, 1), 0, _LINES)
     counts = [(match, line) for line in lines if (match := _COUNT.search(line.text))]
     if (
         not counts

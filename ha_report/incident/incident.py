@@ -120,6 +120,15 @@ class Incident:
         listed = ", ".join(f"{count} {name}" for name, count in counts.items())
         return f"<Incident {self.cluster.name or 'of an unnamed cluster'}: {listed}>"
 
+    def __getstate__(self) -> dict[str, object]:
+        """Return what a copy gets: the cache is left out, as the copy may be changed."""
+        return {name: value for name, value in vars(self).items() if name != "cache"}
+
+    @cached_property
+    def cache(self) -> dict[object, object]:
+        """The results of the functions that are `per_incident`."""
+        return {}
+
     @cached_property
     def events(self) -> pd.DataFrame:
         """The events as one DataFrame (see `ha_report.incident.dataframes`), made when it is first asked for."""

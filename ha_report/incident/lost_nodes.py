@@ -9,10 +9,10 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Iterator
-from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.event_lookups import IncidentKey, between, distinct_events, events_of, written_by
+from ha_report.incident.cache import per_incident
+from ha_report.incident.event_lookups import between, distinct_events, events_of, written_by
 from ha_report.incident.fencing import fencings
 from ha_report.incident.members_left import changes_of_members, node_names
 from ha_report.incident.model import Event
@@ -54,14 +54,9 @@ class Departure(NamedTuple):
         return self.kind != "cut off"
 
 
+@per_incident
 def departures(incident: Incident) -> tuple[Departure, ...]:
     """Return the nodes that left the cluster, in order of time."""
-    return _departures(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _departures(key: IncidentKey) -> tuple[Departure, ...]:
-    incident = key.incident
     found = [_departure(incident, events, back) for events, back in _goings(incident)]
     return tuple(
         sorted((departure for departure in found if departure is not None), key=lambda departure: departure.time_us)

@@ -8,11 +8,11 @@ from __future__ import annotations
 import re
 from bisect import bisect_left
 from collections.abc import Iterator
-from functools import lru_cache
 from typing import TYPE_CHECKING
 
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import StackFacts
-from ha_report.incident.event_lookups import IncidentKey, between, events_of
+from ha_report.incident.event_lookups import between, events_of
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -69,14 +69,9 @@ def _changes(event: Event) -> Iterator[tuple[str, str]]:
             yield from ((node_id, state) for node_id in match[1].split())
 
 
+@per_incident
 def node_names(incident: Incident) -> dict[str, str]:
     """Return the known names of nodes by their ids."""
-    return _node_names(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _node_names(key: IncidentKey) -> dict[str, str]:
-    incident = key.incident
     names: dict[str, str] = {}
     states = events_of(incident, "node-state")
     for event in events_of(incident, "membership"):
@@ -113,14 +108,14 @@ def _lost_at_once(event: Event, states: list[Event]) -> dict[str, str]:
 
 def other_names(incident: Incident, node: str) -> frozenset[str]:
     """Return the other names of the node's id: the machine was renamed, or two nodes have the same id."""
-    of_ids = _names_by_id(IncidentKey(incident)).values()
+    of_ids = _names_by_id(incident).values()
     return frozenset(name for same in of_ids if node in same for name in same if name != node)
 
 
-@lru_cache(maxsize=2)
-def _names_by_id(key: IncidentKey) -> dict[str, set[str]]:
+@per_incident
+def _names_by_id(incident: Incident) -> dict[str, set[str]]:
     names: dict[str, set[str]] = {}
-    for event in events_of(key.incident, "node-state"):
+    for event in events_of(incident, "node-state"):
         match = _ID.search(event.text)
         if match and event.node:
             names.setdefault(match[1] or match[2], set()).add(event.node)

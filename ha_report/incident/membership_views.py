@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from functools import lru_cache
 from itertools import combinations
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import known_nodes
-from ha_report.incident.event_lookups import IncidentKey
 
 if TYPE_CHECKING:
     from ha_report.incident.configuration import MembersSeen
@@ -33,16 +32,12 @@ def _are_ids(members: tuple[str, ...]) -> bool:
     return all(member.isdigit() for member in members)
 
 
+@per_incident
 def separate_memberships(incident: Incident) -> tuple[MembershipView, MembershipView] | None:
     """Return two nodes that run corosync but are not in the same membership; None if none are known."""
-    return _separate_memberships(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _separate_memberships(key: IncidentKey) -> tuple[MembershipView, MembershipView] | None:
-    shown = next((snapshot.nodes for snapshot in reversed(key.incident.snapshots) if snapshot.nodes), [])
+    shown = next((snapshot.nodes for snapshot in reversed(incident.snapshots) if snapshot.nodes), [])
     members = {node.name for node in shown if (node.state or "").lower().startswith(("online", "standby"))}
-    for view, other in combinations(_last_views(key.incident, [node.name for node in shown]), 2):
+    for view, other in combinations(_last_views(incident, [node.name for node in shown]), 2):
         if view.is_separate_from(other) and not {view.node, other.node} <= members:
             return view, other
     return None

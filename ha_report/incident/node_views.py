@@ -6,10 +6,9 @@ During a partition each view is that of one side.  A node's view of itself count
 from __future__ import annotations
 
 from collections import Counter
-from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.event_lookups import IncidentKey
+from ha_report.incident.cache import per_incident
 from ha_report.incident.model import MEMBER
 from ha_report.times import SECOND
 
@@ -52,20 +51,12 @@ class View(NamedTuple):
         return is_missing and other.is_of_member
 
 
+@per_incident
 def last_views(incident: Incident) -> tuple[View, ...]:
     """Return the latest status output of each node within the last hour; outputs of no known node count as the DC's."""
-    return _last_views(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _last_views(key: IncidentKey) -> tuple[View, ...]:
-    nodes = {file.path: file.node for file in key.incident.inputs}
-    printed = [
-        snapshot for snapshot in key.incident.snapshots if snapshot.format.startswith("crm_mon") and snapshot.nodes
-    ]
-    printed = printed or [
-        cib for cib in key.incident.snapshots if not (cib.time_us or cib.input_name) and cib.shows_state
-    ]
+    nodes = {file.path: file.node for file in incident.inputs}
+    printed = [snapshot for snapshot in incident.snapshots if snapshot.format.startswith("crm_mon") and snapshot.nodes]
+    printed = printed or [cib for cib in incident.snapshots if not (cib.time_us or cib.input_name) and cib.shows_state]
     # Lists of nodes that were copied without the heading have no time: then all count as one.
     shown = [snapshot for snapshot in printed if snapshot.time_us is not None] or printed
     end = max((snapshot.time_us or 0 for snapshot in shown), default=0)

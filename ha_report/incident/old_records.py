@@ -8,10 +8,10 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from ha_report.incident.event_lookups import IncidentKey, between, events_about, events_of
+from ha_report.incident.cache import per_incident
+from ha_report.incident.event_lookups import between, events_about, events_of
 from ha_report.incident.model import OcfRc, Source
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, microseconds
@@ -42,14 +42,14 @@ def may_be_recovered(incident: Incident, failed: FailedOperation) -> bool:
 
 def may_all_be_recovered(incident: Incident, resource: str) -> bool:
     """Say the same of a resource, if nothing else of it failed."""
-    failures = _by_resource(IncidentKey(incident)).get(base_name(resource), ())
+    failures = _by_resource(incident).get(base_name(resource), ())
     return bool(failures) and all(may_be_recovered(incident, failed) for failed in failures)
 
 
-@lru_cache(maxsize=2)
-def _by_resource(key: IncidentKey) -> dict[str, list[FailedOperation]]:
+@per_incident
+def _by_resource(incident: Incident) -> dict[str, list[FailedOperation]]:
     found: dict[str, list[FailedOperation]] = defaultdict(list)
-    for failed in key.incident.failed_operations:
+    for failed in incident.failed_operations:
         found[base_name(failed.resource)].append(failed)
     return found
 
@@ -58,7 +58,7 @@ def _is_only_repeated(incident: Incident, failed: FailedOperation) -> bool:
     if failed.time is None or not failed.sources:
         return False
     begin = microseconds(failed.time)
-    times, undated = _times_of_records(IncidentKey(incident)), _undated_records(IncidentKey(incident))
+    times, undated = _times_of_records(incident), _undated_records(incident)
     for source in failed.sources:
         time_us = times.get(Source(*source), times.get(Source(source[0], 0)))
         if time_us is None:
@@ -83,24 +83,22 @@ def _is_kept_stopped(incident: Incident, failed: FailedOperation) -> bool:
     )
 
 
-@lru_cache(maxsize=2)
-def _undated_records(key: IncidentKey) -> frozenset[Source]:
+@per_incident
+def _undated_records(incident: Incident) -> frozenset[Source]:
     """Return the lines of the scheduler that do not have the time of the failure: those of Pacemaker before 2.0.3."""
-    events = events_of(key.incident, *_REPEATED)
+    events = events_of(incident, *_REPEATED)
     return frozenset(Source(event.file, event.line) for event in events if not _HAS_TIME.search(event.text))
 
 
-@lru_cache(maxsize=2)
-def _times_of_records(key: IncidentKey) -> dict[Source, int]:
+@per_incident
+def _times_of_records(incident: Incident) -> dict[Source, int]:
     """Return when each line was written that repeats a failure; line 0 stands for all lines of a status output."""
     found = {
         Source(event.file, event.line): event.time_us
-        for event in events_of(key.incident, *_REPEATED)
+        for event in events_of(incident, *_REPEATED)
         if event.time_us is not None
     }
     shown = {
-        Source(snapshot.file, 0): snapshot.time_us
-        for snapshot in key.incident.snapshots
-        if snapshot.time_us is not None
+        Source(snapshot.file, 0): snapshot.time_us for snapshot in incident.snapshots if snapshot.time_us is not None
     }
     return found | shown

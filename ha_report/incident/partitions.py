@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import properties_of
-from ha_report.incident.event_lookups import IncidentKey, between, distinct_events, events_of
+from ha_report.incident.event_lookups import between, distinct_events, events_of
 from ha_report.incident.lost_nodes import Departure, departures
 from ha_report.incident.model import Event
 from ha_report.numerals import natural
@@ -58,14 +58,9 @@ def departures_from_cluster(incident: Incident) -> list[Departure]:
     return [departure for departure in departures(incident) if id(departure) not in stayed]
 
 
+@per_incident
 def partitions(incident: Incident) -> tuple[Partition, ...]:
     """Return the partitions in order of time."""
-    return _partitions(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _partitions(key: IncidentKey) -> tuple[Partition, ...]:
-    incident = key.incident
     groups: list[list[Departure]] = []
     for departure in departures(incident):
         if departure.kind != "cut off":

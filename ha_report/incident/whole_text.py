@@ -5,10 +5,9 @@ Routine lines are left out and do not count.  Of longer logs, rules read the eve
 
 from __future__ import annotations
 
-from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from ha_report.incident.event_lookups import IncidentKey
+from ha_report.incident.cache import per_incident
 from ha_report.incident.model import Evidence, Source
 
 if TYPE_CHECKING:
@@ -17,19 +16,15 @@ if TYPE_CHECKING:
 _MOST_LINES = 400  # of all files together
 
 
+@per_incident
 def whole_text(incident: Incident) -> dict[str, list[Evidence]]:
     """Return the lines of each file; nothing if they are too many."""
-    return _whole_text(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _whole_text(key: IncidentKey) -> dict[str, list[Evidence]]:
-    read = [entry for entry in key.incident.inputs if entry.skipped is None]
+    read = [entry for entry in incident.inputs if entry.skipped is None]
     if sum(entry.events + entry.undecoded_count if entry.is_log else 0 for entry in read) > _MOST_LINES:
         return {}
     texts, left = {}, _MOST_LINES
     for entry in read:
-        lines = key.incident.quotes.around(Source(entry.path, 1), 0, left + 1)
+        lines = incident.quotes.around(Source(entry.path, 1), 0, left + 1)
         if lines and not lines[-1].text:  # what follows the last newline
             lines.pop()
         texts[entry.path], left = lines, left - len(lines)

@@ -5,12 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from datetime import datetime
-from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.incident.cache import per_incident
 from ha_report.incident.cib_tree import Element
 from ha_report.incident.configuration_lookups import primitives_in
-from ha_report.incident.event_lookups import IncidentKey
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.placement.cib.elements import child, children
 from ha_report.placement.cib.values import whole_number
@@ -106,15 +105,11 @@ def _time_of(incident: Incident, state: StateFile) -> datetime | None:
     return instant(time_us) if time_us else None
 
 
+@per_incident
 def latest(incident: Incident) -> Evaluated | None:
     """Return the evaluation of the newest state; None if no file has one."""
-    return _latest(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _latest(same: IncidentKey) -> Evaluated | None:
-    state = latest_state(same.incident)
-    return evaluated(same.incident, state) if state is not None else None
+    state = latest_state(incident)
+    return evaluated(incident, state) if state is not None else None
 
 
 def up_to_date(incident: Incident, answers: Iterable[Answer]) -> list[Answer]:

@@ -1,8 +1,10 @@
 """Events are found by kind, node and resource, in order of time and without the repeats of other files."""
 
+from copy import copy
+
 import pytest
 
-from ha_report.incident.event_lookups import IncidentKey, distinct_events, events_about, events_of, written_by
+from ha_report.incident.event_lookups import distinct_events, events_about, events_of, written_by
 from ha_report.incident.resource_names import base_name
 from tests.incident.excerpts import line, lost, scheduler, seconds, start, stop
 from tests.reports.incidents import START, incident
@@ -20,8 +22,9 @@ def attribute(second, node, name):
 
 def test_two_incidents_with_the_same_content_do_not_share_what_was_looked_up():
     first, second = incident(), incident()
-    assert IncidentKey(first) == IncidentKey(first)
-    assert IncidentKey(first) != IncidentKey(second)
+    assert events_of(first, "quorum") is events_of(first, "quorum")
+    assert events_of(first, "quorum") is not events_of(second, "quorum")
+    assert copy(first).cache == {} != first.cache
 
 
 def test_events_of_several_kinds_are_in_order_of_time(read):

@@ -7,12 +7,11 @@ from __future__ import annotations
 
 from collections import defaultdict, deque
 from collections.abc import Iterator
-from functools import lru_cache
 from itertools import islice, pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parents_of, resource_of
-from ha_report.incident.event_lookups import IncidentKey
 from ha_report.incident.fence_devices import STORAGE_AGENTS
 from ha_report.incident.fencing import fencings
 from ha_report.incident.phrases import listed
@@ -48,14 +47,12 @@ def is_fence_device(incident: Incident, resource: str) -> bool:
     """Say whether a resource is a fence device: by its agent, else by its use in a fencing or its name."""
     if agent := agent_of(incident, resource):
         return agent.startswith("stonith:")
-    return (
-        resource == "DEVICE" or looks_like_fence_device(resource) or resource in _used_to_fence(IncidentKey(incident))
-    )
+    return resource == "DEVICE" or looks_like_fence_device(resource) or resource in _used_to_fence(incident)
 
 
-@lru_cache(maxsize=2)
-def _used_to_fence(key: IncidentKey) -> frozenset[str]:
-    return frozenset(device for fencing in fencings(key.incident) for device in fencing.devices)
+@per_incident
+def _used_to_fence(incident: Incident) -> frozenset[str]:
+    return frozenset(device for fencing in fencings(incident) for device in fencing.devices)
 
 
 def restart_warning(incident: Incident, resource: str) -> Phrase | None:
@@ -63,7 +60,7 @@ def restart_warning(incident: Incident, resource: str) -> Phrase | None:
     name = base_name(resource)
     if is_fence_device(incident, name):
         return _of_fence_device(incident, name)
-    cluster = _cluster(IncidentKey(incident))
+    cluster = _cluster(incident)
     if cluster is not None and name in cluster.stopped:
         return None
     is_known = cluster is not None and name in cluster.primitives
@@ -111,10 +108,9 @@ def _dependents(cluster: _Cluster, name: str) -> Iterator[str]:
                     yield restart.resource
 
 
-@lru_cache(maxsize=2)
-def _cluster(key: IncidentKey) -> _Cluster | None:
+@per_incident
+def _cluster(incident: Incident) -> _Cluster | None:
     """Return what the newest CIB says, or else one without the state of nodes; None if there is none."""
-    incident = key.incident
     state = latest(incident)
     is_current = state is not None and state.time_us is None
     if state is None:

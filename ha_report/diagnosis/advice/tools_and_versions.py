@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import re
-from functools import lru_cache
 from typing import TYPE_CHECKING, Literal
 
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import VersionFacts
 from ha_report.incident.configuration_lookups import configurations
-from ha_report.incident.event_lookups import IncidentKey
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
@@ -87,7 +86,7 @@ def runs_pacemaker(incident: Incident) -> bool | None:
     """Say whether the cluster runs Pacemaker; None if the files show corosync alone, which is also part of other clusters."""
     if pacemaker_version(incident) or incident.snapshots or incident.failed_operations or any(configurations(incident)):
         return True
-    programs = _programs(IncidentKey(incident))
+    programs = _programs(incident)
     if not all((program or "").startswith(_BESIDE_COROSYNC) for program in programs):
         return True
     if package_version(incident, "corosync") or "pmxcfs" in programs:  # a list of packages without it, or Proxmox VE
@@ -95,10 +94,10 @@ def runs_pacemaker(incident: Incident) -> bool | None:
     return None if any((program or "").startswith("corosync") for program in programs) else True
 
 
-@lru_cache(maxsize=2)
-def _programs(key: IncidentKey) -> tuple[str | None, ...]:
+@per_incident
+def _programs(incident: Incident) -> tuple[str | None, ...]:
     """Return the programs that logged events, the latest first."""
-    return tuple(dict.fromkeys(event.program for event in reversed(key.incident.event_rows)))
+    return tuple(dict.fromkeys(event.program for event in reversed(incident.event_rows)))
 
 
 def package_version(incident: Incident, package: str) -> tuple[int, ...]:
@@ -116,7 +115,7 @@ def has_pacemaker(incident: Incident, *version: int) -> bool:
     """Say whether Pacemaker is of `version` or later; if it is not known, the latest that has daemons of these names."""
     if known := pacemaker_version(incident):
         return known >= version
-    programs = _programs(IncidentKey(incident))
+    programs = _programs(incident)
     daemon = next(
         (name for name in programs if name and (name in _DAEMONS_OF_1 or name.startswith(_DAEMONS_OF_2))), None
     )

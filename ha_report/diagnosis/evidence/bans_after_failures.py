@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from functools import lru_cache
 from itertools import takewhile
 from typing import TYPE_CHECKING
 
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import failure_timeout_of, parents_of
-from ha_report.incident.event_lookups import IncidentKey, events_about, file_rank, results_of
+from ha_report.incident.event_lookups import events_about, file_rank, results_of
 from ha_report.incident.failures import Failure, later
 from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.phrases import clock, listed
@@ -108,15 +108,15 @@ def _was_banned(incident: Incident, names: set[str], node: str, since: int | Non
 
 def _is_banned(incident: Incident, names: set[str], node: str) -> bool:
     """Say whether the last snapshot has an infinite fail count of the resource on `node`."""
-    banned = _infinite_fail_counts(IncidentKey(incident))
+    banned = _infinite_fail_counts(incident)
     return any((name, node) in banned for name in names)
 
 
-@lru_cache(maxsize=2)
-def _infinite_fail_counts(key: IncidentKey) -> frozenset[tuple[str, str]]:
+@per_incident
+def _infinite_fail_counts(incident: Incident) -> frozenset[tuple[str, str]]:
     """Return the resources and nodes with an infinite fail count in the last snapshot."""
     return frozenset(
-        (base_name(count.resource), count.node) for count in key.incident.fail_counts if count.value in _INFINITY
+        (base_name(count.resource), count.node) for count in incident.fail_counts if count.value in _INFINITY
     )
 
 
@@ -134,16 +134,16 @@ def earliest(events: Iterable[Event]) -> Event | None:
 
 def last_start(incident: Incident, resource: str, since: int | None, node: str) -> Event | None:
     """Return the last successful start on `node` after `since`, from the most detailed log."""
-    worked = later(_starts(IncidentKey(incident), resource, node), since)
+    worked = later(_starts(incident, resource, node), since)
     return _best_file(later(worked, worked[-1].time_us)) if worked else None
 
 
-@lru_cache(maxsize=256)
-def _starts(key: IncidentKey, resource: str, node: str | None) -> list[Event]:
+@per_incident
+def _starts(incident: Incident, resource: str, node: str | None) -> list[Event]:
     """Return the successful starts on `node`, or if that is None, on any node, in order of time."""
     return [
         event
-        for event in results_of(key.incident, resource)
+        for event in results_of(incident, resource)
         if event.operation == "start"
         and event.rc == OcfRc.OK
         and node in (None, event.node)
@@ -157,7 +157,7 @@ def _best_file(events: Iterable[Event]) -> Event | None:
 
 def start_since(incident: Incident, resource: str, since: int | None, node: str | None) -> Event | None:
     """Return the first successful start after `since` on `node`, or on any node, from the most detailed log."""
-    worked = iter(later(_starts(IncidentKey(incident), resource, node), since))
+    worked = iter(later(_starts(incident, resource, node), since))
     first = next(worked, None)
     if first is None:
         return None

@@ -6,7 +6,6 @@ Sources: crm_mon; libknet/threads_rx.c of kronosnet and exec/totemcrypto.c of co
 from __future__ import annotations
 
 from collections.abc import Iterator
-from functools import lru_cache
 from itertools import permutations
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -14,9 +13,10 @@ from ha_report.diagnosis.advice import COROSYNC_FILES, LINKS, copy_corosync_file
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.inactive_cluster import needs_quorum
 from ha_report.diagnosis.evidence.start_refused import named
+from ha_report.incident.cache import per_incident
 from ha_report.incident.claim import Claim
 from ha_report.incident.configuration_lookups import serves
-from ha_report.incident.event_lookups import IncidentKey, events_of, quotes
+from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
@@ -49,14 +49,9 @@ class SeparatedNodes(NamedTuple):
     loopbacks: tuple[Event, ...]  # loopback addresses that corosync uses, one for each node
 
 
+@per_incident
 def separated_nodes(incident: Incident) -> SeparatedNodes | None:
     """Return two nodes that do not see each other in their last outputs; None if the outputs agree."""
-    return _separated_nodes(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _separated_nodes(key: IncidentKey) -> SeparatedNodes | None:
-    incident = key.incident
     for view, other in permutations(last_views(incident), 2):
         mutual = view.contradicts(other) and other.contradicts(view)
         if mutual or (view.contradicts(other) and 0 <= _time_between(view, other) <= _AT_ONCE):

@@ -6,15 +6,14 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.evidence.ended_units import ends_of_units, is_about_other_unit
 from ha_report.diagnosis.evidence.pasted_lines import open_lines
+from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import (
     END_OF_TIME,
     LONGEST,
-    IncidentKey,
     between,
     events_of,
     file_rank,
@@ -72,9 +71,13 @@ class DaemonProblem:
         return self.events[-1].time_us
 
 
+@per_incident
 def daemon_problems(incident: Incident) -> tuple[DaemonProblem, ...]:
     """Return the problems that daemons report, in order of time, without those that follow from another one."""
-    return _problems(IncidentKey(incident))
+    problems = [problem for problem in _reported(incident) if not _is_usual(incident, problem)]
+    causes = {id(problem): _causes(problem, problems) for problem in problems}
+    kept = [_with_consequences(problem, problems, causes) for problem in problems if not causes[id(problem)]]
+    return tuple(sorted(kept, key=lambda problem: END_OF_TIME if problem.first_us is None else problem.first_us))
 
 
 def statements_of_daemons(incident: Incident) -> list[Event]:
@@ -94,15 +97,6 @@ def _of_site(incident: Incident) -> Iterator[Event]:
             event.program in row.programs and row.search(event.text[:LONGEST]) for row in rows
         ):
             yield event
-
-
-@lru_cache(maxsize=2)
-def _problems(key: IncidentKey) -> tuple[DaemonProblem, ...]:
-    incident = key.incident
-    problems = [problem for problem in _reported(incident) if not _is_usual(incident, problem)]
-    causes = {id(problem): _causes(problem, problems) for problem in problems}
-    kept = [_with_consequences(problem, problems, causes) for problem in problems if not causes[id(problem)]]
-    return tuple(sorted(kept, key=lambda problem: END_OF_TIME if problem.first_us is None else problem.first_us))
 
 
 def _reported(incident: Incident) -> list[DaemonProblem]:

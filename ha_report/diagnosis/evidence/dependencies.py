@@ -7,12 +7,11 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from functools import lru_cache
 from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import configurations, parents_of, resource_of
-from ha_report.incident.event_lookups import IncidentKey
 from ha_report.incident.failures import failures
 from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
 from ha_report.incident.resource_names import base_name
@@ -66,7 +65,7 @@ def _root(name: str, needs: dict[str, Dependency], known: dict[str, str]) -> str
 
 def waiting_for(incident: Incident, name: str) -> list[Dependency]:
     """Return the resources that are down because they wait for `name`, directly or through others."""
-    waiting = _waiting(IncidentKey(incident))
+    waiting = _waiting(incident)
     found: dict[str, Dependency] = {}
     names = [name]
     while names:
@@ -77,10 +76,9 @@ def waiting_for(incident: Incident, name: str) -> list[Dependency]:
     return list(found.values())
 
 
-@lru_cache(maxsize=2)
-def _waiting(key: IncidentKey) -> dict[str, list[Dependency]]:
+@per_incident
+def _waiting(incident: Incident) -> dict[str, list[Dependency]]:
     """Return for each resource that is not known to run the resources that are down and need it directly."""
-    incident = key.incident
     failed = {failure.resource for failure in failures(incident)}
     failed |= {base_name(state.id) for state in incident.resources if state.failed}
     down = [name for name in stopped_everywhere(incident) if is_down_now(incident, name)]

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from functools import lru_cache
 from typing import TYPE_CHECKING
 
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import MachineFacts
 from ha_report.incident.configuration_lookups import configurations
-from ha_report.incident.event_lookups import LONGEST, IncidentKey
+from ha_report.incident.event_lookups import LONGEST
 from ha_report.incident.model import Event
 
 if TYPE_CHECKING:
@@ -29,17 +29,17 @@ def is_about_other_unit(incident: Incident, program: str | None, text: str) -> b
     units = set(_UNIT.findall(text[:LONGEST])) if program in (None, "systemd", "systemctl") else set()
     if not units or _OF_THE_CLUSTER.search(text):
         return False
-    return units.isdisjoint(_units_of_resources(IncidentKey(incident)))
+    return units.isdisjoint(_units_of_resources(incident))
 
 
-@lru_cache(maxsize=2)
-def _units_of_resources(key: IncidentKey) -> set[str]:
-    agents = [resource.agent for configuration in configurations(key.incident) for resource in configuration.resources]
-    agents += [resource.agent for snapshot in key.incident.snapshots for resource in snapshot.resources]
+@per_incident
+def _units_of_resources(incident: Incident) -> set[str]:
+    agents = [resource.agent for configuration in configurations(incident) for resource in configuration.resources]
+    agents += [resource.agent for snapshot in incident.snapshots for resource in snapshot.resources]
     names = (
         agent.partition(":")[2] for agent in agents if agent and agent.startswith(("systemd:", "service:", "lsb:"))
     )
-    unknown = {failure.resource for failure in key.incident.failed_operations if failure.agent is None}
+    unknown = {failure.resource for failure in incident.failed_operations if failure.agent is None}
     words = {word for name in unknown for word in (name, *re.split(r"[-_:]", name))}
     return {re.sub(r"@.*|\.(?:service|socket|mount|target)$", "", name) for name in names} | words
 

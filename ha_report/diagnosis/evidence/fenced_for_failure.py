@@ -6,11 +6,11 @@ Source: lib/pengine/unpack.c of Pacemaker, which gives pe_fence_node() the reaso
 from __future__ import annotations
 
 from bisect import bisect_right
-from functools import lru_cache
 from operator import attrgetter
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.event_lookups import IncidentKey, events_of
+from ha_report.incident.cache import per_incident
+from ha_report.incident.event_lookups import events_of
 from ha_report.incident.failures import Failure, failures, later
 from ha_report.incident.model import Event
 from ha_report.incident.phrases import clock
@@ -71,15 +71,15 @@ def _decision(incident: Incident, failure: Failure) -> Event | None:
     """Return the scheduler's line that the node will be fenced because of this failure."""
     if failure.node is None or failure.time_us is None:
         return None
-    return next(iter(later(_decisions(IncidentKey(incident)).get(id(failure), []), failure.time_us)), None)
+    return next(iter(later(_decisions(incident).get(id(failure), []), failure.time_us)), None)
 
 
-@lru_cache(maxsize=2)
-def _decisions(key: IncidentKey) -> dict[int, list[Event]]:
+@per_incident
+def _decisions(incident: Incident) -> dict[int, list[Event]]:
     """Return the decisions to fence by the id of the failure that each names, in order of time."""
-    runs = _failed_runs(key.incident)
+    runs = _failed_runs(incident)
     found: dict[int, list[Event]] = {}
-    for decision in events_of(key.incident, "fencing-scheduled", "fencing-planned"):
+    for decision in events_of(incident, "fencing-scheduled", "fencing-planned"):
         if (failure := _blamed(decision, runs)) is not None:
             found.setdefault(id(failure), []).append(decision)
     return found

@@ -8,13 +8,12 @@ from __future__ import annotations
 import re
 from bisect import bisect_left
 from collections.abc import Iterator
-from functools import lru_cache
 from itertools import groupby
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.evidence.service_log_files import errors_in_service_log
 from ha_report.diagnosis.investigation.periods import good_periods, period_of
-from ha_report.incident.event_lookups import IncidentKey
+from ha_report.incident.cache import per_incident
 from ha_report.incident.failures import Failure, failures, lines_of_agent
 from ha_report.incident.lost_nodes import departures
 from ha_report.incident.model import Event, Evidence, InputFile, Source
@@ -83,7 +82,7 @@ def lines_between(incident: Incident, node: str | None, begin_us: int, end_us: i
     ):
         anchor = Source(event.file, event.line)
         if incident.quotes.only_from_the_beginning(anchor.file, [_stretch(anchor)]):
-            _read_ahead(IncidentKey(incident))
+            _read_ahead(incident)
         known = clock_of(incident.quotes.evidence(anchor).text)
         for line in incident.quotes.around(anchor, NEARBY_LINES, NEARBY_LINES):
             if known is not None and (written := clock_of(line.text)) is not None:
@@ -108,12 +107,11 @@ def programs_of(incident: Incident, failure: Failure) -> list[str]:
 
 def lines_of_service(incident: Incident, failure: Failure) -> list[Evidence]:
     """Return the lines of a service near the failure of its resource, of its own log too, and those of systemd about it."""
-    return list(_lines_of_service(IncidentKey(incident), failure))
+    return list(_lines_of_service(incident, failure))
 
 
-@lru_cache(maxsize=1024)  # several rules ask for them
-def _lines_of_service(same: IncidentKey, failure: Failure) -> tuple[Evidence, ...]:
-    incident = same.incident
+@per_incident  # several rules ask for them
+def _lines_of_service(incident: Incident, failure: Failure) -> tuple[Evidence, ...]:
     if not (programs := programs_of(incident, failure)):
         return tuple(errors_in_service_log(incident, failure))
     names = "|".join(map(re.escape, programs))
@@ -153,7 +151,7 @@ def _events_near(incident: Incident, node: str | None, time_us: int | None) -> I
     """Yield for each mixed log of `node` the event nearest to `time_us`."""
     if time_us is None or node is None:
         return
-    for (writer, _), (times, events) in _mixed(IncidentKey(incident)).items():
+    for (writer, _), (times, events) in _mixed(incident).items():
         if writer == node:
             place = bisect_left(times, time_us)
             near = [number for number in (place - 1, place) if 0 <= number < len(times)]
@@ -162,12 +160,12 @@ def _events_near(incident: Incident, node: str | None, time_us: int | None) -> I
                 yield events[nearest]
 
 
-@lru_cache(maxsize=2)
-def _mixed(key: IncidentKey) -> dict[tuple[str, str], tuple[list[int], list[Event]]]:
+@per_incident
+def _mixed(incident: Incident) -> dict[tuple[str, str], tuple[list[int], list[Event]]]:
     """Return the events of each mixed log of each node, and their times, in order."""
-    mixed = {file.path for file in key.incident.inputs if _is_mixed(file)}
+    mixed = {file.path for file in incident.inputs if _is_mixed(file)}
     found: dict[tuple[str, str], tuple[list[int], list[Event]]] = {}
-    for event in key.incident.event_rows:
+    for event in incident.event_rows:
         if event.time_us is not None and event.writer is not None and event.file in mixed:
             times, events = found.setdefault((event.writer, event.file), ([], []))
             times.append(event.time_us)
@@ -186,7 +184,7 @@ def _near(incident: Incident, anchor: Source, pattern: re.Pattern[str]) -> Itera
     """Yield the matching lines around `anchor` with nearly the same time of day."""
     quotes = incident.quotes
     if quotes.only_from_the_beginning(anchor.file, [_stretch(anchor)]):
-        _read_ahead(IncidentKey(incident))
+        _read_ahead(incident)
     begin = clock_of(quotes.evidence(anchor).text)
     for line in quotes.matching(anchor, NEARBY_LINES, pattern):
         now = clock_of(line.text)
@@ -198,10 +196,9 @@ def _stretch(anchor: Source) -> tuple[int, int]:
     return max(anchor.line - NEARBY_LINES, 1), anchor.line + NEARBY_LINES
 
 
-@lru_cache(maxsize=2)
-def _read_ahead(key: IncidentKey) -> None:
+@per_incident
+def _read_ahead(incident: Incident) -> None:
     """Read all lines that may be needed from each compressed log in one pass, as it can be read only from its beginning."""
-    incident = key.incident
     anchors = [
         source for departure in departures(incident) for source in _anchors(incident, departure.node, departure.time_us)
     ]

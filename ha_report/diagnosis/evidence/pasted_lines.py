@@ -7,12 +7,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
-from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.evidence.ended_units import is_about_other_unit
+from ha_report.incident.cache import per_incident
 from ha_report.incident.claim import Topic
-from ha_report.incident.event_lookups import IncidentKey
 from ha_report.incident.history.overtaken import is_overtaken
 from ha_report.incident.message_clarity import clarity
 from ha_report.incident.model import CLUSTER_STOPPED, Evidence, Source
@@ -63,14 +62,9 @@ class PastedLine(NamedTuple):
     agent: str | None = None  # that wrote it: agents log as "pgsql(r_db)[123]"
 
 
+@per_incident
 def pasted_lines(incident: Incident) -> list[PastedLine]:
     """Return the lines of short texts, those that report an error first, and of them the clearest."""
-    return _pasted_lines(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _pasted_lines(key: IncidentKey) -> list[PastedLine]:
-    incident = key.incident
     texts = whole_text(incident)
     found = [line for entry in incident.inputs if entry.path in texts for line in _lines_of(incident, entry)]
     if not incident.failed_operations:  # else any line may be its reason

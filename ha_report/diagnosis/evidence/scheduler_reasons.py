@@ -6,12 +6,12 @@ A failure explains why a resource stopped.  These reasons explain why it stays d
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.evidence.start_refused import not_started
 from ha_report.diagnosis.placement_remedies import is_after_failure, remedies
-from ha_report.incident.event_lookups import IncidentKey, quotes
+from ha_report.incident.cache import per_incident
+from ha_report.incident.event_lookups import quotes
 from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
 from ha_report.incident.model import Source
 from ha_report.placement.moments import latest
@@ -51,15 +51,11 @@ class Obstacles(NamedTuple):
         return tuple(step for steps in dict.fromkeys(remedies(incident, root) for root in self.roots) for step in steps)
 
 
+@per_incident
 def obstacles(incident: Incident) -> dict[str, Obstacles]:
     """Return the stopped resources that the cluster may start on no node, with the reasons."""
-    return _obstacles(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _obstacles(key: IncidentKey) -> dict[str, Obstacles]:
-    stopped = [name for name in stopped_everywhere(key.incident) if is_down_now(key.incident, name) is not False]
-    state = latest(key.incident) if stopped else None
+    stopped = [name for name in stopped_everywhere(incident) if is_down_now(incident, name) is not False]
+    state = latest(incident) if stopped else None
     if state is None:
         return {}
     explainer, found = Explainer(state.situation), {}

@@ -8,13 +8,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.agent_log import begin_of_run
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.event_lookups import IncidentKey
 from ha_report.incident.failures import Failure
 from ha_report.incident.model import Evidence, Source
 from ha_report.times import SECOND, instant
@@ -85,7 +84,7 @@ def errors_in_service_log(incident: Incident, failure: Failure, *, with_logs: bo
     kind = _kind(failure)
     clocks, before_s = _clocks(incident, failure), _length_s(incident, failure)
     found: list[Evidence] = []
-    for section in _sections(IncidentKey(incident), failure.node):
+    for section in _sections(incident, failure.node):
         if section.path.startswith("systemctl "):  # of all units of the cluster
             written = re.compile(rf"\s{re.escape(kind)}[\w.-]*(?:\[\d+\])?: ")
             found += [line for line in _near(section.lines, clocks, before_s) if written.search(line.text)]
@@ -104,7 +103,7 @@ def service_log_between(
         return
     ahead = (clock - failure.time_us // SECOND for clock, _ in _clocks(incident, failure))
     zones_s = {(round(seconds / _ZONE_STEP_S) * _ZONE_STEP_S + _WEST_S) % _DAY_S - _WEST_S for seconds in ahead}
-    for section in _sections(IncidentKey(incident), node):
+    for section in _sections(incident, node):
         if not section.is_test and _is_log_of(incident, failure, section.path):
             second = None
             for line in section.lines:
@@ -138,14 +137,14 @@ def _is_log_of(incident: Incident, failure: Failure, path: str) -> bool:
     return bool(named and re.search(named, path)) or any(map(path.endswith, configured))
 
 
-@lru_cache(maxsize=16)
-def _sections(same: IncidentKey, node: str | None) -> tuple[_Section, ...]:
+@per_incident
+def _sections(incident: Incident, node: str | None) -> tuple[_Section, ...]:
     """Return the logs of services that the files of a node hold."""
     return tuple(
         section
-        for entry in same.incident.inputs
+        for entry in incident.inputs
         if entry.skipped is None and (node is None or entry.node in (node, None)) and _may_hold(entry.path)
-        for section in _parted(same.incident, entry.path, entry.lines)
+        for section in _parted(incident, entry.path, entry.lines)
     )
 
 

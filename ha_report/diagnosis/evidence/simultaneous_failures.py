@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator
-from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from ha_report.incident.event_lookups import IncidentKey
+from ha_report.incident.cache import per_incident
 from ha_report.incident.failures import Failure, failures
 from ha_report.incident.phrases import listed
 from ha_report.times import SECOND
@@ -21,7 +20,7 @@ _TOGETHER = 60 * SECOND
 
 def failed_alike(incident: Incident, failure: Failure) -> Iterator[Phrase]:
     """Yield which other resources failed in the same way at the same time, as one cause is likelier than several."""
-    alike = _by_result(IncidentKey(incident)).get((failure.node, failure.operation, failure.rc), ())
+    alike = _by_result(incident).get((failure.node, failure.operation, failure.rc), ())
     names = [
         other.resource
         for other in alike
@@ -45,10 +44,10 @@ def failed_alike(incident: Incident, failure: Failure) -> Iterator[Phrase]:
         )
 
 
-@lru_cache(maxsize=2)
-def _by_result(key: IncidentKey) -> dict[tuple[str | None, str, int | None], list[Failure]]:
+@per_incident
+def _by_result(incident: Incident) -> dict[tuple[str | None, str, int | None], list[Failure]]:
     """Return the failures by node, operation and return code."""
     found: dict[tuple[str | None, str, int | None], list[Failure]] = defaultdict(list)
-    for failure in failures(key.incident):
+    for failure in failures(incident):
         found[failure.node, failure.operation, failure.rc].append(failure)
     return found

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
-from functools import lru_cache
 from itertools import chain
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -12,7 +11,8 @@ from ha_report.diagnosis.evidence.kernel_and_service_logs import clock_of
 from ha_report.diagnosis.evidence.original_words import bare_message
 from ha_report.diagnosis.evidence.pasted_lines import PastedLine, pasted_lines
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.event_lookups import IncidentKey, events_of
+from ha_report.incident.cache import per_incident
+from ha_report.incident.event_lookups import events_of
 from ha_report.incident.failures import agent_message, sources_of
 from ha_report.incident.message_clarity import Clarity, clarity
 from ha_report.incident.model import Source
@@ -101,7 +101,7 @@ def _of_paste(incident: Incident, failure: Failure) -> Iterator[Clue]:
 def lines_pasted_with(incident: Incident, failure: Failure) -> Iterator[PastedLine]:
     """Yield the lines of a short text that another node, another resource or another time do not rule out."""
     resource, failed_at = base_name(failure.resource), _clock_of_failure(incident, failure)
-    lines = _lines_of_others(IncidentKey(incident))
+    lines = _lines_of_others(incident)
     nodes_of_files = {file.path: file.node for file in incident.inputs} if lines else {}
     for line in lines:
         node = line.node or nodes_of_files.get(line.line.file)
@@ -113,24 +113,20 @@ def lines_pasted_with(incident: Incident, failure: Failure) -> Iterator[PastedLi
             yield line
 
 
-@lru_cache(maxsize=2)
-def _lines_of_others(key: IncidentKey) -> list[PastedLine]:
+@per_incident
+def _lines_of_others(incident: Incident) -> list[PastedLine]:
     """Return the lines of short texts that are not of the cluster's daemons."""
-    events = (event for event in key.incident.event_rows if event.program in CLUSTER_DAEMONS)
+    events = (event for event in incident.event_rows if event.program in CLUSTER_DAEMONS)
     reported = {(event.file, event.line) for event in events}
-    return [line for line in pasted_lines(key.incident) if (line.line.file, line.line.line) not in reported]
+    return [line for line in pasted_lines(incident) if (line.line.file, line.line.line) not in reported]
 
 
+@per_incident
 def named_resources(incident: Incident) -> frozenset[str]:
     """Return the resources that the cluster names; in an agent's line, people forget to replace a name that they hide."""
-    return _resources(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _resources(key: IncidentKey) -> frozenset[str]:
-    named = (event.resource for event in key.incident.event_rows if event.kind != "agent-error")
-    failed = (operation.resource for operation in key.incident.failed_operations)
-    shown = (state.id for state in key.incident.resources)
+    named = (event.resource for event in incident.event_rows if event.kind != "agent-error")
+    failed = (operation.resource for operation in incident.failed_operations)
+    shown = (state.id for state in incident.resources)
     return frozenset(base_name(name) for name in chain(named, failed, shown) if name)
 
 

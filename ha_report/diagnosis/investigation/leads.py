@@ -6,7 +6,6 @@ What programs say later is mostly a consequence.  A lead proves nothing, so repo
 from __future__ import annotations
 
 import re
-from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.investigation.excerpts import clearest_of_other_runs, clearest_pasted
@@ -21,7 +20,7 @@ from ha_report.diagnosis.investigation.statements import (
     system_statements,
 )
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.event_lookups import IncidentKey
+from ha_report.incident.cache import per_incident
 from ha_report.incident.message_clarity import clarity
 from ha_report.knowledge.base import is_harmless
 from ha_report.times import SECOND
@@ -61,17 +60,13 @@ def companion_of(incident: Incident, node: str | None, first_us: int | None, las
     return next((line for line in at_first if shape_of(line.words) in shapes and _is_grave(line)), None)
 
 
+@per_incident
 def complaints(incident: Incident, failure: Failure) -> tuple[Statement, ...]:
     """Return the grave, specific and new lines of a failed operation, each message once, the best lead first."""
-    return _complaints(IncidentKey(incident), failure)
-
-
-@lru_cache(maxsize=1024)
-def _complaints(key: IncidentKey, failure: Failure) -> tuple[Statement, ...]:
-    lines = statements_of(key.incident, failure)
+    lines = statements_of(incident, failure)
     survived = _survived(lines)
     grave = [line for line in lines if _is_grave(line) and not (line in survived and line.level is Level.NONE)]
-    usual = _usual(key.incident, failure) if any(line.origin is not Origin.AGENT for line in grave) else set()
+    usual = _usual(incident, failure) if any(line.origin is not Origin.AGENT for line in grave) else set()
     found: dict[str, Statement] = {}
     for line in sorted(grave, key=lambda line: _rank(line, survived)):
         if shape_of(line.words) not in usual:

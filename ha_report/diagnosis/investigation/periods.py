@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
-from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.agent_log import begin_of_run
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import resource_of
-from ha_report.incident.event_lookups import IncidentKey, results_of
+from ha_report.incident.event_lookups import results_of
 from ha_report.incident.failures import Failure, failures, result_lines
 from ha_report.incident.model import OcfRc
 from ha_report.times import SECOND, microseconds
@@ -39,7 +39,7 @@ def period_of(incident: Incident, failure: Failure) -> Period | None:
     if failure.operation != "monitor" or failure.is_probe:
         return Period(begin_of_run(incident, failure.first, end_us) or end_us - usual, end_us)
     begin_us = end_us - usual - min((failure.first.interval_ms or 0) * 1000, _LONGEST_INTERVAL)
-    starts = _starts(IncidentKey(incident), failure.resource).get(failure.node, [])
+    starts = _starts(incident, failure.resource).get(failure.node, [])
     if place := bisect_right(starts, end_us):
         begin_us = max(begin_us, _start(incident, failure, failure.node, starts[place - 1]).begin_us)
     return Period(begin_us, end_us)
@@ -60,7 +60,7 @@ def good_periods(incident: Incident, failure: Failure) -> list[tuple[str | None,
     """Return a good start of the resource on each node, and the minutes before the trouble on the node of the failure."""
     if (period := period_of(incident, failure)) is None:
         return []
-    key = IncidentKey(incident)
+    key = incident
     found = [(node, _start(incident, failure, node, end_us)) for node, end_us in _good_starts(key, failure.resource)]
     if not _fails_in(key, failure.resource, period.begin_us - _EARLIER, period.begin_us - 1):
         found.append((failure.node, before(period.begin_us)))
@@ -77,36 +77,36 @@ def _start(incident: Incident, failure: Failure, node: str | None, end_us: int) 
     return Period(begin_us or end_us - _USUAL_RUN, end_us)
 
 
-@lru_cache(maxsize=256)
-def _starts(key: IncidentKey, resource: str) -> dict[str | None, list[int]]:
+@per_incident
+def _starts(incident: Incident, resource: str) -> dict[str | None, list[int]]:
     """Return the times of the successful starts on each node, in order."""
     found: dict[str | None, list[int]] = {}
-    for event in results_of(key.incident, resource):
+    for event in results_of(incident, resource):
         if event.operation == "start" and event.rc == OcfRc.OK and event.time_us is not None:
             found.setdefault(event.node, []).append(event.time_us)
     return {node: sorted(times) for node, times in found.items()}
 
 
-@lru_cache(maxsize=256)
-def _good_starts(key: IncidentKey, resource: str) -> list[tuple[str | None, int]]:
+@per_incident
+def _good_starts(incident: Incident, resource: str) -> list[tuple[str | None, int]]:
     """Return for each node the first start that no failure soon follows."""
     good = {
-        node: next((at for at in times if not _fails_in(key, resource, at, at + _SETTLED, node)), None)
-        for node, times in _starts(key, resource).items()
+        node: next((at for at in times if not _fails_in(incident, resource, at, at + _SETTLED, node)), None)
+        for node, times in _starts(incident, resource).items()
     }
     return [(node, time_us) for node, time_us in good.items() if time_us is not None]
 
 
-def _fails_in(key: IncidentKey, resource: str, begin_us: int, end_us: int, node: str | None = None) -> bool:
-    times = _failure_times(key).get((resource, node), [])
+def _fails_in(incident: Incident, resource: str, begin_us: int, end_us: int, node: str | None = None) -> bool:
+    times = _failure_times(incident).get((resource, node), [])
     return bisect_left(times, begin_us) < bisect_right(times, end_us)
 
 
-@lru_cache(maxsize=2)
-def _failure_times(key: IncidentKey) -> dict[tuple[str, str | None], list[int]]:
+@per_incident
+def _failure_times(incident: Incident) -> dict[tuple[str, str | None], list[int]]:
     """Return when each resource failed on each node, in order; under None, on any node."""
     found: dict[tuple[str, str | None], list[int]] = {}
-    for failure in failures(key.incident):
+    for failure in failures(incident):
         times = [microseconds(run.time) for run in failure.operations if run.time is not None]
         for node in {failure.node, None}:
             found.setdefault((failure.resource, node), []).extend(times)

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from enum import IntEnum
-from functools import lru_cache
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -23,8 +22,8 @@ from ha_report.diagnosis.investigation.messages import (
 )
 from ha_report.diagnosis.investigation.periods import Period, period_of
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.event_lookups import IncidentKey
 from ha_report.incident.failures import Failure, agent_message, failures, lines_of_agent
 from ha_report.incident.message_clarity import Clarity, clarity
 from ha_report.incident.model import Source
@@ -74,16 +73,12 @@ class Statement(NamedTuple):
         return weight_of(self.words, self.level)
 
 
+@per_incident
 def statements_of(incident: Incident, failure: Failure) -> tuple[Statement, ...]:
     """Return what was said on the node while the operation ran; each source in its own order."""
-    return _statements_of(IncidentKey(incident), failure)
-
-
-@lru_cache(maxsize=64)
-def _statements_of(key: IncidentKey, failure: Failure) -> tuple[Statement, ...]:
-    period = period_of(key.incident, failure)
-    logged = statements_in(key.incident, failure, failure.node, period) if period else []
-    return (*_of_agent(key.incident, failure), *logged, *_of_checks(key.incident, failure, logged))
+    period = period_of(incident, failure)
+    logged = statements_in(incident, failure, failure.node, period) if period else []
+    return (*_of_agent(incident, failure), *logged, *_of_checks(incident, failure, logged))
 
 
 def statements_in(incident: Incident, failure: Failure, node: str | None, period: Period) -> list[Statement]:
@@ -157,7 +152,7 @@ def _origin(incident: Incident, names: frozenset[str], program: str, text: str) 
     if program == "systemd":
         unit, is_of_unit, _ = text.partition(".service: ")
         return Origin.SERVICE if is_of_unit and _is_one_of(unit.lower(), names) else None
-    if _BACKGROUND.match(program) or _is_one_of(name, _names_of_failed(IncidentKey(incident))):
+    if _BACKGROUND.match(program) or _is_one_of(name, _names_of_failed(incident)):
         return None
     return Origin.BYSTANDER
 
@@ -176,7 +171,7 @@ def _names(incident: Incident, failure: Failure) -> frozenset[str]:
     return frozenset(name.lower() for name in (*programs_of(incident, failure), *programs, *words)) - _COMMON_WORDS
 
 
-@lru_cache(maxsize=2)
-def _names_of_failed(key: IncidentKey) -> frozenset[str]:
-    one_each = {failure.resource: failure for failure in failures(key.incident)}
-    return frozenset(name for failure in one_each.values() for name in _names(key.incident, failure))
+@per_incident
+def _names_of_failed(incident: Incident) -> frozenset[str]:
+    one_each = {failure.resource: failure for failure in failures(incident)}
+    return frozenset(name for failure in one_each.values() for name in _names(incident, failure))

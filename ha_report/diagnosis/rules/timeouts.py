@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, look_closer, set_timeout, watch, watch_operations
@@ -22,9 +21,10 @@ from ha_report.diagnosis.rules.failed_stops import blocked_or_fenced
 from ha_report.diagnosis.symptom_search import findings_by_cause
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.agent_log import last_lines, words_in
+from ha_report.incident.cache import per_incident
 from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.configuration_lookups import resource_of
-from ha_report.incident.event_lookups import IncidentKey, between, events_of, results_of
+from ha_report.incident.event_lookups import between, events_of, results_of
 from ha_report.incident.failure_wording import attempted, reported_reason
 from ha_report.incident.failures import Failure, sources_of
 from ha_report.incident.finding import Finding
@@ -193,13 +193,13 @@ def _executor_lines(incident: Incident, failure: Failure) -> list[Event]:
 
 def _writers_of_result(incident: Incident, failure: Failure) -> Iterator[str | None]:
     """Yield the host that logged the result: the node itself, which can have another name in the cluster."""
-    writers = _writers_by_line(IncidentKey(incident), failure.resource)
+    writers = _writers_by_line(incident, failure.resource)
     return (writers[source] for source in failure.sources if source in writers)
 
 
-@lru_cache(maxsize=256)
-def _writers_by_line(key: IncidentKey, resource: str) -> dict[Source, str | None]:
-    results = (event for event in results_of(key.incident, resource) if event.text.lstrip().startswith("Result of"))
+@per_incident
+def _writers_by_line(incident: Incident, resource: str) -> dict[Source, str | None]:
+    results = (event for event in results_of(incident, resource) if event.text.lstrip().startswith("Result of"))
     return {Source(event.file, event.line): event.writer for event in results}
 
 

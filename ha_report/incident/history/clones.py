@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from functools import lru_cache
 from typing import TYPE_CHECKING
 
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import CLONES, configurations, members_in
-from ha_report.incident.event_lookups import IncidentKey, events_of
+from ha_report.incident.event_lookups import events_of
 from ha_report.incident.model import PROMOTED, UNPROMOTED, Snapshot
 from ha_report.incident.resource_names import base_name
 
@@ -18,14 +18,9 @@ if TYPE_CHECKING:
 _OF_CLONES = ("promote", "demote", "notify")
 
 
+@per_incident
 def multi_node_resources(incident: Incident) -> frozenset[str]:
     """Return what a clone or bundle holds: by the configuration, else by instance numbers, roles and operations."""
-    return _multi_node_resources(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _multi_node_resources(key: IncidentKey) -> frozenset[str]:
-    incident = key.incident
     kinds = {resource.id: resource.kind for known in configurations(incident) for resource in known.resources}
     holders = [name for name, kind in kinds.items() if kind in CLONES]
     # Old versions of crm_mon name the clone alone.

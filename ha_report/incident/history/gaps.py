@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime
-from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import serves
-from ha_report.incident.event_lookups import END_OF_TIME, IncidentKey, between, events_of
+from ha_report.incident.event_lookups import END_OF_TIME, between, events_of
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.last_state import cluster_nodes, is_down_now
@@ -48,27 +48,23 @@ class Gap(NamedTuple):
         return utc(self.end_us)
 
 
+@per_incident
 def downtime(incident: Incident) -> tuple[Gap, ...]:
     """Return the times that a service was down after it had run; clones are left out, and so are stops by target-role."""
-    return _downtime(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _downtime(key: IncidentKey) -> tuple[Gap, ...]:
-    many = multi_node_resources(key.incident)
+    many = multi_node_resources(incident)
     found = [
         gap
-        for name, gaps in _gaps(key).items()
+        for name, gaps in _gaps(incident).items()
         if name not in many
         for gap in gaps
         if gap.ran_before and (gap.kind == DOWN or (gap.kind == UNSURE and gap.end_us is None))
     ]
-    return tuple(sorted(found, key=lambda gap: (gap.begin_us, stays_of(key.incident, gap.resource)[0].begin_us)))
+    return tuple(sorted(found, key=lambda gap: (gap.begin_us, stays_of(incident, gap.resource)[0].begin_us)))
 
 
 def gaps_of(incident: Incident, resource: str) -> list[Gap]:
     """Return all times that a service ran nowhere, in order, as far as the files show when they began and ended."""
-    return _gaps(IncidentKey(incident)).get(resource, [])
+    return _gaps(incident).get(resource, [])
 
 
 def is_history(incident: Incident, resource: str, time_us: int) -> bool:
@@ -86,9 +82,9 @@ def is_history(incident: Incident, resource: str, time_us: int) -> bool:
     )
 
 
-@lru_cache(maxsize=2)
-def _gaps(key: IncidentKey) -> dict[str, list[Gap]]:
-    incident, history = key.incident, history_of(key.incident)
+@per_incident
+def _gaps(incident: Incident) -> dict[str, list[Gap]]:
+    history = history_of(incident)
     return {
         name: [part for gap in _of_resource(incident, name) for part in _parts(gap, history.unwanted.get(name, ()))]
         for name in history.periods

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.event_lookups import IncidentKey, events_of
+from ha_report.incident.cache import per_incident
+from ha_report.incident.event_lookups import events_of
 from ha_report.incident.history.last_state import has_outage
 from ha_report.incident.history.model import Membership
 from ha_report.incident.history.periods import history_of
@@ -34,7 +34,7 @@ def is_overtaken(incident: Incident, source: Source, time_us: int | None, resour
 
     It started or promoted the line's resource (without one, any), ended a transition minutes later, or shows nothing down.
     """
-    last, name = _recoveries(IncidentKey(incident)), resource and base_name(resource)
+    last, name = _recoveries(incident), resource and base_name(resource)
     if last.lines.get((name, source.file), 0) > source.line:
         return True
     return time_us is not None and max(last.times_us.get(name, 0), last.all_well_us) > time_us
@@ -57,9 +57,8 @@ def is_node_accounted_for(incident: Incident, event: Event) -> bool:
     )
 
 
-@lru_cache(maxsize=2)
-def _recoveries(key: IncidentKey) -> _Recoveries:
-    incident = key.incident
+@per_incident
+def _recoveries(incident: Incident) -> _Recoveries:
     well = [event.time_us - _WORKED_ON for event in events_of(incident, "transition-ended") if event.time_us]
     if not has_outage(incident):
         well += [snapshot.time_us for snapshot in incident.snapshots if snapshot.resources and snapshot.time_us]

@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.event_lookups import END_OF_TIME, IncidentKey
+from ha_report.incident.cache import per_incident
+from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.history.causes import Causes
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.intentions import REMOVED, unwanted_times
@@ -85,14 +85,9 @@ class History:
         return spans[-1].what if spans and spans[-1].lasts else None
 
 
+@per_incident
 def history_of(incident: Incident) -> History:
     """Return the history of an incident."""
-    return _history(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _history(key: IncidentKey) -> History:
-    incident = key.incident
     times = LogTimes(incident)
     results = result_observations(incident, times)
     nodes, node_modes, unwanted = node_periods(incident, times), modes(incident), unwanted_times(incident, results)

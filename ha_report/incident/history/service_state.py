@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from functools import lru_cache
 from typing import TYPE_CHECKING, Literal, NamedTuple
 
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import agent_of, group_of, properties_of, resource_of, serves
-from ha_report.incident.event_lookups import IncidentKey
 from ha_report.incident.hidden_resources import hidden_resources
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.gaps import DOWN, UNSURE, Gap, downtime, gaps_of
@@ -103,14 +102,10 @@ def service_state(incident: Incident) -> ServiceState:
     )
 
 
+@per_incident
 def down_resources(incident: Incident) -> frozenset[str]:
     """Return the services that are meant to run, and are down at the end or were last seen in trouble."""
-    return _down(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _down(key: IncidentKey) -> frozenset[str]:
-    incident, history = key.incident, history_of(key.incident)
+    history = history_of(incident)
     failed = {base_name(operation.resource) for operation in incident.failed_operations}
     names = {base_name(instance.id) for instance in incident.resources} | failed
     wanted = (name for name in names if serves(incident, name) and history.unwanted_now(name) is None)
@@ -128,14 +123,9 @@ def _was_seen(incident: Incident, name: str) -> bool:
     return any(period.state in MAY_RUN or period.operation != "monitor" for periods in places for period in periods)
 
 
+@per_incident
 def impaired_resources(incident: Incident) -> frozenset[str]:
     """Return the resources that are not known to run, and those that run but have no healthy promoted instance."""
-    return _impaired(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _impaired(key: IncidentKey) -> frozenset[str]:
-    incident = key.incident
     return down_resources(incident) | {*_not_promoted(incident), *_promoted_but_failed(incident)}
 
 
@@ -221,7 +211,7 @@ def _outage(incident: Incident, name: str, trouble: Trouble, members: list[str])
     lost = [absence_of(incident, node) for member in members for node in whereabouts(incident, member).possibly]
     if first is None and (losses := [away[0].begin_us or 0 for away in lost if away and away[0].is_exact]):
         return outage._replace(since_us=min(losses), cause=Cause.LOST_NODE)
-    failures = [time_us for member in members if (time_us := _first_failures(IncidentKey(incident)).get(member))]
+    failures = [time_us for member in members if (time_us := _first_failures(incident).get(member))]
     return outage._replace(failed_us=min(failures, default=None), cause=first and first.cause)
 
 
@@ -229,11 +219,11 @@ def _lasts(gap: Gap) -> bool:
     return gap.end_us is None and gap.kind in (DOWN, UNSURE)
 
 
-@lru_cache(maxsize=2)
-def _first_failures(key: IncidentKey) -> dict[str, int]:
+@per_incident
+def _first_failures(incident: Incident) -> dict[str, int]:
     """Return when an operation of each resource failed first."""
     first: dict[str, int] = {}
-    for failed in key.incident.failed_operations:
+    for failed in incident.failed_operations:
         if failed.time is not None:
             name, time_us = base_name(failed.resource), microseconds(failed.time)
             first[name] = min(time_us, first.get(name, time_us))

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
-from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.event_lookups import END_OF_TIME, IncidentKey, events_of
+from ha_report.incident.cache import per_incident
+from ha_report.incident.event_lookups import END_OF_TIME, events_of
 from ha_report.incident.fence_devices import fencing_is_off
 from ha_report.incident.history.model import ANY_NODE, Cause, Observation, State
 from ha_report.incident.history.results import AFTER_SUCCESS
@@ -59,14 +59,9 @@ class Status(NamedTuple):
         return self.snapshot.format == "cib"
 
 
+@per_incident
 def statuses(incident: Incident) -> tuple[Status, ...]:
     """Return the statuses in order of time, those without a time last."""
-    return _statuses(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _statuses(key: IncidentKey) -> tuple[Status, ...]:
-    incident = key.incident
     saved, fencing = _saved_inputs(incident), not fencing_is_off(incident)
     collected = {file.file: file.time_us for file in incident.facts}
     found = [

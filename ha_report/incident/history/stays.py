@@ -5,12 +5,12 @@ from __future__ import annotations
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 from datetime import datetime
-from functools import lru_cache
 from itertools import groupby, pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import serves
-from ha_report.incident.event_lookups import END_OF_TIME, IncidentKey
+from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.model import ANY_NODE, Cause, Period, State
 from ha_report.incident.history.periods import history_of
@@ -52,30 +52,26 @@ class Stay(NamedTuple):
         return self.after is not None and self.after.is_exact
 
 
+@per_incident
 def placement(incident: Incident) -> tuple[Stay, ...]:
     """Return where resources ran, in order of time."""
-    return _placement(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _placement(key: IncidentKey) -> tuple[Stay, ...]:
-    stays = (stay for of_resource in _stays(key).values() for stay in of_resource)
+    stays = (stay for of_resource in _stays(incident).values() for stay in of_resource)
     return tuple(sorted(stays, key=lambda stay: (stay.begin_us, stay.resource, stay.node)))
 
 
 def stays_of(incident: Incident, resource: str) -> list[Stay]:
     """Return where a resource ran, in order of time."""
-    return _stays(IncidentKey(incident)).get(resource, [])
+    return _stays(incident).get(resource, [])
 
 
-@lru_cache(maxsize=2)
-def _stays(key: IncidentKey) -> dict[str, list[Stay]]:
+@per_incident
+def _stays(incident: Incident) -> dict[str, list[Stay]]:
     return {
         name: sorted(
             (stay for node, periods in places.items() if node != ANY_NODE for stay in _on_node(periods)),
             key=lambda stay: stay.begin_us,
         )
-        for name, places in history_of(key.incident).periods.items()
+        for name, places in history_of(incident).periods.items()
     }
 
 
@@ -99,15 +95,11 @@ def moves(incident: Incident, resource: str) -> list[tuple[Stay, Stay]]:
     ]
 
 
+@per_incident
 def doubles(incident: Incident) -> tuple[tuple[Stay, Stay], ...]:
     """Return pairs of stays of one service on two nodes at once, in order of the later one; clones are left out."""
-    return _doubles(IncidentKey(incident))
-
-
-@lru_cache(maxsize=2)
-def _doubles(key: IncidentKey) -> tuple[tuple[Stay, Stay], ...]:
-    many = multi_node_resources(key.incident)
-    served = [stays for name, stays in _stays(key).items() if name not in many and serves(key.incident, name)]
+    many = multi_node_resources(incident)
+    served = [stays for name, stays in _stays(incident).items() if name not in many and serves(incident, name)]
     return tuple(sorted((pair for stays in served for pair in _overlapping(stays)), key=_begin_of_double))
 
 
