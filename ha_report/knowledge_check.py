@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.diagnosis.advice import command_of
 from ha_report.diagnosis.advice.command_type import filled_in
+from ha_report.diagnosis.advice.symptom_steps import command_of
 from ha_report.diagnosis.engine import rules
 from ha_report.diagnosis.evidence.daemon_problems import symptom_of
 from ha_report.diagnosis.symptom_match import symptom_in_messages

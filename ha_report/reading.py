@@ -15,7 +15,8 @@ from ha_report.diagnosis.evidence.pasted_errors import has_known_error
 from ha_report.errors import NothingToRead
 from ha_report.files import bundle
 from ha_report.files.destination import NoScratch, temporary_folder
-from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window, build
+from ha_report.incident.build import build
+from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
 from ha_report.incident.model import NOT_IN_BUNDLE, InputFile
 from ha_report.processes import cores
 from ha_report.sources import BEYOND_LIMIT, Opened, Opener, needs_scratch, shown, some_of

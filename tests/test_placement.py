@@ -2,9 +2,10 @@
 
 import pytest
 
+from ha_report.incident.build import build
 from ha_report.incident.history.gaps import downtime
 from ha_report.incident.history.stays import doubles, moves, placement
-from ha_report.incident.incident import Readings, build
+from ha_report.incident.incident import Readings
 from ha_report.incident.lost_nodes import departures
 from ha_report.incident.model import NodeState, ResourceState, Snapshot
 from ha_report.incident.partitions import partitions

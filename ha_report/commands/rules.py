@@ -16,12 +16,13 @@ import click
 
 from ha_report import knowledge_check
 from ha_report.commands.knowledge_option import with_knowledge
-from ha_report.diagnosis.advice import command_of, lines_of
+from ha_report.diagnosis.advice.symptom_steps import command_of, lines_of
 from ha_report.diagnosis.engine import rules as every
 from ha_report.diagnosis.in_words import in_short, summary
 from ha_report.diagnosis.rule import Rule
 from ha_report.errors import CHECK_FAILED, UserError
-from ha_report.incident.incident import Readings, build
+from ha_report.incident.build import build
+from ha_report.incident.incident import Readings
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.model import Advice, Step, Symptom
 from ha_report.knowledge.schema import SCHEMA

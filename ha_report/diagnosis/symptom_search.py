@@ -10,7 +10,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import chain
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import CLEAN_UP, lines_of, watch
+from ha_report.diagnosis.advice import CLEAN_UP, watch
+from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, finding_from
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.kernel_and_service_logs import lines_of_service, system_lines, words_of
@@ -27,9 +28,10 @@ from ha_report.incident.claim import Depth
 from ha_report.incident.configuration import OpenFile
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import results_of
-from ha_report.incident.failures import Failure, agent_message, lines_of_agent
+from ha_report.incident.failures import agent_message, lines_of_agent
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import clock, listed
 from ha_report.knowledge.model import Symptom
 from ha_report.translation import Phrase

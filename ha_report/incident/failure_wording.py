@@ -5,9 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.failures import Failure, agent_message, lines_of_agent
+from ha_report.incident.failures import agent_message, lines_of_agent
 from ha_report.incident.message_clarity import clearest_message, without_traceback
 from ha_report.incident.model import OcfRc
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import shortened
 from ha_report.translation import Phrase
 

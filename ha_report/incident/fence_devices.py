@@ -12,8 +12,9 @@ from typing import TYPE_CHECKING
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import configurations, parameters_of, properties_of
 from ha_report.incident.event_lookups import events_of, file_rank, results_of
-from ha_report.incident.failures import Failure, agent_message
+from ha_report.incident.failures import agent_message
 from ha_report.incident.model import Event, OcfRc
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import clean
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND

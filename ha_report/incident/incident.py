@@ -1,4 +1,4 @@
-"""Builds the incident, everything that is known, from the rows that the parsers made."""
+"""The incident, everything that is known, and the readings of the parsers that it is built from."""
 
 from __future__ import annotations
 
@@ -10,13 +10,8 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.files.rotation import file_order
-from ha_report.incident.canonical_names import name_clone_members, name_nodes_alike
 from ha_report.incident.cib_tree import CibReader
-from ha_report.incident.cluster_from_logs import cluster_of, in_order
 from ha_report.incident.dataframes import to_frame
-from ha_report.incident.history.listing import last_status, listed_nodes, listed_resources
-from ha_report.incident.leftover_nodes import strangers_among, without_leftovers
 from ha_report.incident.line_map import LineMap, in_original_lines
 from ha_report.incident.model import (
     ClusterFacts,
@@ -31,11 +26,7 @@ from ha_report.incident.model import (
     Snapshot,
     Source,
 )
-from ha_report.incident.operations.attribute_agent_lines import attributed
-from ha_report.incident.operations.failed_operations import failed_operations
-from ha_report.incident.operations.recovery_times import recovery_times
 from ha_report.incident.quotes import Places, Quotes
-from ha_report.times import microseconds
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -151,73 +142,6 @@ class Window(NamedTuple):
 ALL_TIMES = Window()
 
 
-def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) -> Incident:
-    """Build the incident from `readings`.
-
-    The window applies to the time of a failure, and not to its reports: the scheduler repeats a failure much later.
-    """
-    name_nodes_alike(readings)
-    snapshots = sorted(readings.snapshots, key=_by_age)
-    for snapshot in snapshots:
-        snapshot.nodes, snapshot.leftovers = without_leftovers(snapshot.nodes)
-        snapshot.fencings = [event for event in snapshot.fencings if window.holds(event.time_us)]
-    agents = {resource: agent for snapshot in snapshots for resource, agent in snapshot.agents.items()}
-    ordered = in_order(readings.events)
-    cluster = _cluster(
-        [snapshot.cluster for snapshot in reversed(snapshots)] + [cluster_of(ordered, readings.programs)]
-    )
-    agents |= {
-        instance.id: instance.agent
-        for snapshot in snapshots
-        for instance in snapshot.resources
-        if instance.agent is not None
-    }
-    failed = [
-        operation
-        for operation in failed_operations(readings.records, agents, recovery_times(readings.events))
-        if window.holds(None if operation.time is None else microseconds(operation.time))
-    ]
-    incident = Incident(
-        sources=sources,
-        event_rows=sorted(
-            (event for event in attributed(readings.events, agents) if window.holds(event.time_us)), key=_by_time
-        ),
-        failed_operations=failed,
-        cluster=cluster,
-        nodes=[],
-        resources=[],
-        fail_counts=_last_fail_counts(snapshots),
-        attributes={},
-        snapshots=snapshots,
-        inputs=readings.inputs,
-        facts=sorted(readings.facts, key=lambda file: (file.time_us is not None, file.time_us or 0, file.file)),
-        window_us=_window(readings.inputs, failed),
-        zone=timezone(max(readings.offsets, key=readings.offsets.__getitem__, default=timedelta(0))),
-        notes=readings.notes,
-        other_hosts=readings.other_hosts,
-        caveats=readings.caveats,
-        quotes=Quotes(readings.paths, readings.places),
-        fields_of=readings.fields_of,
-        counters=readings.counters,
-        cibs=readings.cibs,
-        line_maps=readings.line_maps,
-    )
-    _add_last_state(incident, agents)
-    return incident
-
-
-def _add_last_state(incident: Incident, agents: dict[str, str]) -> None:
-    """Set the nodes, resources and attributes of an incident to what its history has for the end of the files."""
-    name_clone_members(incident)
-    incident.strangers = strangers_among(incident)
-    for snapshot in incident.snapshots if incident.strangers else ():
-        snapshot.nodes = [node for node in snapshot.nodes if node.name not in incident.strangers]
-    status = last_status(incident)
-    incident.attributes = (status.snapshot.attributes if status else {}) or _last_attributes(incident.snapshots)
-    incident.nodes = listed_nodes(incident)
-    incident.resources = listed_resources(incident, agents)
-
-
 def with_original_lines(incident: Incident) -> Incident:
     """Return the incident with the line numbers of the original files; its lines can no longer be quoted."""
     if not incident.line_maps:
@@ -232,49 +156,3 @@ def with_original_lines(incident: Incident) -> Incident:
         quotes=Quotes({}),
         line_maps={},
     )
-
-
-def _by_time(event: Event) -> tuple[bool, int, str, int]:
-    """Order events by time, those without a time last, then by file and line."""
-    return event.time_us is None, event.time_us or 0, file_order(event.file), event.line
-
-
-def _by_age(snapshot: Snapshot) -> tuple[bool, int, int, str]:
-    """Order snapshots by time; within a second, the one that shows the state best comes last."""
-    best_last = ("cib", "crm_mon-text", "crm_mon-xml")
-    place = best_last.index(snapshot.format) if snapshot.format in best_last else 0
-    return snapshot.time_us is not None, snapshot.time_us or 0, place, snapshot.file
-
-
-def _last_attributes(snapshots: list[Snapshot]) -> dict[str, dict[str, str]]:
-    """Return the node attributes of the latest snapshot that has any: an excerpt may list no node."""
-    return next((snapshot.attributes for snapshot in reversed(snapshots) if snapshot.attributes), {})
-
-
-def _cluster(facts: list[ClusterFacts]) -> ClusterFacts:
-    """Return the cluster's facts, each from the first of `facts` that has it."""
-    versions: dict[str, str] = {}
-    for cluster in facts:
-        versions = cluster.versions | versions
-    return ClusterFacts(
-        name=next((cluster.name for cluster in facts if cluster.name), None),
-        stack=next((cluster.stack for cluster in facts if cluster.stack), None),
-        dc=next((cluster.dc for cluster in facts if cluster.dc), None),
-        quorum=next((cluster.quorum for cluster in facts if cluster.quorum is not None), None),
-        versions=versions,
-    )
-
-
-def _last_fail_counts(snapshots: list[Snapshot]) -> list[FailCount]:
-    """Return the fail counts of the latest snapshot that shows any state."""
-    shown = [snapshot for snapshot in snapshots if snapshot.nodes or snapshot.fail_counts]
-    return shown[-1].fail_counts if shown else []
-
-
-def _window(inputs: list[InputFile], failed: list[FailedOperation]) -> tuple[int | None, int | None]:
-    """Return the first and the last time in the files; a CIB alone has no time itself, but its failures have."""
-    firsts = [file.first_time_us for file in inputs if file.first_time_us is not None]
-    lasts = [file.last_time_us for file in inputs if file.last_time_us is not None]
-    if not firsts:
-        firsts = lasts = [microseconds(operation.time) for operation in failed if operation.time is not None]
-    return min(firsts, default=None), max(lasts, default=None)

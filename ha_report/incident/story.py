@@ -13,7 +13,7 @@ from ha_report.incident.condensed_story import condensed
 from ha_report.incident.configuration_lookups import failure_timeout_of
 from ha_report.incident.event_lookups import distinct_events, events_of
 from ha_report.incident.failure_wording import answer_text, reported_reason
-from ha_report.incident.failures import Failure, agent_message, failures, lines_of_agent, sources_of
+from ha_report.incident.failures import agent_message, failures, lines_of_agent, sources_of
 from ha_report.incident.fencing import Fencing, fencings, worked
 from ha_report.incident.history.gaps import DOWN, Gap, downtime
 from ha_report.incident.history.model import Cause
@@ -21,6 +21,7 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import doubles_during, moves, placement
 from ha_report.incident.lost_nodes import Departure, departures
 from ha_report.incident.model import Event, OcfRc, Source
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.partitions import partitions
 from ha_report.incident.phrases import clock, listed
 from ha_report.incident.resource_names import base_name

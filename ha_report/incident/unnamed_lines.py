@@ -11,8 +11,8 @@ from ha_report.incident.model import Event
 from ha_report.incident.resource_names import base_name
 
 if TYPE_CHECKING:
-    from ha_report.incident.failures import Failure
     from ha_report.incident.incident import Incident
+    from ha_report.incident.operations.failure import Failure
 
 _PATH = when_used(r"(?<!\S)/[\w./-]*[\w-]")
 _SAME_MOMENT = 10_000  # microseconds: the controller logs the output right after the result

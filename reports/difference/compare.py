@@ -17,11 +17,14 @@ from reports.configuration_table import settings_of
 from reports.difference.direction import (
     FAILURES,
     FINDINGS,
+    GONE,
+    NEW,
     NODES,
     NOWHERE,
     PLACEMENT,
     RESOURCES,
-    direction_of,
+    Change,
+    Part,
     headline,
     worst_first,
 )
@@ -33,36 +36,9 @@ if TYPE_CHECKING:
     from ha_report.incident.finding import Finding
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import ResourceState
-    from reports.difference.direction import Direction
 
-NEW, GONE, CHANGED = "new", "gone", "changed"
 MASK = re.compile(r"\*{4,}")  # as collectors write it in place of a secret
 Values = dict[tuple[str, str], str]  # subject and name -> value
-
-
-class Change(NamedTuple):
-    """One value that differs; None where one side lacks it."""
-
-    subject: str
-    name: str
-    before: str | None
-    after: str | None
-
-    @property
-    def kind(self) -> str:
-        """NEW, GONE or CHANGED."""
-        return NEW if self.before is None else GONE if self.after is None else CHANGED
-
-
-class Part(NamedTuple):
-    """The changes on one subject, such as the configuration."""
-
-    title: str
-    changes: tuple[Change, ...]  # those for the worse first
-
-    def direction(self, change: Change) -> Direction | None:
-        """Return whether one of its changes is for the "worse" or for the "better"; None if it is neither."""
-        return direction_of(self.title, change)
 
 
 class Side(NamedTuple):

@@ -1,15 +1,13 @@
-"""Whether a change is for the worse or for the better, and which one matters most."""
+"""Changes: whether one is for the worse or for the better, and which one matters most."""
 
 from __future__ import annotations
 
 import math
 import re
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING, Literal, NamedTuple
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
-
-    from reports.difference.compare import Change, Part
 
 
 Direction = Literal["worse", "better"]
@@ -19,6 +17,33 @@ NOWHERE = "no node"
 SEVERITIES = {"error": 2.0, "warning": 1.0}
 # In the order in which changes make the headline; a finding that is no error comes after them.
 PARTS = (FINDINGS, PLACEMENT, NODES, RESOURCES)
+
+NEW, GONE, CHANGED = "new", "gone", "changed"
+
+
+class Change(NamedTuple):
+    """One value that differs; None where one side lacks it."""
+
+    subject: str
+    name: str
+    before: str | None
+    after: str | None
+
+    @property
+    def kind(self) -> str:
+        """NEW, GONE or CHANGED."""
+        return NEW if self.before is None else GONE if self.after is None else CHANGED
+
+
+class Part(NamedTuple):
+    """The changes on one subject, such as the configuration."""
+
+    title: str
+    changes: tuple[Change, ...]  # those for the worse first
+
+    def direction(self, change: Change) -> Direction | None:
+        """Return whether one of its changes is for the "worse" or for the "better"; None if it is neither."""
+        return direction_of(self.title, change)
 
 
 def direction_of(part: str, change: Change) -> Direction | None:

@@ -10,12 +10,13 @@ import textwrap
 from typing import TYPE_CHECKING
 
 from reports.control_characters import encodable, one_line
-from reports.difference.compare import CHANGED, GONE, NEW
+from reports.difference.direction import CHANGED, GONE, NEW
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from reports.difference.compare import Change, Difference, Part
+    from reports.difference.compare import Difference
+    from reports.difference.direction import Change, Part
 
 WIDTH = 80
 SIGNS = {NEW: "+", GONE: "-", CHANGED: "~"}

@@ -8,7 +8,7 @@ from datetime import timezone
 import pytest
 
 from collectors.archives.unpack import LIMITS, unpack
-from ha_report.incident.incident import build
+from ha_report.incident.build import build
 from parsers.read import ReadOptions, read
 from tests.conftest import ROOT, SHARED
 from tests.rules.incidents import DATA, copied

@@ -1,7 +1,6 @@
 import pytest
 
-from reports.difference.compare import Change, Part
-from reports.difference.direction import direction_of, headline, worst_first
+from reports.difference.direction import Change, Part, direction_of, headline, worst_first
 
 
 @pytest.mark.parametrize(

@@ -1,6 +1,7 @@
 import re
 
-from reports.difference.compare import Change, Difference, Part, Side
+from reports.difference.compare import Difference, Side
+from reports.difference.direction import Change, Part
 from reports.difference.html import render
 from tests.reports.parsed_page import Page
 

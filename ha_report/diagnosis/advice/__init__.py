@@ -89,7 +89,6 @@ from ha_report.diagnosis.advice.resources import (
     start,
     stop,
 )
-from ha_report.diagnosis.advice.symptom_steps import command_of, lines_of
 from ha_report.diagnosis.advice.this_cluster import for_this_cluster
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_1_0, pacemaker_version, shells
 from ha_report.knowledge.model import Effect
@@ -115,7 +114,6 @@ __all__ = [
     "cleanup",
     "clear_bans",
     "cluster_daemons",
-    "command_of",
     "confirm_off",
     "constraints_of",
     "copy_corosync_files",
@@ -139,7 +137,6 @@ __all__ = [
     "journal",
     "keep_newest_data",
     "kernel_log",
-    "lines_of",
     "list_fence_plugs",
     "locate",
     "look_again",

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.incident.failures import Failure, agent_message, lines_of_agent
+from ha_report.incident.failures import agent_message, lines_of_agent
+from ha_report.incident.operations.failure import Failure
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

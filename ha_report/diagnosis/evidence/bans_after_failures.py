@@ -10,8 +10,9 @@ from typing import TYPE_CHECKING
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import failure_timeout_of, parents_of
 from ha_report.incident.event_lookups import events_about, file_rank, results_of
-from ha_report.incident.failures import Failure, later
+from ha_report.incident.failures import later
 from ha_report.incident.model import Event, OcfRc, Source
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import clock, listed
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, microseconds

@@ -19,7 +19,7 @@ from ha_report.diagnosis.evidence.spare_nodes import without_spare
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import properties_of, resource_of
 from ha_report.incident.event_lookups import events_about
-from ha_report.incident.failures import Failure, failures, later
+from ha_report.incident.failures import failures, later
 from ha_report.incident.fencing import fencings
 from ha_report.incident.history.gaps import is_history
 from ha_report.incident.history.intentions import REMOVED
@@ -28,6 +28,7 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.model import OcfRc
 from ha_report.incident.old_records import may_all_be_recovered
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import microseconds
 from ha_report.translation import Phrase

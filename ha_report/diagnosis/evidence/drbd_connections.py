@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.symptom_search import symptom_of_failure
 from ha_report.incident.configuration import DrbdConnection, MachineFacts
-from ha_report.incident.failures import Failure, failures
+from ha_report.incident.failures import failures
+from ha_report.incident.operations.failure import Failure
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident

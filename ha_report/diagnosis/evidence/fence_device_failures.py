@@ -6,28 +6,21 @@ import re
 from collections.abc import Collection, Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import (
-    CLEAN_UP,
-    cleanup,
-    confirm_off,
-    fence_devices,
-    fence_devices_now,
-    lines_of,
-    system,
-    watch,
-)
+from ha_report.diagnosis.advice import CLEAN_UP, cleanup, confirm_off, fence_devices, fence_devices_now, system, watch
+from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.build_finding import Conclusion, finding_from, related_failures, where
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.fence_explanations import Explanation, explain
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.failure_wording import answer_text, attempted
-from ha_report.incident.failures import Failure, failures
+from ha_report.incident.failures import failures
 from ha_report.incident.fence_devices import agent_statements, program_of, statements_of
 from ha_report.incident.fence_devices import fence_devices as configured_devices
 from ha_report.incident.fencing import fencings, worked
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Event, OcfRc, Source
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import clock
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase

@@ -6,7 +6,8 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.advice import fence_devices_now, lines_of, try_fence_device
+from ha_report.diagnosis.advice import fence_devices_now, try_fence_device
+from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.evidence.fencing_by_others import PASSES_ON, steps_in_pacemaker
 from ha_report.diagnosis.symptom_match import FoundSymptom, sentence, symptom_in_messages
 from ha_report.diagnosis.symptom_search import cause_of, names_of, references_of

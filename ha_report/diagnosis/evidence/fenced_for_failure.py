@@ -11,8 +11,9 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import events_of
-from ha_report.incident.failures import Failure, failures, later
+from ha_report.incident.failures import failures, later
 from ha_report.incident.model import Event
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import clock
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, microseconds

@@ -13,10 +13,11 @@ from ha_report.files.safe_regex import from_run_start, when_used
 from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import agent_of, agent_type, configurations, parameters_of
 from ha_report.incident.event_lookups import between, events_of
-from ha_report.incident.failures import Failure, agent_message, is_complete, lines_of_agent
+from ha_report.incident.failures import agent_message, is_complete, lines_of_agent
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.node_network import NodeNetwork, ip_of, last_networks, network_at, network_of
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
 

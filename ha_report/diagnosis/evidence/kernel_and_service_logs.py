@@ -14,9 +14,10 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.evidence.service_log_files import errors_in_service_log
 from ha_report.diagnosis.investigation.periods import good_periods, period_of
 from ha_report.incident.cache import per_incident
-from ha_report.incident.failures import Failure, failures, lines_of_agent
+from ha_report.incident.failures import failures, lines_of_agent
 from ha_report.incident.lost_nodes import departures
 from ha_report.incident.model import Event, Evidence, InputFile, Source
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.quotes import NEARBY_LINES
 from ha_report.times import SECOND
 

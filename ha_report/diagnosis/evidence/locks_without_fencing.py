@@ -16,10 +16,11 @@ from ha_report.diagnosis.evidence.daemon_problems import daemon_problems
 from ha_report.diagnosis.symptom_search import symptom_of_failure
 from ha_report.incident.configuration_lookups import parameters_of, properties_of, property_source
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.failures import Failure, failures, result_lines
+from ha_report.incident.failures import failures, result_lines
 from ha_report.incident.fence_devices import fencing_is_off
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import listed
 from ha_report.times import utc
 from ha_report.translation import Phrase

@@ -10,9 +10,10 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.evidence.ipaddr2_starts import NO_ROUTE, WRONG, Attempt, attempt_of, is_address, may_be_findif
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.failures import Failure, failures_at
+from ha_report.incident.failures import failures_at
 from ha_report.incident.model import OcfRc
 from ha_report.incident.node_network import ip_of, last_networks
+from ha_report.incident.operations.failure import Failure
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:

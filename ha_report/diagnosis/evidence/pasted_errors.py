@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import lines_of
+from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.evidence.original_words import bare_message, with_clue
 from ha_report.diagnosis.evidence.pasted_lines import (
     PastedLine,

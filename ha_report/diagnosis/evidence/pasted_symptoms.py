@@ -13,8 +13,8 @@ from ha_report.incident.message_clarity import Clarity, clarity
 from ha_report.knowledge.model import OF_ALL
 
 if TYPE_CHECKING:
-    from ha_report.incident.failures import Failure
     from ha_report.incident.incident import Incident
+    from ha_report.incident.operations.failure import Failure
 
 
 def pasted_symptom(

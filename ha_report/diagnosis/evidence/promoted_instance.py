@@ -14,8 +14,8 @@ from ha_report.translation import Phrase
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from ha_report.incident.failures import Failure
     from ha_report.incident.incident import Incident
+    from ha_report.incident.operations.failure import Failure
 
 _POSTGRESQL = ("pgsql", "pgsqlms")
 

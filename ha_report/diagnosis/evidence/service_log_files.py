@@ -14,8 +14,8 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.agent_log import begin_of_run
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.failures import Failure
 from ha_report.incident.model import Evidence, Source
+from ha_report.incident.operations.failure import Failure
 from ha_report.times import SECOND, instant
 
 if TYPE_CHECKING:

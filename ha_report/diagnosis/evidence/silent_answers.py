@@ -15,8 +15,8 @@ from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.diagnosis.advice import Command
-    from ha_report.incident.failures import Failure
     from ha_report.incident.incident import Incident
+    from ha_report.incident.operations.failure import Failure
 
 
 class Answer(NamedTuple):

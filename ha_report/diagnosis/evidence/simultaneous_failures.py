@@ -7,7 +7,8 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.incident.cache import per_incident
-from ha_report.incident.failures import Failure, failures
+from ha_report.incident.failures import failures
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import listed
 from ha_report.times import SECOND
 from ha_report.translation import Phrase

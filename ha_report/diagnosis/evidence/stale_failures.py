@@ -11,8 +11,9 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.configuration_lookups import resource_of, states_of
 from ha_report.incident.event_lookups import END_OF_TIME, between, file_rank, results_of
-from ha_report.incident.failures import Failure, failures
+from ha_report.incident.failures import failures
 from ha_report.incident.model import PROMOTED, RUNNING, Event, OcfRc, OperationRecord, Snapshot, Source
+from ha_report.incident.operations.failure import Failure
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:

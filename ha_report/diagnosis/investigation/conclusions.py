@@ -21,8 +21,8 @@ from ha_report.translation import Phrase
 if TYPE_CHECKING:
     from ha_report.diagnosis.build_finding import Conclusion
     from ha_report.diagnosis.symptom_match import FoundSymptom
-    from ha_report.incident.failures import Failure
     from ha_report.incident.incident import Incident
+    from ha_report.incident.operations.failure import Failure
 
 EXAMINED = 3  # failures of one finding
 _NO_SPACE = "No space left on device"

@@ -22,9 +22,9 @@ from ha_report.knowledge.base import is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 
 if TYPE_CHECKING:
-    from ha_report.incident.failures import Failure
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import Event, Evidence
+    from ha_report.incident.operations.failure import Failure
 
 _BEFORE_S, _JUST_BEFORE_S, _AFTER_S, _DAY_S = 600, 30, 5, 86400
 _LINES_BEFORE = 60

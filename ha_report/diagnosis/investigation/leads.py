@@ -26,8 +26,8 @@ from ha_report.knowledge.base import is_harmless
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
-    from ha_report.incident.failures import Failure
     from ha_report.incident.incident import Incident
+    from ha_report.incident.operations.failure import Failure
 
 # What a client hears from a service that is only slow.
 _NOT_YET = when_used(

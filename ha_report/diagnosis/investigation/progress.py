@@ -11,8 +11,8 @@ from ha_report.files.safe_regex import when_used
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
-    from ha_report.incident.failures import Failure
     from ha_report.incident.incident import Incident
+    from ha_report.incident.operations.failure import Failure
 
 _AT_WORK = when_used(
     r"(?i)\b(?:recover|redo|replay|loading|in progress|syncing|rebuilding|upgrading|migrating|checking)|\d ?%"

@@ -24,9 +24,10 @@ from ha_report.diagnosis.investigation.periods import Period, period_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.failures import Failure, agent_message, failures, lines_of_agent
+from ha_report.incident.failures import agent_message, failures, lines_of_agent
 from ha_report.incident.message_clarity import Clarity, clarity
 from ha_report.incident.model import Source
+from ha_report.incident.operations.failure import Failure
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 

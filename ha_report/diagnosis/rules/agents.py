@@ -32,10 +32,11 @@ from ha_report.diagnosis.symptom_search import findings_by_cause
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of, resource_of
 from ha_report.incident.failure_wording import reported_reason
-from ha_report.incident.failures import Failure, agent_message, lines_of_agent, runs_elsewhere
+from ha_report.incident.failures import agent_message, lines_of_agent, runs_elsewhere
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc
 from ha_report.incident.node_network import ip_of
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
 

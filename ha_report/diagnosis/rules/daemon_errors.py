@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import lines_of
+from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.evidence.network_cards import card_fault

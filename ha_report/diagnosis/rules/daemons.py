@@ -16,10 +16,11 @@ from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.daemon_deaths import COROSYNC, deaths, has_caused
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
-from ha_report.incident.failures import Failure, failures, result_lines
+from ha_report.incident.failures import failures, result_lines
 from ha_report.incident.finding import Finding
 from ha_report.incident.lost_nodes import Departure, departures
 from ha_report.incident.model import Event
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import clock, listed, plural
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase

@@ -19,9 +19,10 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.failed_stops import blocked_or_fenced
 from ha_report.diagnosis.symptom_search import findings_by_cause, symptom_of_failure
 from ha_report.incident.failure_wording import answer_text, reported_reason
-from ha_report.incident.failures import Failure, failures
+from ha_report.incident.failures import failures
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc
+from ha_report.incident.operations.failure import Failure
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

@@ -17,10 +17,11 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_search import findings_by_cause
 from ha_report.incident.configuration_lookups import parents_of
 from ha_report.incident.failure_wording import answer_text, reported_reason
-from ha_report.incident.failures import Failure, is_complete
+from ha_report.incident.failures import is_complete
 from ha_report.incident.fence_devices import fencing_is_off
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
 from ha_report.translation import Phrase

@@ -34,12 +34,13 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.incident.claim import Topic
 from ha_report.incident.configuration_lookups import fencing_option
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
-from ha_report.incident.failures import Failure, failures, result_lines
+from ha_report.incident.failures import failures, result_lines
 from ha_report.incident.fence_devices import agent_statements, device_for, has_worked, statements_of, waiting_resources
 from ha_report.incident.fencing import Fencing, fencings
 from ha_report.incident.finding import Finding
 from ha_report.incident.lost_nodes import Departure, departures
 from ha_report.incident.model import Event
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase

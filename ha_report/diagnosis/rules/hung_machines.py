@@ -17,10 +17,11 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_search import symptom_of_failure
 from ha_report.incident.claim import Claim
 from ha_report.incident.event_lookups import between, events_of, quotes
-from ha_report.incident.failures import Failure, failures, result_lines
+from ha_report.incident.failures import failures, result_lines
 from ha_report.incident.fencing import fencings
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase

@@ -9,7 +9,8 @@ import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import lines_of, networking, set_parameter
+from ha_report.diagnosis.advice import networking, set_parameter
+from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.configuration_lookups import parameters_of

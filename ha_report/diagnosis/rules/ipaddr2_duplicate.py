@@ -18,11 +18,12 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.failures import Failure, agent_message, lines_of_agent
+from ha_report.incident.failures import agent_message, lines_of_agent
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.node_network import NodeNetwork, last_networks
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.partitions import partitions
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc

@@ -14,11 +14,11 @@ from ha_report.diagnosis.evidence.ipaddr2_starts import Attempt, may_be_findif
 from ha_report.diagnosis.evidence.lost_interfaces import attempts_without_nic, is_gone, start_without_nic
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.configuration_lookups import resource_of
-from ha_report.incident.failures import Failure
 from ha_report.incident.failures import failures as all_failures
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Source
 from ha_report.incident.node_network import last_networks
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import clock, listed
 from ha_report.translation import Phrase
 

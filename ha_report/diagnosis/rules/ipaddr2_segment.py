@@ -32,10 +32,11 @@ from ha_report.diagnosis.symptom_search import by_cause, with_symptom
 from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import known_nodes, resource_of
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.failures import Failure, failures
+from ha_report.incident.failures import failures
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc, Source
 from ha_report.incident.node_network import NodeNetwork, ip_of, last_networks
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
 

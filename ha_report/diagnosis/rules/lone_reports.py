@@ -9,7 +9,8 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import clear_bans, lines_of
+from ha_report.diagnosis.advice import clear_bans
+from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.evidence.original_words import bare_message, with_clue
 from ha_report.diagnosis.evidence.pasted_lines import is_unanswered, open_lines
 from ha_report.diagnosis.rule import Rule

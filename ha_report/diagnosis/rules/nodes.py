@@ -10,13 +10,8 @@ import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import (
-    boot_history,
-    journal,
-    lines_of,
-    look_for_node,
-    watch,
-)
+from ha_report.diagnosis.advice import boot_history, journal, look_for_node, watch
+from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.contradicting_snapshots import separated_nodes

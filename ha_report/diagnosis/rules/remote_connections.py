@@ -20,9 +20,9 @@ from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
-    from ha_report.incident.failures import Failure
     from ha_report.incident.finding import Finding
     from ha_report.incident.incident import Incident
+    from ha_report.incident.operations.failure import Failure
 
 
 def remote_connection_failed(incident: Incident) -> Iterator[Finding]:

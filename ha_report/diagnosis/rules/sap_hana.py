@@ -20,8 +20,8 @@ from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
-    from ha_report.incident.failures import Failure
     from ha_report.incident.incident import Incident
+    from ha_report.incident.operations.failure import Failure
 
 _ATTRIBUTE = re.compile(r"hana_(?P<sid>\w+)_(?P<name>sync_state|roles)")
 _AGENTS = ("SAPHana", "SAPHanaController")

@@ -23,11 +23,11 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import between, results_of
 from ha_report.incident.failure_wording import reported_reason
-from ha_report.incident.failures import Failure
 from ha_report.incident.finding import Finding
 from ha_report.incident.message_clarity import Clarity, clarity
 from ha_report.incident.model import Event, Evidence, OcfRc, Source
 from ha_report.incident.node_network import canonical_form
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND
 from ha_report.translation import Phrase

@@ -18,9 +18,10 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes, results_of
 from ha_report.incident.failure_wording import reported_reason
-from ha_report.incident.failures import Failure, failures, result_lines
+from ha_report.incident.failures import failures, result_lines
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Event, OcfRc
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, microseconds, utc
 from ha_report.translation import Phrase

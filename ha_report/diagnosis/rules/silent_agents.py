@@ -18,9 +18,10 @@ from ha_report.diagnosis.investigation.conclusions import with_lead
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.event_lookups import between, events_of, file_rank
 from ha_report.incident.failure_wording import answer_text, reported_reason
-from ha_report.incident.failures import Failure, is_complete
+from ha_report.incident.failures import is_complete
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Event, OcfRc
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.resource_names import base_name
 from ha_report.numerals import whole_number
 from ha_report.times import SECOND

@@ -26,9 +26,10 @@ from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.configuration_lookups import resource_of
 from ha_report.incident.event_lookups import between, events_of, results_of
 from ha_report.incident.failure_wording import attempted, reported_reason
-from ha_report.incident.failures import Failure, sources_of
+from ha_report.incident.failures import sources_of
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.operations.failure import Failure
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 

@@ -15,9 +15,9 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.subjects import explained_failures
 from ha_report.incident.claim import Depth
 from ha_report.incident.failure_wording import answer_text, reported_reason
-from ha_report.incident.failures import Failure
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc
+from ha_report.incident.operations.failure import Failure
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

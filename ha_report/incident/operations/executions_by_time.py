@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from ha_report.incident.model import OperationRecord
-    from ha_report.incident.operations.merge import Execution
+    from ha_report.incident.operations.execution import Execution
 
 
 class ExecutionsByRecord:

@@ -12,7 +12,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import TypeVar
 
 from ha_report.incident.model import COMPLETE, FailedOperation, OperationRecord, Source
-from ha_report.incident.operations.merge import RANK, Execution, executions_of, record_rank
+from ha_report.incident.operations.execution import RANK, Execution, record_rank
+from ha_report.incident.operations.merge import executions_of
 from ha_report.incident.operations.recovery_times import RecoveryTimes
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.return_codes import NO_RESULT_YET

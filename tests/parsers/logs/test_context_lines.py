@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from ha_report.files.kept_lines import KeptLines
-from ha_report.incident.incident import build
+from ha_report.incident.build import build
 from parsers.logs.context_lines import CONTEXT_LINES, ContextRecorder
 from parsers.read import read
 from tests.parsers.logs.generated_logs import make
