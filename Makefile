@@ -84,15 +84,15 @@ knowledge: $(PROGRAM)
 	$(BIN)/python -m ha_report.knowledge.index
 
 docs: knowledge
-	$(BIN)/python docs/commands.py
-	$(BIN)/python docs/messages.py
-	$(BIN)/python docs/rules.py
+	$(BIN)/python tools/commands_page.py
+	$(BIN)/python tools/messages_page.py
+	$(BIN)/python tools/rules_page.py
 
 translations: $(TOOLS) knowledge
-	$(BIN)/python docs/translations.py
+	$(BIN)/python tools/translations.py
 
 screenshots: $(TOOLS)
-	$(BIN)/python docs/screenshots.py
+	$(BIN)/python tools/screenshots.py
 
 findings: $(TOOLS)
 	TZ=UTC $(BIN)/python -m tests.rules.test_recorded_findings

@@ -16,12 +16,12 @@ import pandas as pd
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.incident.finding import Finding
-from ha_report.incident.history.gaps import downtime
+from ha_report.incident.history.downtime import downtime
 from ha_report.incident.history.model import Period
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import placement
 from ha_report.incident.incident import Incident, Window, with_original_lines
-from ha_report.incident.line_map import in_original_lines
+from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.model import FailedOperation, InputFile
 from ha_report.knowledge.site import site_files, using_files
 from ha_report.reading import read_incident

@@ -11,7 +11,7 @@ from pathlib import Path
 from collectors.archives.limits import Limits
 from collectors.archives.unpack import LIMITS
 from ha_report.diagnosis.chosen_cluster import of_one_cluster
-from ha_report.diagnosis.evidence.pasted_errors import has_known_error
+from ha_report.diagnosis.rules.messages.pasted_errors import has_known_error
 from ha_report.errors import NothingToRead
 from ha_report.files import bundle
 from ha_report.files.destination import NoScratch, temporary_folder

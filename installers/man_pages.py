@@ -10,7 +10,7 @@ import click
 from ha_report import __version__
 from ha_report.commands.main import main
 
-HELP = runpy.run_path(str(Path(__file__).resolve().parents[1] / "docs/commands.py"))
+HELP = runpy.run_path(str(Path(__file__).resolve().parents[1] / "tools/commands_page.py"))
 
 
 def man_pages() -> dict[str, str]:

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ha_report.incident.chapters import is_outdated
-from ha_report.incident.history.gaps import downtime
+from ha_report.incident.history.downtime import downtime
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.service_state import service_state
 from ha_report.incident.history.stays import placement
-from ha_report.incident.line_map import in_original_lines
+from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.model import NodeState
-from ha_report.incident.story import steps
-from ha_report.incident.story_step import Step
+from ha_report.incident.story.chapters import is_outdated
+from ha_report.incident.story.step import Step
+from ha_report.incident.story.steps import steps
 from ha_report.times import instant, utc
 from reports.answer import Clock, answer_of
 from reports.chapter_tabs import chapter_tabs, older_failures

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ha_report.incident.chapters import Chapter, chapters, is_outdated
 from ha_report.incident.claim import Topic
+from ha_report.incident.story.chapters import Chapter, chapters, is_outdated
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 from reports.report_data import ChapterTab, Verdict

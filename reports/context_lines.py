@@ -13,8 +13,8 @@ from collections import defaultdict
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.incident.lines.quotes import CONTEXT_LINES
 from ha_report.incident.model import Evidence, Source
-from ha_report.incident.quotes import CONTEXT_LINES
 from reports.report_data import ContextLine
 
 if TYPE_CHECKING:

@@ -1,7 +1,7 @@
 """The languages of reports: gettext catalogues in locale/, made by `make translations`.
 
 The sources are in English, which needs no catalogue.  The standard library reads the catalogues of other languages;
-Babel is needed only to make them (docs/translations.py).
+Babel is needed only to make them (tools/translations.py).
 """
 
 from __future__ import annotations

@@ -5,10 +5,10 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from ha_report.incident.chapters import is_outdated
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.model import Evidence
+from ha_report.incident.story.chapters import is_outdated
 from ha_report.times import instant
 from ha_report.translation import Phrase
 from reports.formatting import failure_text, list_text, message_text

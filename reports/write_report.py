@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.line_map import in_original_lines
+from ha_report.incident.lines.line_map import in_original_lines
 from reports import csv_report, json_report, markdown
 from reports.build_report import build_report
 from reports.html import page

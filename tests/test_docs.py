@@ -13,7 +13,7 @@ from click.testing import CliRunner
 from ha_report.commands.main import main
 
 ROOT = Path(__file__).resolve().parent.parent
-DOCS = runpy.run_path(str(ROOT / "docs/commands.py"))
+DOCS = runpy.run_path(str(ROOT / "tools/commands_page.py"))
 COMMANDS = {context.command_path: context.command for context in DOCS["contexts"](main, "ha-report")}
 OPTIONS = [
     (path, option)

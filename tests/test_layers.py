@@ -69,7 +69,7 @@ def test_imports_point_down():
 
 def test_no_module_has_more_than_400_lines():
     others = [
-        path for folder in ("tests", "benchmarks", "installers", "docs") for path in (ROOT / folder).rglob("*.py")
+        path for folder in ("tests", "benchmarks", "installers", "tools") for path in (ROOT / folder).rglob("*.py")
     ]
     assert [path for path in (*SOURCES, *others) if path.read_bytes().count(b"\n") > 400] == []
 
@@ -81,7 +81,7 @@ def test_no_module_has_more_than_400_lines():
         ("ha_report.placement.model", "from ha_report.diagnosis.advice import start"),
         ("parsers.read", "from collectors.archives.unpack import unpack"),
         ("parsers.status.text", "def read():\n    import ha_report.commands.main"),
-        ("ha_report.diagnosis.rules.nodes", "from reports import terminal"),
+        ("ha_report.diagnosis.rules.nodes.nodes_lost", "from reports import terminal"),
     ],
 )
 def test_a_wrong_import_is_found(module, source):

@@ -8,7 +8,7 @@ import pytest
 from ha_report.knowledge.base import patterns
 from ha_report.knowledge.event_pattern import Pattern
 
-DOCS = runpy.run_path(str(Path(__file__).resolve().parent.parent / "docs/messages.py"))
+DOCS = runpy.run_path(str(Path(__file__).resolve().parent.parent / "tools/messages_page.py"))
 PATTERNS = patterns()
 
 
@@ -17,7 +17,7 @@ def row(era):
 
 
 def test_the_page_of_messages_is_current():
-    assert DOCS["PAGE"].read_text(encoding="utf-8") == DOCS["page"](), "write it anew: python docs/messages.py"
+    assert DOCS["PAGE"].read_text(encoding="utf-8") == DOCS["page"](), "write it anew: python tools/messages_page.py"
 
 
 def test_every_row_is_on_the_page_with_its_example():

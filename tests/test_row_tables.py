@@ -13,10 +13,11 @@ def package(tmp_path, monkeypatch):
     """Make a package of the modules given as sources, and import it."""
 
     def make(**sources):
-        (tmp_path / "sample_rows").mkdir()
+        (tmp_path / "sample_rows/subject").mkdir(parents=True)
+        (tmp_path / "sample_rows/subject/__init__.py").write_text("")
         (tmp_path / "sample_rows/__init__.py").write_text("")
         for name, source in sources.items():
-            (tmp_path / f"sample_rows/{name}.py").write_text(source)
+            (tmp_path / f"sample_rows/subject/{name}.py").write_text(source)
         monkeypatch.syspath_prepend(tmp_path)
         return importlib.import_module("sample_rows")
 
@@ -33,9 +34,8 @@ def test_a_new_file_is_all_that_a_new_row_takes(package):
     assert rows_of(package(only="ROWS = ('row',)"), "ROWS") == ("row",)
 
 
-def test_a_module_without_its_tuple_is_an_error(package):
-    with pytest.raises(AttributeError, match="ROWS"):
-        rows_of(package(a="ROWS = (1,)", forgotten="RWOS = (2,)"), "ROWS")
+def test_a_module_that_only_helps_others_needs_no_rows(package):
+    assert rows_of(package(a="ROWS = (1,)", helper=""), "ROWS") == (1,)
 
 
 def test_a_module_that_does_not_import_is_an_error(package):

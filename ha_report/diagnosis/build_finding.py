@@ -7,16 +7,16 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import cleanup
 from ha_report.diagnosis.advice.resources import CLEAN_UP
-from ha_report.diagnosis.evidence.consequences import aftermath_of
+from ha_report.diagnosis.evidence.resources.consequences import aftermath_of
 from ha_report.incident.claim import Claim
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_about, quotes
-from ha_report.incident.failure_wording import NO_RESULT, attempted
-from ha_report.incident.failures import failures, lines_of_agent, result_lines
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failure_wording import NO_RESULT, attempted
+from ha_report.incident.operations.failures import failures, lines_of_agent, result_lines
 from ha_report.incident.phrases import listed
 from ha_report.times import microseconds, utc
 from ha_report.translation import Phrase

@@ -8,8 +8,8 @@ from ha_report.errors import UserError
 from ha_report.incident.build import build
 from ha_report.incident.history.service_state import service_state
 from ha_report.incident.incident import Readings, Window
+from ha_report.incident.nodes.separate_clusters import Cluster, clusters_in, readings_by_cluster, without_others
 from ha_report.incident.phrases import listed
-from ha_report.incident.separate_clusters import Cluster, clusters_in, readings_by_cluster, without_others
 from ha_report.translation import Phrase
 
 

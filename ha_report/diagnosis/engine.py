@@ -8,7 +8,7 @@ from typing import NamedTuple
 import ha_report.diagnosis.rules
 from ha_report.diagnosis import graph
 from ha_report.diagnosis.graph import Edge, as_deep_as
-from ha_report.diagnosis.rank import Rank, ranks_of
+from ha_report.diagnosis.ranking import Rank, ranks_of
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.wording import findings_in_words
 from ha_report.incident.claim import Topic

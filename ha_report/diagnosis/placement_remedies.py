@@ -27,7 +27,7 @@ from ha_report.diagnosis.advice import (
     start,
     start_cluster,
 )
-from ha_report.diagnosis.evidence.drbd_fence_constraints import BY_DRBD
+from ha_report.diagnosis.rules.held_back.drbd_fence_constraints import BY_DRBD
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase

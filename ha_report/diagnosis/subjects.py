@@ -6,14 +6,14 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.evidence.dependencies import waiting_for
+from ha_report.diagnosis.evidence.resources.dependencies import waiting_for
 from ha_report.incident.claim import Topic
-from ha_report.incident.failures import failures
 from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.history.model import Cause
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.model import Source
 from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import failures
 from ha_report.incident.resource_names import base_name
 
 if TYPE_CHECKING:

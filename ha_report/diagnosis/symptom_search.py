@@ -14,11 +14,11 @@ from ha_report.diagnosis.advice import CLEAN_UP, watch
 from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, finding_from
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.kernel_and_service_logs import lines_of_service, system_lines, words_of
-from ha_report.diagnosis.evidence.original_words import original_words
-from ha_report.diagnosis.evidence.pasted_symptoms import pasted_symptom
-from ha_report.diagnosis.evidence.path_users import named, path_users
-from ha_report.diagnosis.evidence.port_holder import port_holder
+from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import lines_of_service, system_lines, words_of
+from ha_report.diagnosis.evidence.lines.original_words import original_words
+from ha_report.diagnosis.evidence.lines.pasted_symptoms import pasted_symptom
+from ha_report.diagnosis.evidence.machines.path_users import named, path_users
+from ha_report.diagnosis.evidence.machines.port_holder import port_holder
 from ha_report.diagnosis.investigation.conclusions import with_lead
 from ha_report.diagnosis.investigation.excerpts import lines_pasted_with
 from ha_report.diagnosis.investigation.leads import beside_the_point
@@ -28,10 +28,10 @@ from ha_report.incident.claim import Depth
 from ha_report.incident.configuration import OpenFile
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import results_of
-from ha_report.incident.failures import agent_message, lines_of_agent
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import agent_message, lines_of_agent
 from ha_report.incident.phrases import clock, listed
 from ha_report.knowledge.model import Symptom
 from ha_report.translation import Phrase

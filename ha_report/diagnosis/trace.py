@@ -9,7 +9,7 @@ from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.confidence import CONFIDENCES, with_shown_confidence
-from ha_report.diagnosis.rank import SEVERITIES, Rank
+from ha_report.diagnosis.ranking import SEVERITIES, Rank
 from ha_report.diagnosis.subjects import affected_resources
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.times import utc

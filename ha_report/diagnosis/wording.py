@@ -8,13 +8,13 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.diagnosis.confidence import with_shown_confidence
-from ha_report.diagnosis.evidence.inactive_cluster import needs_quorum
-from ha_report.diagnosis.evidence.network_cards import pasted_card_fault
+from ha_report.diagnosis.evidence.machines.network_cards import pasted_card_fault
 from ha_report.diagnosis.graph import Edge, Relation, as_deep_as
+from ha_report.diagnosis.rules.held_back.inactive_cluster import needs_quorum
 from ha_report.diagnosis.unmentioned_errors import with_unmentioned_error
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.fencing import fencings
+from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.phrases import clock
 from ha_report.times import microseconds
 from ha_report.translation import Phrase

@@ -18,7 +18,7 @@ from ha_report.fleet import incident_rows
 from ha_report.fleet.bundle_sources import Contents, contents_of, local_copy
 from ha_report.fleet.tables import BundleRow
 from ha_report.incident.incident import with_original_lines
-from ha_report.incident.line_map import in_original_lines
+from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.knowledge.site import SiteFiles, using_files
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident

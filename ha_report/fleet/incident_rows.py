@@ -13,7 +13,7 @@ from ha_report.fleet.failure_signature import features_of
 from ha_report.fleet.tables import BundleRow, EventRow, FailedOperationRow, FindingRow, InputRow, VersionRow
 from ha_report.incident.configuration import StackFacts, VersionFacts
 from ha_report.incident.configuration_lookups import agent_of, known_nodes
-from ha_report.incident.history.gaps import downtime
+from ha_report.incident.history.downtime import downtime
 from ha_report.times import utc
 
 if TYPE_CHECKING:

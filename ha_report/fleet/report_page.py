@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from ha_report.diagnosis.affected_versions import issues_of, program_of
 from ha_report.diagnosis.in_words import cause_in_words
-from ha_report.diagnosis.rules.known_issues import issue_sentence
+from ha_report.diagnosis.rules.setup.known_issues import issue_sentence
 from ha_report.fleet.cluster_names import short_names
 from ha_report.fleet.query import Answer, Filters, open_index, plain, ready_queries, run_query
 from reports.control_characters import encodable

@@ -9,7 +9,7 @@ from ha_report.incident.canonical_names import name_clone_members, name_nodes_al
 from ha_report.incident.cluster_from_logs import cluster_of, in_order
 from ha_report.incident.history.listing import last_status, listed_nodes, listed_resources
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
-from ha_report.incident.leftover_nodes import strangers_among, without_leftovers
+from ha_report.incident.lines.quotes import Quotes
 from ha_report.incident.model import (
     ClusterFacts,
     Event,
@@ -18,10 +18,10 @@ from ha_report.incident.model import (
     InputFile,
     Snapshot,
 )
+from ha_report.incident.nodes.leftover_nodes import strangers_among, without_leftovers
 from ha_report.incident.operations.attribute_agent_lines import attributed
 from ha_report.incident.operations.failed_operations import failed_operations
 from ha_report.incident.operations.recovery_times import recovery_times
-from ha_report.incident.quotes import Quotes
 from ha_report.times import microseconds
 
 

@@ -12,7 +12,8 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.cib_tree import CibReader
 from ha_report.incident.dataframes import to_frame
-from ha_report.incident.line_map import LineMap, in_original_lines
+from ha_report.incident.lines.line_map import LineMap, in_original_lines
+from ha_report.incident.lines.quotes import Places, Quotes
 from ha_report.incident.model import (
     ClusterFacts,
     Event,
@@ -26,7 +27,6 @@ from ha_report.incident.model import (
     Snapshot,
     Source,
 )
-from ha_report.incident.quotes import Places, Quotes
 
 if TYPE_CHECKING:
     import pandas as pd

@@ -11,8 +11,8 @@ from ha_report.incident.event_lookups import distinct_events, events_of
 from ha_report.incident.history.stays import moves as moves_of_history
 from ha_report.incident.model import Event, Source
 from ha_report.incident.resource_names import base_name
-from ha_report.incident.story import steps
-from ha_report.incident.story_step import Step
+from ha_report.incident.story.step import Step
+from ha_report.incident.story.steps import steps
 from ha_report.placement.model import Node, Resource, Role
 from ha_report.placement.moments import evaluated, scheduler_inputs, state_at
 from ha_report.placement.reasons.explain import Explainer, units_of

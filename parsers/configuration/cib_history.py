@@ -8,8 +8,8 @@ import re
 from collections.abc import Iterator, Mapping
 
 from ha_report.incident.model import FailCount, LastAction, OcfRc, OperationRecord, Source
+from ha_report.incident.operations.return_codes import is_masked_probe
 from ha_report.incident.resource_names import base_name
-from ha_report.incident.return_codes import is_masked_probe
 from parsers.configuration.cib_elements import number
 from parsers.status.failed_actions import reason_of
 from parsers.status.history import INFINITY, fail_count

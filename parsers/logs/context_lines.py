@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from ha_report.files.kept_lines import LONGEST, KeptLines
-from ha_report.incident.quotes import CONTEXT_LINES
+from ha_report.incident.lines.quotes import CONTEXT_LINES
 from parsers.logs.newlines import Buffer
 
 _TAIL = 1 << 15  # bytes before the present block that are available for the lines before an event

@@ -12,8 +12,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ha_report.files.compression import DAMAGE, Contents, opened
+from ha_report.incident.lines.quotes import CONTEXT_LINES, NEARBY_LINES
 from ha_report.incident.model import Evidence, Source
-from ha_report.incident.quotes import CONTEXT_LINES, NEARBY_LINES
 from ha_report.knowledge.base import cached_by_site
 from parsers.logs import event_limit
 from parsers.logs.clock import FileClock, Moment

@@ -6,7 +6,7 @@ import re
 from typing import NamedTuple
 
 from ha_report.incident.model import COMPLETE, TIMED_OUT, OperationRecord, Source
-from ha_report.incident.return_codes import RC_OF_TEXT, failed, status_of
+from ha_report.incident.operations.return_codes import RC_OF_TEXT, failed, status_of
 from parsers.logs.formats import YEARS, Stamp
 from parsers.text.dates import MONTHS
 

@@ -7,8 +7,8 @@ from collections import Counter
 from dataclasses import dataclass, field
 from typing import Any
 
+from ha_report.incident.lines.quotes import Places
 from ha_report.incident.model import Event, InputFile, OperationRecord
-from ha_report.incident.quotes import Places
 from parsers.logs.clock import FileClock, Moment
 from parsers.logs.headers import Header
 from parsers.logs.message_matching import EventFields

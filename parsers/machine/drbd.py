@@ -9,8 +9,8 @@ import re
 from collections.abc import Iterator, Sequence
 
 from ha_report.incident.configuration import DrbdConnection, MachineFacts
+from ha_report.incident.lines.shell_prompt import command_in
 from ha_report.incident.model import Source
-from ha_report.incident.shell_prompt import command_in
 
 _PROC = re.compile(r"^\s*(?P<device>\d+): cs:(?P<state>\w+)(?: (?:ro|st):(?P<role>\w+)/\S+)?(?: ds:(?P<disk>\w+)/\S+)?")
 _RESOURCE = re.compile(r"^(?P<name>[^\s:]+) (?:node-id:\d+ )?role:(?P<role>\w+)")

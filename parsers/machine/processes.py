@@ -17,8 +17,8 @@ from dataclasses import dataclass, field
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import MachineFacts, RunningProcess
+from ha_report.incident.lines.shell_prompt import LONGEST, command_in
 from ha_report.incident.model import Source
-from ha_report.incident.shell_prompt import LONGEST, command_in
 from parsers.text.plain_text import plain
 
 HEAD = r" *(?:[A-Z%:+]{1,9} +){0,20}PID +(?!ACCESS)(?:[A-Z%:+]{1,9} +){0,20}(?:COMMAND|CMD)"

@@ -12,8 +12,8 @@ from dataclasses import dataclass, field
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Member, MembersSeen, StackFacts
+from ha_report.incident.lines.shell_prompt import LONGEST, prompt_in
 from ha_report.incident.model import Source
-from ha_report.incident.shell_prompt import LONGEST, prompt_in
 from parsers.membership.builder import Line, boolean
 from parsers.membership.corosync_tools import DEVICE_ROW
 

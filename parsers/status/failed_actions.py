@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import COMPLETE, OperationRecord, Source
-from ha_report.incident.return_codes import status_of
+from ha_report.incident.operations.return_codes import status_of
 from parsers.status.operation_results import STATUS_WORDS, rc_of, split_key
 from parsers.status.printed_times import duration_ms, read_time
 

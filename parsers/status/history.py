@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import FailCount, OcfRc, OperationRecord, Source
-from ha_report.incident.return_codes import is_masked_probe
+from ha_report.incident.operations.return_codes import is_masked_probe
 from parsers.status.operation_results import PENDING_RCS, is_failure
 from parsers.status.printed_times import duration_ms, read_time
 

@@ -15,7 +15,7 @@ from ha_report.incident.model import (
     Snapshot,
     Source,
 )
-from ha_report.incident.return_codes import status_of
+from ha_report.incident.operations.return_codes import status_of
 from parsers.status.failed_actions import reason_of
 from parsers.status.fencing import fencing_events
 from parsers.status.history import HistoryEntry, fail_count, with_history

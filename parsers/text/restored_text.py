@@ -17,7 +17,7 @@ from typing import NamedTuple, cast
 
 from ha_report.errors import UserError
 from ha_report.files.compression import DAMAGE, opened
-from ha_report.incident.line_map import LineMap
+from ha_report.incident.lines.line_map import LineMap
 from parsers.recognise import HEAD, is_binary
 from parsers.text.encodings import encoding_of, lines_of
 from parsers.text.forms.characters import (

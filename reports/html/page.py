@@ -105,7 +105,7 @@ def render(report: Report, language: str = "en", as_markdown: str | None = None)
 
 def asset(name: str) -> Asset:
     """Return a style sheet or script of this package, which must not contain its own end tag."""
-    text = (TEMPLATES / name).read_text(encoding="utf-8")
+    text = (TEMPLATES / ("styles" if name.endswith(".css") else "scripts") / name).read_text(encoding="utf-8")
     digest = base64.b64encode(hashlib.sha256(text.encode()).digest()).decode()
     return Asset(Markup(text), f"'sha256-{digest}'")  # noqa: S704 -- a file of this package, and no input
 

@@ -15,7 +15,7 @@ from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import placement
 from ha_report.incident.model import Evidence
-from ha_report.incident.partitions import partitions
+from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.phrases import listed
 from ha_report.numerals import natural
 from ha_report.times import instant, microseconds

@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING
 
 from ha_report.incident.dataframes import to_frame
 from ha_report.incident.event_lookups import distinct_events, events_of, file_rank
-from ha_report.incident.fencing import fencings
 from ha_report.incident.model import Event, Evidence, FailedOperation, Source
-from ha_report.incident.partitions import departures_from_cluster
+from ha_report.incident.nodes.fencing import fencings
+from ha_report.incident.nodes.partitions import departures_from_cluster
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, instant
 from reports.formatting import operation_text, result_text

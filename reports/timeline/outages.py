@@ -8,7 +8,7 @@ from itertools import accumulate
 from typing import TYPE_CHECKING
 
 from ha_report.incident.history.clones import multi_node_resources
-from ha_report.incident.history.gaps import gaps_of
+from ha_report.incident.history.downtime import gaps_of
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import doubles, doubtful_periods
 from ha_report.times import instant

@@ -2,11 +2,11 @@
 
 import pytest
 
-from ha_report.incident.daemon_deaths import causing_death, deaths, has_caused
 from ha_report.incident.history.stays import doubles_during
-from ha_report.incident.lost_nodes import departures
-from ha_report.incident.members_left import node_names, other_names
-from ha_report.incident.partitions import partitions, seen_only_by_cut_off
+from ha_report.incident.nodes.daemon_deaths import causing_death, deaths, has_caused
+from ha_report.incident.nodes.lost_nodes import departures
+from ha_report.incident.nodes.members_left import node_names, other_names
+from ha_report.incident.nodes.partitions import partitions, seen_only_by_cut_off
 from tests.incident.excerpts import (
     back,
     controller,

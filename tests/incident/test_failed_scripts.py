@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.haresources import failed_scripts
+from ha_report.incident.operations.haresources import failed_scripts
 from tests.incident.excerpts import agent, line
 
 RETURNED = "ERROR: Return code 1 from /etc/ha.d/resource.d/Filesystem"

@@ -2,9 +2,9 @@
 
 import pytest
 
-from ha_report.incident.failures import failures
-from ha_report.incident.fence_devices import agent_statements, has_worked, statements_of, words_of_agent
-from ha_report.incident.fencing import fencings
+from ha_report.incident.nodes.fence_devices import agent_statements, has_worked, statements_of, words_of_agent
+from ha_report.incident.nodes.fencing import fencings
+from ha_report.incident.operations.failures import failures
 from tests.incident.excerpts import controller, fenced, line, result, seconds, status
 
 

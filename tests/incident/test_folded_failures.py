@@ -2,12 +2,19 @@
 
 import pytest
 
-from ha_report.incident.agent_log import begin_of_run
-from ha_report.incident.failure_wording import answer_text, names_cause, reported_reason
-from ha_report.incident.failures import agent_message, failures, failures_at, lines_of_agent, result_lines, sources_of
-from ha_report.incident.message_clarity import clarity, clearest_message, without_traceback
+from ha_report.incident.lines.message_clarity import clarity, clearest_message, without_traceback
 from ha_report.incident.model import Source
+from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failure_wording import answer_text, names_cause, reported_reason
+from ha_report.incident.operations.failures import (
+    agent_message,
+    failures,
+    failures_at,
+    lines_of_agent,
+    result_lines,
+    sources_of,
+)
 from tests.incident.excerpts import agent, at, controller, line, output, result, row, start, status
 from tests.reports.incidents import FAILED_START, incident
 

@@ -3,11 +3,11 @@
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.history.gaps import downtime
+from ha_report.incident.history.downtime import downtime
 from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import doubles
-from ha_report.incident.lost_nodes import departures
+from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.placement.moves import moves
 from reports import json_report
 from reports.build_report import build_report

@@ -4,8 +4,8 @@ from array import array
 
 import pytest
 
+from ha_report.incident.lines.quotes import Places, Quotes
 from ha_report.incident.model import Source
-from ha_report.incident.quotes import Places, Quotes
 
 
 def places():

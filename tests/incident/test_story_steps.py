@@ -2,10 +2,10 @@
 
 import pytest
 
-from ha_report.incident.condensed_story import condensed
-from ha_report.incident.story import steps
-from ha_report.incident.story_order import in_order
-from ha_report.incident.story_step import Step
+from ha_report.incident.story.condensed import condensed
+from ha_report.incident.story.order import in_order
+from ha_report.incident.story.step import Step
+from ha_report.incident.story.steps import steps
 from tests.incident.excerpts import (
     at,
     controller,

@@ -2,8 +2,8 @@
 
 import pytest
 
+from ha_report.incident.lines.quotes import Quotes
 from ha_report.incident.model import Evidence, InputFile, Source
-from ha_report.incident.quotes import Quotes
 from reports.context_lines import (
     LONGEST_NEIGHBOUR,
     MOST_MOMENTS,

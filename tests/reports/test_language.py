@@ -22,9 +22,9 @@ from tests.reports.incidents import NO_ROUTE, VERSION, nic_none
 from tests.reports.parsed_page import Page
 
 ROOT = Path(__file__).resolve().parents[2]
-TOOL = runpy.run_path(str(ROOT / "docs/translations.py"))
+TOOL = runpy.run_path(str(ROOT / "tools/translations.py"))
 OTHERS = LANGUAGES[1:]
-RULES = sorted((ROOT / "ha_report/diagnosis/rules").glob("*.py"))
+RULES = sorted((ROOT / "ha_report/diagnosis/rules").rglob("*.py"))
 SPOKEN = {"title", "cause", "remedy", "verify"}  # of a Finding or a Why
 NAMES = re.compile(r"%\((\w+)\)s|\{(\w+)")
 

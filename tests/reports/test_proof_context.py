@@ -4,8 +4,8 @@ import gzip
 
 import pytest
 
+from ha_report.incident.lines.quotes import Places, Quotes
 from ha_report.incident.model import Evidence, InputFile
-from ha_report.incident.quotes import Places, Quotes
 from reports import context_lines
 from reports.context_lines import LONGEST_NEIGHBOUR
 from reports.proof_context import MOST_SECONDS, proof_contexts

@@ -7,7 +7,7 @@ import pytest
 from reports.html.environment import TEMPLATES
 
 # The timeline places its rows by pixels, and paper has its own sizes.
-SCREEN = [path for path in sorted(TEMPLATES.glob("*.css")) if not path.name.startswith(("timeline", "print"))]
+SCREEN = [path for path in sorted(TEMPLATES.glob("styles/*.css")) if not path.name.startswith(("timeline", "print"))]
 
 
 @pytest.mark.parametrize("path", SCREEN, ids=lambda path: path.name)

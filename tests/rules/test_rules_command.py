@@ -12,7 +12,7 @@ from ha_report.diagnosis.engine import rules as every
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 
 SYMPTOMS = [*symptoms(), *daemon_symptoms()]
-DOCS = runpy.run_path(str(Path(__file__).resolve().parents[2] / "docs" / "rules.py"))
+DOCS = runpy.run_path(str(Path(__file__).resolve().parents[2] / "tools/rules_page.py"))
 
 
 def ran(*arguments):
@@ -55,4 +55,4 @@ def test_a_rule_that_is_none_is_refused_and_the_others_are_named():
 
 
 def test_the_page_of_rules_is_current():
-    assert DOCS["PAGE"].read_text() == DOCS["page"](), "write it anew: python docs/rules.py"
+    assert DOCS["PAGE"].read_text() == DOCS["page"](), "write it anew: python tools/rules_page.py"

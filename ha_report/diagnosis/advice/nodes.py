@@ -20,7 +20,7 @@ from ha_report.diagnosis.advice.tools_and_versions import (
     shells,
 )
 from ha_report.incident.configuration_lookups import known_nodes
-from ha_report.incident.members_left import name_of
+from ha_report.incident.nodes.members_left import name_of
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
 

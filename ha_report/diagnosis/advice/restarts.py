@@ -12,8 +12,8 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parents_of, resource_of
-from ha_report.incident.fence_devices import STORAGE_AGENTS
-from ha_report.incident.fencing import fencings
+from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS
+from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name, looks_like_fence_device
 from ha_report.placement.model import Kind

@@ -7,15 +7,15 @@ from pathlib import PurePosixPath
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import Command, agent_log
-from ha_report.diagnosis.evidence.original_words import is_mentioned, with_clue
+from ha_report.diagnosis.evidence.lines.original_words import is_mentioned, with_clue
 from ha_report.diagnosis.investigation.leads import complaints, has_given_up, lead_of
 from ha_report.diagnosis.investigation.messages import Level, Weight, clause_of, is_general, shape_of
 from ha_report.diagnosis.investigation.statements import Origin, Statement
 from ha_report.diagnosis.symptom_match import symptom_in_messages
 from ha_report.incident.configuration import FileSystem, MachineFacts
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.failure_wording import reported_reason
-from ha_report.incident.message_clarity import Clarity, clarity
+from ha_report.incident.lines.message_clarity import Clarity, clarity
+from ha_report.incident.operations.failure_wording import reported_reason
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

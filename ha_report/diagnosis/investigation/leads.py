@@ -21,7 +21,7 @@ from ha_report.diagnosis.investigation.statements import (
 )
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
-from ha_report.incident.message_clarity import clarity
+from ha_report.incident.lines.message_clarity import clarity
 from ha_report.knowledge.base import is_harmless
 from ha_report.times import SECOND
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from enum import IntEnum
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.message_clarity import Clarity, clarity, is_restating, names_something, without_traceback
+from ha_report.incident.lines.message_clarity import Clarity, clarity, is_restating, names_something, without_traceback
 from ha_report.incident.phrases import clean
 
 _LONGEST = 300  # characters of a quotation

@@ -6,13 +6,13 @@ from bisect import bisect_left, bisect_right
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.agent_log import begin_of_run
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import resource_of
 from ha_report.incident.event_lookups import results_of
-from ha_report.incident.failures import failures, result_lines
 from ha_report.incident.model import OcfRc
+from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import failures, result_lines
 from ha_report.times import SECOND, microseconds
 
 if TYPE_CHECKING:

@@ -8,9 +8,9 @@ from enum import IntEnum
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.evidence.kernel_and_service_logs import lines_between, programs_of
-from ha_report.diagnosis.evidence.original_words import bare_message
-from ha_report.diagnosis.evidence.service_log_files import errors_in_service_log, service_log_between
+from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import lines_between, programs_of
+from ha_report.diagnosis.evidence.lines.original_words import bare_message
+from ha_report.diagnosis.evidence.lines.service_log_files import errors_in_service_log, service_log_between
 from ha_report.diagnosis.investigation.messages import (
     Level,
     Weight,
@@ -24,10 +24,10 @@ from ha_report.diagnosis.investigation.periods import Period, period_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.failures import agent_message, failures, lines_of_agent
-from ha_report.incident.message_clarity import Clarity, clarity
+from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.model import Source
 from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import agent_message, failures, lines_of_agent
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 

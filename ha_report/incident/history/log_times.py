@@ -12,8 +12,8 @@ from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from ha_report.incident.event_lookups import distinct_events, events_of
-from ha_report.incident.lost_nodes import departures
 from ha_report.incident.model import Event
+from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:

@@ -10,10 +10,10 @@ from ha_report.incident.event_lookups import events_of
 from ha_report.incident.history.last_state import absence_of, cluster_nodes, is_node_up
 from ha_report.incident.history.listing import last_status
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.lost_nodes import departures
-from ha_report.incident.membership_views import separate_memberships
-from ha_report.incident.node_views import last_views
-from ha_report.incident.partitions import partitions
+from ha_report.incident.nodes.lost_nodes import departures
+from ha_report.incident.nodes.membership_views import separate_memberships
+from ha_report.incident.nodes.node_views import last_views
+from ha_report.incident.nodes.partitions import partitions
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident

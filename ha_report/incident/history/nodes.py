@@ -11,13 +11,13 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.event_lookups import END_OF_TIME, events_of
-from ha_report.incident.fencing import fencings
 from ha_report.incident.history.log_times import OF_CONTROLLER, LogTimes, joined
 from ha_report.incident.history.model import AWAY, Membership, NodePeriod, Span
 from ha_report.incident.history.statuses import statuses
-from ha_report.incident.membership_views import separate_memberships
 from ha_report.incident.model import MEMBER, Event, Source
-from ha_report.incident.partitions import departures_from_cluster, partitions
+from ha_report.incident.nodes.fencing import fencings
+from ha_report.incident.nodes.membership_views import separate_memberships
+from ha_report.incident.nodes.partitions import departures_from_cluster, partitions
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:

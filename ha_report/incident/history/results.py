@@ -13,9 +13,9 @@ from typing import TYPE_CHECKING
 from ha_report.incident.event_lookups import distinct_events, events_of
 from ha_report.incident.history.model import Cause, Observation, State
 from ha_report.incident.model import CANCELLED, PENDING, Event, FailedOperation, OcfRc, Source
-from ha_report.incident.old_records import may_be_recovered
+from ha_report.incident.operations.old_records import may_be_recovered
+from ha_report.incident.operations.return_codes import NO_RESULT_YET
 from ha_report.incident.resource_names import base_name
-from ha_report.incident.return_codes import NO_RESULT_YET
 from ha_report.times import SECOND, microseconds
 
 if TYPE_CHECKING:

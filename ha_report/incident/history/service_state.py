@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING, Literal, NamedTuple
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import agent_of, group_of, properties_of, resource_of, serves
-from ha_report.incident.hidden_resources import hidden_resources
 from ha_report.incident.history.clones import multi_node_resources
-from ha_report.incident.history.gaps import DOWN, UNSURE, Gap, downtime, gaps_of
+from ha_report.incident.history.downtime import DOWN, UNSURE, Gap, downtime, gaps_of
+from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.history.intentions import DISABLED
 from ha_report.incident.history.last_state import absence_of, is_down_now, promoted_nowhere, whereabouts
 from ha_report.incident.history.log_times import joined

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import END_OF_TIME, events_of
-from ha_report.incident.fence_devices import fencing_is_off
 from ha_report.incident.history.model import ANY_NODE, Cause, Observation, State
 from ha_report.incident.history.results import AFTER_SUCCESS
 from ha_report.incident.model import (
@@ -22,7 +21,8 @@ from ha_report.incident.model import (
     Snapshot,
     Source,
 )
-from ha_report.incident.node_views import View, last_views
+from ha_report.incident.nodes.fence_devices import fencing_is_off
+from ha_report.incident.nodes.node_views import View, last_views
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
 

@@ -19,7 +19,7 @@ from ha_report.times import SECOND, utc
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
-    from ha_report.incident.partitions import Partition
+    from ha_report.incident.nodes.partitions import Partition
 
 _AT_ONCE = SECOND  # the cluster usually stops a failed resource within this time, which settles it
 

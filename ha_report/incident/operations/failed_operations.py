@@ -15,8 +15,8 @@ from ha_report.incident.model import COMPLETE, FailedOperation, OperationRecord,
 from ha_report.incident.operations.execution import RANK, Execution, record_rank
 from ha_report.incident.operations.merge import executions_of
 from ha_report.incident.operations.recovery_times import RecoveryTimes
+from ha_report.incident.operations.return_codes import NO_RESULT_YET
 from ha_report.incident.resource_names import base_name
-from ha_report.incident.return_codes import NO_RESULT_YET
 from ha_report.times import utc
 
 _T = TypeVar("_T")

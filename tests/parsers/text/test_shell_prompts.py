@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.shell_prompt import LONGEST, Prompt, command_in
+from ha_report.incident.lines.shell_prompt import LONGEST, Prompt, command_in
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,1 @@
+"""What the files show of fence devices and of the fencing of a node."""

@@ -1,0 +1,1 @@
+"""Lines of agents, services, daemons and the kernel that bear on a failure."""

@@ -1,0 +1,269 @@
+"""Finds problems in the error messages of cluster daemons, by the rows of `ha_report/knowledge/data/daemons/`."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.evidence.lines.ended_units import ends_of_units, is_about_other_unit
+from ha_report.diagnosis.evidence.lines.pasted_lines import open_lines
+from ha_report.incident.cache import per_incident
+from ha_report.incident.event_lookups import (
+    END_OF_TIME,
+    LONGEST,
+    between,
+    events_of,
+    file_rank,
+    written_by,
+)
+from ha_report.incident.model import Event
+from ha_report.incident.nodes.lost_nodes import departures
+from ha_report.incident.nodes.members_left import label_of, node_names
+from ha_report.incident.phrases import without_loose_end
+from ha_report.knowledge.base import cached_by_site, daemon_symptoms, site
+from ha_report.knowledge.model import DAEMON_DOWN, Symptom
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ha_report.incident.incident import Incident
+
+_GRAVE = ("crit", "error", "warning", None)  # None: the program logs no level
+_STATEMENTS = ("unexplained", "daemon-warning")
+_TOGETHER = 600 * SECOND  # between the reports of a cause and its consequences
+_EXPECTED = 120 * SECOND  # after a start or stop, until the nodes of a healthy cluster have noticed it
+_JOINED = 300 * SECOND  # a cluster that started is in a membership within this time
+_AT_ONCE = 30 * SECOND
+_NO_DIGITS = str.maketrans("", "", "0123456789")
+_SERVANT = re.compile(r"\s*(/\S+?):\s")
+_CHATTER = re.compile(r"\b(?:info|debug|trace)\b")
+_MOST = 20  # problems of one kind on one node; a crafted log names thousands of nodes
+
+
+@dataclass(frozen=True)
+class DaemonProblem:
+    """A problem on a node, with all its reports."""
+
+    symptom: Symptom
+    node: str | None  # that logged it
+    names: Mapping[str, str]  # values in the message
+    events: tuple[Event, ...]  # in order of time, each report once
+    restarted: Event | None  # the next successful start of the cluster on that node
+    consequences: tuple[Event, ...] = ()  # reports of problems that followed from it
+
+    @property
+    def first_us(self) -> int | None:
+        """Return the time of the first report."""
+        return self.events[0].time_us
+
+    @property
+    def severity(self) -> str:
+        """Return "error", "warning" or "notice"."""
+        return "warning" if self.symptom.lasting and self.first_us == self.last_us else self.symptom.severity
+
+    @property
+    def last_us(self) -> int | None:
+        """Return the time of the last report."""
+        return self.events[-1].time_us
+
+
+@per_incident
+def daemon_problems(incident: Incident) -> tuple[DaemonProblem, ...]:
+    """Return the problems that daemons report, in order of time, without those that follow from another one."""
+    problems = [problem for problem in _reported(incident) if not _is_usual(incident, problem)]
+    causes = {id(problem): _causes(problem, problems) for problem in problems}
+    kept = [_with_consequences(problem, problems, causes) for problem in problems if not causes[id(problem)]]
+    return tuple(sorted(kept, key=lambda problem: END_OF_TIME if problem.first_us is None else problem.first_us))
+
+
+def statements_of_daemons(incident: Incident) -> list[Event]:
+    """Return the lines that can report a problem: warnings and worse, and lines of programs that log no level."""
+    return [event for event in incident.event_rows if _is_statement(event)]
+
+
+def _is_statement(event: Event) -> bool:
+    return event.level in _GRAVE or event.kind in _STATEMENTS or event.program == "corosync"
+
+
+def _of_site(incident: Incident) -> Iterator[Event]:
+    """Yield the other events that a site's own row matches: these rows apply at every level."""
+    rows = [row for row in site().symptoms if row.programs]
+    for event in incident.event_rows if rows else ():
+        if not _is_statement(event) and any(
+            event.program in row.programs and row.search(event.text[:LONGEST]) for row in rows
+        ):
+            yield event
+
+
+def _reported(incident: Incident) -> list[DaemonProblem]:
+    """Return all reported problems, with equal reports of a node merged."""
+    groups: dict[tuple[object, ...], list[Event]] = defaultdict(list)
+    found: dict[tuple[object, ...], tuple[Symptom, Mapping[str, str]]] = {}
+    kinds: dict[tuple[str, str | None], int] = defaultdict(int)
+    for event in (
+        *statements_of_daemons(incident),
+        *ends_of_units(incident),
+        *_of_site(incident),
+        *_other_pasted_lines(incident),
+    ):
+        match = symptom_of(event.program, event.text[:LONGEST])
+        if match is None or is_about_other_unit(incident, event.program, event.text):
+            continue
+        symptom, names = match
+        kind = symptom.id, event.writer
+        key = (*kind, *sorted((name, value) for name, value in names.items() if name in symptom.title_names))
+        if key not in groups:
+            kinds[kind] += 1
+            key = key if kinds[kind] <= _MOST else (*kind, "others")
+        groups[key].append(event)
+        found.setdefault(key, match)
+    return [_problem(incident, *found[key], _each_once(events)) for key, events in groups.items()]
+
+
+def _other_pasted_lines(incident: Incident) -> Iterator[Event]:
+    """Yield the lines of a short text that no parser keeps, such as warnings: in whole logs there are too many of them."""
+    lines = open_lines(incident)
+    known = {(event.file, event.line) for event in incident.event_rows} if lines else set()
+    for pasted in lines:
+        line = pasted.line
+        if pasted.writer and (line.file, line.line) not in known and not _CHATTER.search(line.text):
+            unknown = dict.fromkeys(Event._fields)
+            yield Event(**unknown)._replace(  # type: ignore[arg-type]
+                writer=pasted.node, node=pasted.node, program=pasted.writer, kind="daemon-warning",
+                text=pasted.message, file=line.file, line=line.line,
+            )  # fmt: skip
+
+
+def _problem(
+    incident: Incident, symptom: Symptom, names: Mapping[str, str], events: tuple[Event, ...]
+) -> DaemonProblem:
+    writer = events[0].writer
+    if "nodeid" in names:
+        number = names["nodeid"]
+        names = {**names, "peer": node_names(incident).get(number) or label_of(number)}
+    return DaemonProblem(symptom, writer, names, events, _restart(incident, events[-1]))
+
+
+def _each_once(events: Iterable[Event]) -> tuple[Event, ...]:
+    """Return the reports in order of time; for each second only those of the most detailed file."""
+    files: dict[int | None, str] = {}
+    kept = []
+    for event in sorted(events, key=lambda event: (file_rank(event.file), event.file, event.line)):
+        second = None if event.time_us is None else event.time_us // SECOND
+        if second is None or files.setdefault(second, event.file) == event.file:
+            kept.append(event)
+    return tuple(sorted(kept, key=lambda event: END_OF_TIME if event.time_us is None else event.time_us))
+
+
+def _is_usual(incident: Incident, problem: DaemonProblem) -> bool:
+    """Say whether a healthy cluster reports this, too, or another finding reports the lost node."""
+    symptom = problem.symptom
+    near = events_of(incident, *symptom.expected_near) if symptom.expected_near else []
+    left = [event for event in problem.events if not _is_near(near, event)]
+    if len(left) < symptom.least or (symptom.down == DAEMON_DOWN and _went_on(incident, problem.events[-1])):
+        return True
+    return symptom.departure and any(
+        abs(departure.time_us - event.time_us) <= _EXPECTED
+        for departure in departures(incident)
+        for event in problem.events
+        if event.time_us is not None
+    )
+
+
+def _went_on(incident: Incident, report: Event) -> bool:
+    """Say whether the process that reported its own end joined the cluster at once, and stayed."""
+    if report.time_us is None or report.pid is None:
+        return False
+    kinds = ("membership", "dc-set", "stack-stopped")
+    soon = between(written_by(incident, report.writer or "", kinds), report.time_us, report.time_us + _AT_ONCE)
+    later = [event for event in soon if event.file == report.file and event.line > report.line]
+    return any(event.pid == report.pid for event in later) and all(event.kind != "stack-stopped" for event in later)
+
+
+def _is_near(events: list[Event], event: Event) -> bool:
+    return event.time_us is not None and bool(between(events, event.time_us - _EXPECTED, event.time_us + _EXPECTED))
+
+
+def _causes(problem: DaemonProblem, problems: list[DaemonProblem]) -> list[DaemonProblem]:
+    """Return the problems of the same node that explain this one."""
+    return [
+        other
+        for other in problems
+        if other.node == problem.node and explains(other.symptom, problem.symptom) and _is_together(other, problem)
+    ]
+
+
+def explains(cause: Symptom, symptom: Symptom) -> bool:
+    """Say whether `symptom` is a consequence of `cause`."""
+    if not symptom.follows_from(cause):
+        return False
+    rows = daemon_symptoms()
+    return not cause.follows_from(symptom) or rows.index(cause) < rows.index(symptom)
+
+
+def _is_together(cause: DaemonProblem, problem: DaemonProblem) -> bool:
+    if cause.first_us is None or problem.first_us is None or cause.last_us is None:
+        return True
+    return cause.first_us - _TOGETHER <= problem.first_us <= cause.last_us + _TOGETHER
+
+
+def _with_consequences(
+    problem: DaemonProblem, problems: list[DaemonProblem], causes: Mapping[int, list[DaemonProblem]]
+) -> DaemonProblem:
+    followed = [event for other in problems if problem in causes[id(other)] for event in other.events[:1]]
+    return DaemonProblem(
+        problem.symptom, problem.node, problem.names, problem.events, problem.restarted, tuple(followed)
+    )
+
+
+@cached_by_site(256)
+def _words_of(program: str | None) -> tuple[tuple[str, Symptom], ...]:
+    """Return the anchors of a program's rows, without digits, in the order of the rows.
+
+    A line without a program can be of any daemon.
+    """
+    rows = (row for row in daemon_symptoms() if program is None or program in row.programs)
+    return tuple((words.translate(_NO_DIGITS), row) for row in rows for words in row.anchors)
+
+
+@cached_by_site(8192)
+def _rows_for(program: str | None, text: str) -> tuple[Symptom, ...]:
+    """Return the rows that can match a message; `text` has no digits, as a log can have 100,000 that differ only in these."""
+    return tuple(dict.fromkeys(row for words, row in _words_of(program) if words in text))
+
+
+def symptom_of(program: str | None, text: str) -> tuple[Symptom, Mapping[str, str]] | None:
+    """Return the first row that matches the message, with the values in it."""
+    for row in _rows_for(program, text.translate(_NO_DIGITS)):
+        if (match := row.pattern.search(text)) is not None:
+            names = {**_disk_of_servant(program, text), **match.groupdict()}
+            return row, {
+                name: tidy
+                for name, value in names.items()
+                if value and not re.search(r"[{}\0]", value) and (tidy := without_loose_end(value))
+            }
+    return None
+
+
+def _disk_of_servant(program: str | None, text: str) -> dict[str, str]:
+    """Return the disk as `disk`, if the line is of a process of sbd that watches one: it names the disk first."""
+    found = _SERVANT.match(text) if program in (None, "sbd") else None
+    return {"disk": found[1]} if found else {}
+
+
+def _restart(incident: Incident, last: Event) -> Event | None:
+    """Return the first start of the cluster on the node after `last` after which it joined the membership."""
+    if last.time_us is None:
+        return None
+    later = between(events_of(incident, "stack-started"), last.time_us + 1, END_OF_TIME - 1)
+    return next((event for event in later if event.writer == last.writer and _worked(incident, event)), None)
+
+
+def _worked(incident: Incident, start: Event) -> bool:
+    at = start.time_us or 0
+    joined = between(events_of(incident, "membership", "node-state", "controller-state"), at, at + _JOINED)
+    return any(event.writer == start.writer for event in joined)

@@ -1,0 +1,230 @@
+"""Finds lines of the kernel, systemd, services and other programs that are near a failure in the system log.
+
+The parsers make no events of such lines, so they are read from the log around the nearest event.
+"""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_left
+from collections.abc import Iterator
+from itertools import groupby
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.evidence.lines.service_log_files import errors_in_service_log
+from ha_report.diagnosis.investigation.periods import good_periods, period_of
+from ha_report.incident.cache import per_incident
+from ha_report.incident.lines.quotes import NEARBY_LINES
+from ha_report.incident.model import Event, Evidence, InputFile, Source
+from ha_report.incident.nodes.lost_nodes import departures
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import failures, lines_of_agent
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_MOST_AHEAD = 2000  # places around which lines are read ahead
+_SHOWN = 160  # characters of a line that a sentence quotes
+_SECONDS = 30  # between lines that belong together
+_DAY_S = 86400
+_CLOCK = re.compile(r"(?<!\d)(\d\d):(\d\d):(\d\d)(?!\d)")
+SERVICE_CLASSES = ("systemd", "service", "lsb")
+# Programs that log under another name than their unit, in the packages of Debian, Red Hat and SUSE.
+_PROGRAMS = {
+    "apache2": ("httpd", "apachectl", "start_apache2"),
+    "bind9": ("named",),
+    "mariadb": ("mysqld",),
+    "mysql": ("mysqld",),
+    "postgresql": ("postgres", "pg_ctl"),
+    "redis": ("redis-server",),
+}
+# The same for agents of services that write to the system log.
+_PROGRAMS_OF_AGENTS = {
+    "apache": ("apache2", "httpd"),
+    "dhcpd": ("dhcpd",),
+    "galera": ("mariadbd", "mysqld"),
+    "iSCSILogicalUnit": ("tgtd",),
+    "iSCSITarget": ("tgtd",),
+    "mariadb": ("mariadbd", "mysqld"),
+    "mysql": ("mariadbd", "mysqld"),
+    "named": ("named",),
+    "nfsserver": ("rpc.idmapd", "rpc.mountd", "rpc.statd", "rpc.nfsd", "rpcbind", "nfsdcld"),
+    "nginx": ("nginx",),
+    "pgsql": ("postgres",),
+    "pgsqlms": ("postgres",),
+    "postfix": ("postfix",),
+    "redis": ("redis-server", "redis"),
+    "Squid": ("squid",),
+    "tomcat": ("tomcat",),
+    "vsftpd": ("vsftpd",),
+}
+_MIXED_FORMATS = ("syslog", "journal")
+_MIXED = ("syslog", "messages", "ha-log", "journal", "kern", "daemon.log")
+
+
+def system_lines(incident: Incident, node: str | None, time_us: int | None, pattern: re.Pattern[str]) -> list[Evidence]:
+    """Return the matching lines near `time_us` in the logs of `node` that all programs write to."""
+    found: dict[str, Evidence] = {}
+    for anchor in _anchors(incident, node, time_us):
+        for line in _near(incident, anchor, pattern):
+            found.setdefault(line.text, line)
+    return list(found.values())
+
+
+def lines_between(incident: Incident, node: str | None, begin_us: int, end_us: int) -> list[tuple[int, Evidence]]:
+    """Return the lines of a period in the logs of `node` that all programs write to, each with its time in whole seconds.
+
+    Of a busy log they are those near the begin, the middle and the end.
+    """
+    found: dict[Evidence, int] = {}
+    for event in dict.fromkeys(
+        event for at in _instants(begin_us, end_us) for event in _events_near(incident, node, at)
+    ):
+        anchor = Source(event.file, event.line)
+        if incident.quotes.only_from_the_beginning(anchor.file, [_stretch(anchor)]):
+            _read_ahead(incident)
+        known = clock_of(incident.quotes.evidence(anchor).text)
+        for line in incident.quotes.around(anchor, NEARBY_LINES, NEARBY_LINES):
+            if known is not None and (written := clock_of(line.text)) is not None:
+                second = (event.time_us or 0) // SECOND + (written - known + _DAY_S // 2) % _DAY_S - _DAY_S // 2
+                if begin_us // SECOND <= second <= end_us // SECOND:
+                    found[line] = second * SECOND
+    return sorted(((time_us, line) for line, time_us in found.items()), key=lambda pair: (pair[1].file, pair[1].line))
+
+
+def _instants(begin_us: int, end_us: int) -> tuple[int, ...]:
+    return begin_us, (begin_us + end_us) // 2, end_us
+
+
+def programs_of(incident: Incident, failure: Failure) -> list[str]:
+    """Return the names under which the service of a resource is known to log."""
+    kind, _, unit = (failure.agent or "").partition(":")
+    if kind not in SERVICE_CLASSES:
+        return list(_PROGRAMS_OF_AGENTS.get(_agent_type(incident, failure), ()))
+    name = unit.removesuffix(".service").partition("@")[0]
+    return [name, *_PROGRAMS.get(name, ())]
+
+
+def lines_of_service(incident: Incident, failure: Failure) -> list[Evidence]:
+    """Return the lines of a service near the failure of its resource, of its own log too, and those of systemd about it."""
+    return list(_lines_of_service(incident, failure))
+
+
+@per_incident  # several rules ask for them
+def _lines_of_service(incident: Incident, failure: Failure) -> tuple[Evidence, ...]:
+    if not (programs := programs_of(incident, failure)):
+        return tuple(errors_in_service_log(incident, failure))
+    names = "|".join(map(re.escape, programs))
+    written_by_service = re.compile(
+        rf"\s(?:{names})[\w.-]*(?:\[\d+\])?: |systemd\S*: (?:{re.escape(programs[0])})\S*\.service: "
+    )
+    period = period_of(incident, failure) if failure.timed_out else None
+    earlier = [line for _, line in lines_between(incident, failure.node, *period)] if period else []
+    lines = (
+        *(line for line in earlier if written_by_service.search(line.text)),
+        *system_lines(incident, failure.node, failure.time_us, written_by_service),
+        *errors_in_service_log(incident, failure),
+    )
+    return tuple(dict.fromkeys(lines))
+
+
+def names_service(failure: Failure, text: str) -> bool:
+    """Say whether a line of systemd or the kernel names the failed service, by a word of its resource, agent or programs."""
+    words = re.findall(r"[a-z]{3,}", f"{failure.resource} {failure.agent_type or ''}".lower())
+    programs = [*_PROGRAMS_OF_AGENTS.get(failure.agent_type or "", ())]
+    programs += [name for word in words for name in (*_PROGRAMS.get(word, ()), *_PROGRAMS_OF_AGENTS.get(word, ()))]
+    message = text.partition(": ")[2].lower()
+    return any(name in message for name in (*words, *programs) if name not in ("res", "service", "server"))
+
+
+def _agent_type(incident: Incident, failure: Failure) -> str:
+    """Return the type of the failed agent; if no file names it, the program that logged for the resource."""
+    written = (event.program for event in lines_of_agent(incident, failure) if event.kind == "agent-error")
+    return failure.agent_type or next(written, None) or ""
+
+
+def _anchors(incident: Incident, node: str | None, time_us: int | None) -> Iterator[Source]:
+    return (Source(event.file, event.line) for event in _events_near(incident, node, time_us))
+
+
+def _events_near(incident: Incident, node: str | None, time_us: int | None) -> Iterator[Event]:
+    """Yield for each mixed log of `node` the event nearest to `time_us`."""
+    if time_us is None or node is None:
+        return
+    for (writer, _), (times, events) in _mixed(incident).items():
+        if writer == node:
+            place = bisect_left(times, time_us)
+            near = [number for number in (place - 1, place) if 0 <= number < len(times)]
+            nearest = min(near, key=lambda number: abs(times[number] - time_us))
+            if abs(times[nearest] - time_us) <= _SECONDS * 1_000_000:
+                yield events[nearest]
+
+
+@per_incident
+def _mixed(incident: Incident) -> dict[tuple[str, str], tuple[list[int], list[Event]]]:
+    """Return the events of each mixed log of each node, and their times, in order."""
+    mixed = {file.path for file in incident.inputs if _is_mixed(file)}
+    found: dict[tuple[str, str], tuple[list[int], list[Event]]] = {}
+    for event in incident.event_rows:
+        if event.time_us is not None and event.writer is not None and event.file in mixed:
+            times, events = found.setdefault((event.writer, event.file), ([], []))
+            times.append(event.time_us)
+            events.append(event)
+    return found
+
+
+def _is_mixed(file: InputFile) -> bool:
+    """Say whether all programs write to a log: by its format, or by its usual name."""
+    return (file.format or "").startswith(_MIXED_FORMATS) or any(
+        name in file.path.rsplit("/", 1)[-1] for name in _MIXED
+    )
+
+
+def _near(incident: Incident, anchor: Source, pattern: re.Pattern[str]) -> Iterator[Evidence]:
+    """Yield the matching lines around `anchor` with nearly the same time of day."""
+    quotes = incident.quotes
+    if quotes.only_from_the_beginning(anchor.file, [_stretch(anchor)]):
+        _read_ahead(incident)
+    begin = clock_of(quotes.evidence(anchor).text)
+    for line in quotes.matching(anchor, NEARBY_LINES, pattern):
+        now = clock_of(line.text)
+        if begin is not None and now is not None and min(abs(now - begin), _DAY_S - abs(now - begin)) <= _SECONDS:
+            yield line
+
+
+def _stretch(anchor: Source) -> tuple[int, int]:
+    return max(anchor.line - NEARBY_LINES, 1), anchor.line + NEARBY_LINES
+
+
+@per_incident
+def _read_ahead(incident: Incident) -> None:
+    """Read all lines that may be needed from each compressed log in one pass, as it can be read only from its beginning."""
+    anchors = [
+        source for departure in departures(incident) for source in _anchors(incident, departure.node, departure.time_us)
+    ]
+    anchors += [
+        source for failure in failures(incident) for source in _anchors(incident, failure.node, failure.time_us)
+    ]
+    anchors += [
+        source
+        for failure in failures(incident)
+        for node, period in ((failure.node, period_of(incident, failure)), *good_periods(incident, failure))
+        for time_us in (_instants(*period) if period else ())
+        for source in _anchors(incident, node, time_us)
+    ]
+    for file, sources in groupby(sorted([*dict.fromkeys(anchors)][:_MOST_AHEAD]), key=lambda anchor: anchor.file):
+        ranges = [stretch for source in sources for stretch in (_stretch(source), (source.line, source.line))]
+        if missing := incident.quotes.only_from_the_beginning(file, ranges):
+            incident.quotes.read_ahead(file, missing)
+
+
+def clock_of(text: str) -> int | None:
+    """Return the second of the day in the header of a line."""
+    found = _CLOCK.search(text[:60])
+    return int(found[1]) * 3600 + int(found[2]) * 60 + int(found[3]) if found else None
+
+
+def words_of(line: Evidence) -> str:
+    """Return a log line without its header."""
+    return re.sub(r"^.*?\d\d:\d\d:\d\d\S*\s+\S+\s+", "", line.text).strip().rstrip(".")[:_SHOWN]

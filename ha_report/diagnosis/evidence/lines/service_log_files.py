@@ -1,0 +1,214 @@
+"""What a service wrote to its log file about the time of a failure: nginx, httpd, PostgreSQL, MariaDB and others.
+
+A bundle has such a log as a file, or several in one text, each below its path (service_logs.txt of ha-report's bundles).
+Other files of a node may have such headings, too.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.model import Evidence, Source
+from ha_report.incident.operations.agent_log import begin_of_run
+from ha_report.incident.operations.failure import Failure
+from ha_report.times import SECOND, instant
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+COLLECTED = "service_logs.txt"
+_MOST_LINES = 5000  # of a file, its last ones
+_BEFORE_S, _AFTER_S, _DAY_S = 60, 10, 86400
+_ZONE_STEP_S, _WEST_S = 900, 10 * 3600  # zones are whole quarters of an hour; nearly all are from UTC-10 on
+# Where services write, by the last part of their agent's name or by their unit; Debian, Red Hat and SUSE.
+_POSTGRESQL = r"(?:postgresql|pgsql)/|/pg_log/|postgresql-[^/]*\.log"
+_MYSQL = r"mysqld?\.(?:log|err)|(?:mysql|mariadb)/[^/]*\.(?:log|err)"
+_HTTPD = r"(?:apache2|httpd)/[^/]*error"
+_PATHS = {
+    "nginx": r"nginx/[^/]*error",
+    "apache": _HTTPD,
+    "apache2": _HTTPD,
+    "httpd": _HTTPD,
+    "pgsql": _POSTGRESQL,
+    "pgsqlms": _POSTGRESQL,
+    "postgresql": _POSTGRESQL,
+    "mysql": _MYSQL,
+    "mysqld": _MYSQL,
+    "mariadb": _MYSQL,
+    "galera": _MYSQL,
+    "redis": r"redis/",
+    "redis-server": r"redis/",
+    "Squid": r"squid/cache",
+    "squid": r"squid/cache",
+    "tomcat": r"catalina",
+    "haproxy": r"haproxy",
+    "named": r"named",
+    "bind9": r"named",
+    "dhcpd": r"dhcpd",
+    "rabbitmq-cluster": r"rabbitmq/",
+    "VirtualDomain": r"libvirt/qemu/",
+    "CTDB": r"ctdb",
+    "SAPInstance": r"/work/sapstart",
+    "SAPHana": r"/trace/(?:nameserver|daemon)",
+    "SAPHanaController": r"/trace/(?:nameserver|daemon)",
+}
+# "==> /var/log/nginx/error.log" (ha-report, tail), "# /var/log/mysqld.log - Last 500 Lines" (supportconfig), and a
+# configuration test, "$ haproxy -c -f /etc/haproxy/haproxy.cfg".
+_HEADING = when_used(r"^(?:==> |# )(?P<path>/\S+)(?: <==| - Last \d+ Lines)?$|^\$ (?P<test>\S.*)$")
+_TROUBLE = when_used(
+    r"\[(?:\w+:)?(?:error|emerg|alert|crit)\]|\b(?:ERROR|FATAL|PANIC|SEVERE|ALERT|CRITICAL)\b|[Ff]atal|[Ee]rror\b|[Ff]ailed|[Cc]an(?:'t|not)\b"
+    r"|[Cc]ould not|[Dd]enied|[Uu]nknown|[Ii]nvalid|in use"
+)
+_CLOCK = when_used(r"(?<![\d:])(\d{1,2}):(\d\d):(\d\d)(?![\d:])")
+_MONTHS = {name: number for number, name in enumerate("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(), 1)}
+_DATE = when_used(
+    r"\d{4}[-/](?P<month>\d\d)[-/](?P<day>\d\d)|(?P<day_2>\d\d?)[- /](?P<name>[A-Z][a-z]{2})[- /]\d{4}|(?P<name_2>[A-Z][a-z]{2}) +(?P<day_3>\d\d?)\b"
+)
+
+
+class _Section(NamedTuple):
+    """One log, or the output of one configuration test."""
+
+    path: str
+    is_test: bool
+    lines: tuple[Evidence, ...]
+
+
+def errors_in_service_log(incident: Incident, failure: Failure, *, with_logs: bool = True) -> list[Evidence]:
+    """Return the lines that tell of trouble, near the failure: in checks of the service, and in its logs."""
+    kind = _kind(failure)
+    clocks, before_s = _clocks(incident, failure), _length_s(incident, failure)
+    found: list[Evidence] = []
+    for section in _sections(incident, failure.node):
+        if section.path.startswith("systemctl "):  # of all units of the cluster
+            written = re.compile(rf"\s{re.escape(kind)}[\w.-]*(?:\[\d+\])?: ")
+            found += [line for line in _near(section.lines, clocks, before_s) if written.search(line.text)]
+        elif section.is_test:
+            found += section.lines if kind and kind in section.path else ()
+        elif with_logs and _is_log_of(incident, failure, section.path):
+            found += [line for line in _near(section.lines, clocks, before_s) if _TROUBLE.search(line.text)]
+    return found
+
+
+def service_log_between(
+    incident: Incident, failure: Failure, node: str | None, begin_us: int, end_us: int
+) -> Iterator[tuple[int, str, Evidence]]:
+    """Yield the lines of a period in the service's logs on `node`, each with its time in whole seconds and its log's path."""
+    if failure.time_us is None:
+        return
+    ahead = (clock - failure.time_us // SECOND for clock, _ in _clocks(incident, failure))
+    zones_s = {(round(seconds / _ZONE_STEP_S) * _ZONE_STEP_S + _WEST_S) % _DAY_S - _WEST_S for seconds in ahead}
+    for section in _sections(incident, node):
+        if not section.is_test and _is_log_of(incident, failure, section.path):
+            second = None
+            for line in section.lines:
+                if (written := _clock(line.text)) is not None:
+                    second = _second_in(written, zones_s, begin_us // SECOND, end_us // SECOND)
+                if second is not None:
+                    yield second * SECOND, section.path, line
+
+
+def _second_in(written: tuple[int, tuple[int, int] | None], zones_s: set[int], first: int, last: int) -> int | None:
+    """Return the second from `first` to `last` that a clock in one of the zones shows as `written`."""
+    for zone_s in sorted(zones_s):
+        second = first + (written[0] - zone_s - first) % _DAY_S
+        if second <= last:
+            local = instant((second + zone_s) * SECOND)
+            if written[1] in (None, (local.month, local.day)):
+                return second
+    return None
+
+
+def _kind(failure: Failure) -> str:
+    return re.sub(r"@.*|\.service$", "", failure.agent_type or "")
+
+
+def _is_log_of(incident: Incident, failure: Failure, path: str) -> bool:
+    """Say whether a log is where the failed service usually writes, is named after it, or is in its parameters."""
+    kind = _kind(failure)
+    usual = _PATHS.get("tomcat" if kind.startswith("tomcat") else kind)  # Debian has a unit for each version
+    named = usual or (kind and rf"/log/{re.escape(kind)}[/.]")
+    configured = (value for value in dict(parameters_of(incident, failure.resource) or {}).values() if value[:1] == "/")
+    return bool(named and re.search(named, path)) or any(map(path.endswith, configured))
+
+
+@per_incident
+def _sections(incident: Incident, node: str | None) -> tuple[_Section, ...]:
+    """Return the logs of services that the files of a node hold."""
+    return tuple(
+        section
+        for entry in incident.inputs
+        if entry.skipped is None and (node is None or entry.node in (node, None)) and _may_hold(entry.path)
+        for section in _parted(incident, entry.path, entry.lines)
+    )
+
+
+def _may_hold(file: str) -> bool:
+    return file.endswith(COLLECTED) or any(re.search(path, file) for path in set(_PATHS.values()))
+
+
+def _parted(incident: Incident, file: str, count: int) -> Iterator[_Section]:
+    """Yield a file as one log, or what stands below each heading."""
+    first = max(count - _MOST_LINES, 1)
+    path, is_test = f"/{file}", False
+    lines: list[Evidence] = []
+    for line in incident.quotes.around(Source(file, first), 0, _MOST_LINES):
+        if heading := _HEADING.match(line.text):
+            yield _Section(path, is_test, tuple(lines))
+            path, is_test, lines = heading["path"] or heading["test"], heading["test"] is not None, []
+        else:
+            lines.append(line)
+    yield _Section(path, is_test, tuple(lines))
+
+
+def _clocks(incident: Incident, failure: Failure) -> list[tuple[int, tuple[int, int] | None]]:
+    """Return when it failed as the logs of the node may write it: in its own time, and in UTC."""
+    texts = [incident.quotes.evidence(source).text for source in list(failure.sources)[:3]]
+    if failure.time_us is not None:
+        texts.append(instant(failure.time_us).strftime("%Y-%m-%d %H:%M:%S"))
+    return [clock for text in texts if (clock := _clock(text))]
+
+
+def _length_s(incident: Incident, failure: Failure) -> int:
+    """Return how long before its end the operation began, where the cluster's log tells it."""
+    end_us = failure.time_us
+    begin_us = None if end_us is None else begin_of_run(incident, failure.first, end_us)
+    return _BEFORE_S if begin_us is None or end_us is None else (end_us - begin_us) // SECOND + 1
+
+
+def _near(
+    lines: tuple[Evidence, ...], clocks: list[tuple[int, tuple[int, int] | None]], before_s: int
+) -> Iterator[Evidence]:
+    """Yield the lines written shortly before a time or at it; one without a time belongs to the line before it."""
+    near = False
+    for line in lines:
+        if (written := _clock(line.text)) is not None:
+            near = any(_is_shortly_before(written, clock, before_s) for clock in clocks)
+        if near:
+            yield line
+
+
+def _is_shortly_before(
+    written: tuple[int, tuple[int, int] | None], failed: tuple[int, tuple[int, int] | None], before_s: int
+) -> bool:
+    if written[1] and failed[1] and written[1] != failed[1]:
+        return False
+    return -_AFTER_S <= (failed[0] - written[0] + _DAY_S // 2) % _DAY_S - _DAY_S // 2 <= before_s
+
+
+def _clock(text: str) -> tuple[int, tuple[int, int] | None] | None:
+    """Return the second of the day at the head of a line, with month and day if they are there."""
+    head = text[:80]
+    found = _CLOCK.search(head)
+    if found is None:
+        return None
+    date = _DATE.search(head)
+    name = date and (date["name"] or date["name_2"])
+    month = _MONTHS.get(name, 0) if name else int(date["month"]) if date else 0
+    day = int(date["day"] or date["day_2"] or date["day_3"]) if date else 0
+    return int(found[1]) * 3600 + int(found[2]) * 60 + int(found[3]), (month, day) if month else None

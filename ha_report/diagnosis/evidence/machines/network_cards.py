@@ -1,0 +1,125 @@
+"""Finds what the kernel reports of a node's network cards when the node lost its links: hung cards, dead firmware, no carrier.
+
+Sources in Linux: net/sched/sch_generic.c (`dev_watchdog()`); drivers/net/ethernet: intel/e1000e, igb, ixgbe, i40e and ice,
+broadcom/tg3, bnx2x and bnxt, mellanox/mlx5, emulex/benet; drivers/net/bonding.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.diagnosis.advice import networking
+from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import system_lines
+from ha_report.diagnosis.evidence.lines.pasted_lines import open_lines
+from ha_report.incident.model import Evidence
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_OFFLOADS = Phrase(
+    "Hangs of Intel cards often end when segmentation is left to the kernel. This lasts until the next boot, and interrupts the link for a moment:"
+)
+# The kernel's words, and what they mean; a hung card also loses its link, so it comes first.
+_FAULTS: tuple[tuple[re.Pattern[str], Callable[[str], Phrase]], ...] = (
+    (
+        re.compile(r"Detected (?:Hardware|Tx) Unit Hang|Reset adapter unexpectedly|TX driver issue detected"),
+        lambda card: Phrase("{card} hung", card=card),
+    ),
+    (
+        re.compile(r"NETDEV WATCHDOG|[Tt]ransmit (?:queue \d+ )?timed out|[Tt]ransmit timeout|tx_timeout"),
+        lambda card: Phrase("{card} sent nothing any more", card=card),
+    ),
+    (
+        re.compile(
+            r"[Ff]irmware (?:error|not responding|hang)|[Ff]atal (?:firmware )?error|health poll failed|PCIe link lost|MC assert"
+        ),
+        lambda card: Phrase("the firmware of {card} failed", card=card),
+    ),
+    (
+        re.compile(r"[Ll]ink (?:is|status definitely) [Dd]own|: link down\b|[Ll]ost carrier"),
+        lambda card: Phrase("{card} lost its link", card=card),
+    ),
+)
+_DEAD_BOND = re.compile(r"\b(?P<bond>[\w.@-]+): now running without any active interface")
+_OF_KERNEL = re.compile(
+    r"\bkernel: .*(?:" + "|".join((_DEAD_BOND.pattern, *(words.pattern for words, _ in _FAULTS))) + ")"
+)
+# "e1000e 0000:02:00.0 eth0: ...", "NETDEV WATCHDOG: eth0 (tg3): ...", "eth0: Link is down", "for interface eth1".
+_NIC = re.compile(
+    r"NETDEV WATCHDOG: (?P<watched>[\w.@-]+)|for interface (?P<bonded>[\w.@-]+)|\b[0-9a-f]{4}:[0-9a-f]{2}:\S+ (?P<named>[a-z][\w.@-]*): "
+    r"|kernel: (?!.*for interface )(?:\[ *[\d.]+\] )?(?:\w+: )?(?P<first>(?:e[nmt]|ib|nic|bond|p\d)[\w.@-]*)[: ]"
+)
+
+
+class CardFault(NamedTuple):
+    """A fault of a network card, as the kernel of its node reports it."""
+
+    fault: Phrase  # as it follows "node01 was cut off: "
+    nic: str | None
+    lines: tuple[Evidence, ...]
+    bond: str | None = None  # of which no card worked any more
+    node: str | None = None  # only of a fault in pasted lines
+
+    @property
+    def remedy(self) -> tuple[str, ...]:
+        """What to do about it: first what changes nothing."""
+        steps: tuple[str, ...] = (
+            Phrase(
+                "See the state and the errors of the card. Update its driver and firmware, or replace it; with a lost link, check cable and switch:"
+            ),
+            networking.INTERFACE_COUNTERS.given(nic=self.nic),
+            networking.CARRIER.given(nic=self.nic),
+        )
+        if any("Unit Hang" in line.text for line in self.lines):
+            steps = (*steps, _OFFLOADS, networking.NO_OFFLOADS.given(nic=self.nic))
+        if self.bond is not None:
+            steps = (
+                *steps,
+                Phrase("See why no other card of {bond} took over:", bond=self.bond),
+                networking.BOND.given(nic=self.bond),
+            )
+        return (
+            *steps,
+            Phrase("Give the cluster a second link over another card, so that the loss of one does no harm."),
+        )
+
+
+def card_fault(incident: Incident, node: str | None, time_us: int | None) -> CardFault | None:
+    """Return the gravest fault of a network card that the kernel of `node` reports at about `time_us`."""
+    return _gravest(system_lines(incident, node, time_us, _OF_KERNEL))
+
+
+def pasted_card_fault(incident: Incident) -> CardFault | None:
+    """Return the gravest fault of a network card in a few pasted lines of one node, whatever their times are."""
+    lines = open_lines(incident)
+    nodes = {line.node for line in lines} - {None}
+    of_kernel = sorted((line.line for line in lines if _OF_KERNEL.search(line.line.text)), key=lambda line: line.line)
+    found = _gravest(of_kernel) if len(nodes) <= 1 else None
+    return found and found._replace(node=next(iter(nodes), None))
+
+
+def _gravest(lines: list[Evidence]) -> CardFault | None:
+    for words, fault in _FAULTS:
+        matching = [line for line in lines if words.search(line.text)]
+        if matching:
+            nic = next(filter(None, map(_nic_in, matching)), None)
+            card = Phrase("its network card {nic}", nic=nic) if nic else Phrase("its network card")
+            return _with_bond(CardFault(fault(card), nic, tuple(matching[:2])), lines)
+    return None
+
+
+def _with_bond(found: CardFault, lines: list[Evidence]) -> CardFault:
+    """Return the fault, with the bond that had no working card left."""
+    for line in lines:
+        if (dead := _DEAD_BOND.search(line.text)) is not None:
+            fault = Phrase("{fault}, and {bond} had no other working card", fault=found.fault, bond=dead["bond"])
+            return CardFault(fault, found.nic, (*found.lines[:1], line), dead["bond"])
+    return found
+
+
+def _nic_in(line: Evidence) -> str | None:
+    found = _NIC.search(line.text)
+    return next(filter(None, found.groups()), None) if found else None

@@ -1,0 +1,72 @@
+"""Finds the processes that use a directory or device, in the outputs of lsof and fuser, for failures because it is in use."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.incident.configuration import MachineFacts, OpenFile
+from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.history.last_state import whereabouts
+from ha_report.incident.nodes.membership_views import is_of_node
+from ha_report.incident.phrases import listed
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_MOST_NAMED = 3
+# LVM's name for /dev/VOLUME_GROUP/VOLUME; a hyphen in either of them is doubled (build_dm_name() of LVM's libdm).
+_MAPPED = re.compile(r"/dev/mapper/(?P<group>(?:[^-]|--)+)-(?P<volume>(?:[^-]|--)+)")
+
+
+def path_users(incident: Incident, resource: str | None, node: str | None, path: str) -> list[OpenFile]:
+    """Return for each process that uses `path`, or a path below it, a file that it has open; none if no output shows it.
+
+    Where the resource runs when the files end, its clients may use it.
+    """
+    if len(path) < 2 or not path.startswith("/"):  # noqa: PLR2004 - all processes use "/"
+        return []
+    running = whereabouts(incident, resource).running if resource else ()
+    if running and node in (None, *running):
+        return []
+    paths = [_plain(path), *_mounted_from(incident, _plain(path))]
+    found: dict[tuple[str, int | None], OpenFile] = {}
+    for file in incident.facts:
+        for used in file.facts.open_files if isinstance(file.facts, MachineFacts) else ():
+            if is_of_node(incident, used.host or file.node, node) and any(_is_in(used.path, each) for each in paths):
+                found.setdefault((used.process, used.pid), used)
+    return list(found.values())
+
+
+def named(users: list[OpenFile]) -> str:
+    """Return the processes as a list: "bash (pid 6127) and java (pid 812)"."""
+    names = [
+        Phrase("{process} (pid {pid})", process=used.process, pid=used.pid) if used.pid else used.process
+        for used in users
+    ]
+    if len(names) <= _MOST_NAMED:
+        return listed(names)
+    return Phrase("{items} and {count} more", items=", ".join(names[:_MOST_NAMED]), count=len(names) - _MOST_NAMED)
+
+
+def _is_in(used: str, path: str) -> bool:
+    return f"{_plain(used)}/".startswith(f"{path}/")
+
+
+def _plain(path: str) -> str:
+    """Return a path without a slash at its end, and of a logical volume the path with the volume group."""
+    mapped = _MAPPED.fullmatch(path)
+    if mapped is None:
+        return path.rstrip("/")
+    return f"/dev/{mapped['group']}/{mapped['volume']}".replace("--", "-")
+
+
+def _mounted_from(incident: Incident, device: str) -> Iterator[str]:
+    """Yield where the cluster mounts a device, or the volumes of a volume group."""
+    for configuration in configurations(incident) if device.startswith("/dev/") else ():
+        for resource in configuration.resources:
+            source, directory = resource.parameters.get("device"), resource.parameters.get("directory")
+            if source and directory and _is_in(source, device):
+                yield directory.rstrip("/")

@@ -1,0 +1,122 @@
+"""Finds machines that stood still for seconds: the cluster takes such a node, or what it missed meanwhile, for lost.
+
+Sources: exec/main.c and totemsrp.c of corosync, which report a pause of a good part of the token timeout; heartbeat.c;
+kernel/watchdog.c and kernel/rcu/tree_stall.h of Linux.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.diagnosis.advice import cluster_daemons, system
+from ha_report.incident.event_lookups import between, events_of
+from ha_report.incident.phrases import clock
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.model import Event
+    from ha_report.incident.nodes.fencing import Fencing
+    from ha_report.incident.nodes.lost_nodes import Departure
+
+PAUSE_MS = 1000  # the cluster does not notice shorter pauses
+SECOND_MS = 1000
+WHY_STILL = Phrase("The machine was overloaded, or its hypervisor paused it: for a snapshot, a backup or a migration.")
+_BEFORE = 60 * SECOND  # the kernel reports a stuck processor again and again while it lasts
+_AFTER = 3 * SECOND
+_DEADTIME_MS = 5000  # Heartbeat reports shorter delays, too, but no node is dead after less (deadtime in ha.cf)
+
+
+class Stall(NamedTuple):
+    """A time in which a machine or its cluster daemon did not run."""
+
+    node: str
+    event: Event
+    seconds: float | None  # None: the message does not tell
+
+    @property
+    def length(self) -> Phrase:
+        """Return how long it lasted, in words."""
+        if self.seconds is None:
+            return Phrase("for a while")
+        return Phrase("for {seconds} s", seconds=f"{round(self.seconds, 1):g}")
+
+
+def milliseconds(event: Event) -> float:
+    """Return the length of a pause; 0 if it cannot be read.  The kernel gives seconds."""
+    try:
+        return float(event.value or 0) * (SECOND_MS if event.kind == "cpu-stuck" else 1)
+    except ValueError:
+        return 0.0
+
+
+def stall_of(incident: Incident, node: str | None, time_us: int) -> Stall | None:
+    """Return the longest stall of a node that ended just before `time_us`, if it is long enough to lose sight of others."""
+    near = between(
+        events_of(incident, "process-paused", "cpu-stuck", "late-heartbeat"), time_us - _BEFORE, time_us + _AFTER
+    )
+    found = [stall for event in near if event.writer == node and (stall := _stall(event)) is not None]
+    return max(found, key=lambda stall: stall.seconds or 0, default=None)
+
+
+def blind_observer(incident: Incident, departure: Departure) -> Stall | None:
+    """Return the stall of the node that reported a loss, if no other node reported it, too.
+
+    Once it has seen the lost node again after its stall, the stall no longer explains the loss.
+    """
+    writers = {event.writer for event in departure.reports}
+    stall = stall_of(incident, next(iter(writers)), departure.time_us) if len(writers) == 1 else None
+    if stall is None or stall.event.time_us is None:
+        return stall
+    since = between(events_of(incident, "node-state"), stall.event.time_us + 1, departure.time_us)
+    seen = any(
+        event.node == departure.node and event.writer == stall.node and event.value in ("member", "active", "up")
+        for event in since
+    )
+    return None if seen else stall
+
+
+def blind_title(departure: Departure, stall: Stall, fence: Fencing | None) -> Phrase:
+    """Return the title on a node that was taken for lost by one that had stood still itself."""
+    return Phrase(
+        "{writer} was frozen {length}, and then considered {node} lost at {time}{fenced}",
+        writer=stall.node,
+        length=stall.length,
+        node=departure.node,
+        time=clock(departure.time_us),
+        fenced=Phrase(" and had it fenced") if fence is not None and fence.done else "",
+    )
+
+
+def blind_cause(departure: Departure, stall: Stall) -> Iterator[Phrase]:
+    """Yield what the stall of the node that reported a loss means."""
+    yield Phrase(
+        "{writer} did not run in the meantime, so it missed the messages of {node}, which may have been healthy.",
+        writer=stall.node,
+        node=departure.node,
+    )
+    yield WHY_STILL
+
+
+def look_at_stall(node: str) -> Iterator[str]:
+    """Yield how to find out why a machine stood still."""
+    yield Phrase(
+        "Find out why {node} was frozen: its load and its kernel's messages, and what the hypervisor did with"
+        " it at that time. If such pauses cannot be avoided, set a longer token in corosync.conf (deadtime in"
+        " ha.cf):",
+        node=node,
+    )
+    yield system.UPTIME.on(node)
+    yield cluster_daemons.KERNEL_MESSAGES.on(node)
+
+
+def _stall(event: Event) -> Stall | None:
+    if event.writer is None or (event.kind == "late-heartbeat" and event.node != event.writer):
+        return None
+    length = milliseconds(event)
+    of_heartbeat = event.kind == "late-heartbeat" or "Dispatch function" in event.text
+    if event.kind != "cpu-stuck" and length < (_DEADTIME_MS if of_heartbeat else PAUSE_MS):
+        return None
+    return Stall(event.writer, event, length / SECOND_MS or None)

@@ -1,0 +1,1 @@
+"""What a failure means for its resource and for those that depend on it."""

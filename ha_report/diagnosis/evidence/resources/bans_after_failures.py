@@ -1,0 +1,167 @@
+"""The bans that follow from failures, and the starts that show a ban to be over."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from itertools import takewhile
+from typing import TYPE_CHECKING
+
+from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration_lookups import failure_timeout_of, parents_of
+from ha_report.incident.event_lookups import events_about, file_rank, results_of
+from ha_report.incident.model import Event, OcfRc, Source
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import later
+from ha_report.incident.phrases import clock, listed
+from ha_report.incident.resource_names import base_name
+from ha_report.times import SECOND, microseconds
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_INFINITY = {"INFINITY", "+INFINITY", "1000000"}
+
+
+@dataclass
+class Aftermath:
+    """The consequences of a failure as sentences, with the lines that prove them."""
+
+    sentences: list[str] = field(default_factory=list)
+    sources: list[Source | Event] = field(default_factory=list)
+    fenced: list[str] = field(default_factory=list)  # nodes that had to be fenced for it
+    quick_steps: list[str] = field(default_factory=list)  # bring the resource back at once, though its failure remains
+    remedy: list[str] = field(default_factory=list)  # the same, but only safe when the cause is known
+
+
+def add_bans(incident: Incident, failures: list[Failure], aftermath: Aftermath) -> None:
+    """Add from which nodes the resource is banned."""
+    names = {failures[0].resource, *(parent.id for parent in parents_of(incident, failures[0].resource))}
+    since = failures[0].time_us
+    fatal = earliest(
+        event for event in later(events_about(incident, names, "restart-prevented"), since) if event.value == "anywhere"
+    )
+    if fatal is not None or _is_fatal(failures):
+        aftermath.sentences.append(Phrase("This error applies to the whole cluster: the cluster tries no other node."))
+        aftermath.sources += [fatal] if fatal is not None else []
+        return
+    _add_bans_from_nodes(incident, failures, names, aftermath)
+
+
+def _add_bans_from_nodes(incident: Incident, failures: list[Failure], names: set[str], aftermath: Aftermath) -> None:
+    """Add the bans, and whether they still apply: a later start on the node shows that failure-timeout ended the ban."""
+    nodes = [
+        failure.node
+        for failure in failures
+        if failure.node and _was_banned(incident, names, failure.node, failures[0].time_us, aftermath)
+    ]
+    restarts = {
+        node: restart
+        for node in nodes
+        if not _is_banned(incident, names, node) and (restart := _restart(incident, failures, node)) is not None
+    }
+    banned = [node for node in nodes if node not in restarts]
+    expiry = failure_timeout_of(incident, failures[0].resource)
+    if banned:
+        aftermath.sentences.append(
+            Phrase.counted(
+                "{resource} is banned from {nodes} until a clean-up{expiry}.",
+                "{resource} is banned from {nodes} until a clean-up{expiry}.",
+                len(set(banned)),
+                resource=failures[0].resource,
+                nodes=listed(banned),
+                expiry=Phrase(", or until failure-timeout ({time}) has passed", time=expiry) if expiry else "",
+            )
+        )
+    often = [
+        node for node in restarts if expiry and any(failure.node == node and failure.count > 1 for failure in failures)
+    ]
+    if often:
+        aftermath.sentences.append(
+            Phrase(
+                "After each failure it was banned from {nodes} until failure-timeout ({time}) had passed, and then tried again.",
+                nodes=listed(often),
+                time=expiry,
+            )
+        )
+    for node, restart in restarts.items():
+        if node not in often:
+            aftermath.sentences.append(
+                Phrase("It was banned from {node} until {time}.", node=node, time=clock(restart.time_us))
+            )
+        aftermath.sources.append(restart)
+
+
+def _is_fatal(failures: list[Failure]) -> bool:
+    return any(failure.rc == OcfRc.NOT_CONFIGURED for failure in failures)
+
+
+def _was_banned(incident: Incident, names: set[str], node: str, since: int | None, aftermath: Aftermath) -> bool:
+    """Say whether the resource was banned from `node`, and add the line that proves it."""
+    bans = later(events_about(incident, names, "banned-by-failures", "restart-prevented"), since)
+    line = earliest(event for event in bans if event.node == node)
+    if line is not None:
+        aftermath.sources.append(line)
+        return True
+    return _is_banned(incident, names, node)
+
+
+def _is_banned(incident: Incident, names: set[str], node: str) -> bool:
+    """Say whether the last snapshot has an infinite fail count of the resource on `node`."""
+    banned = _infinite_fail_counts(incident)
+    return any((name, node) in banned for name in names)
+
+
+@per_incident
+def _infinite_fail_counts(incident: Incident) -> frozenset[tuple[str, str]]:
+    """Return the resources and nodes with an infinite fail count in the last snapshot."""
+    return frozenset(
+        (base_name(count.resource), count.node) for count in incident.fail_counts if count.value in _INFINITY
+    )
+
+
+def _restart(incident: Incident, failures: list[Failure], node: str) -> Event | None:
+    """Return the first successful start on `node` after the last of the failures there."""
+    ends = [failure.operations[-1].time for failure in failures if failure.node == node]
+    last = max((microseconds(end) for end in ends if end is not None), default=None)
+    return None if last is None else start_since(incident, failures[0].resource, last + SECOND, node)
+
+
+def earliest(events: Iterable[Event]) -> Event | None:
+    """Return the earliest event of the most detailed log."""
+    return min(events, key=lambda event: (file_rank(event.file), event.time_us or 0, event.line), default=None)
+
+
+def last_start(incident: Incident, resource: str, since: int | None, node: str) -> Event | None:
+    """Return the last successful start on `node` after `since`, from the most detailed log."""
+    worked = later(_starts(incident, resource, node), since)
+    return _best_file(later(worked, worked[-1].time_us)) if worked else None
+
+
+@per_incident
+def _starts(incident: Incident, resource: str, node: str | None) -> list[Event]:
+    """Return the successful starts on `node`, or if that is None, on any node, in order of time."""
+    return [
+        event
+        for event in results_of(incident, resource)
+        if event.operation == "start"
+        and event.rc == OcfRc.OK
+        and node in (None, event.node)
+        and event.time_us is not None
+    ]
+
+
+def _best_file(events: Iterable[Event]) -> Event | None:
+    return min(events, key=lambda event: file_rank(event.file), default=None)
+
+
+def start_since(incident: Incident, resource: str, since: int | None, node: str | None) -> Event | None:
+    """Return the first successful start after `since` on `node`, or on any node, from the most detailed log."""
+    worked = iter(later(_starts(incident, resource, node), since))
+    first = next(worked, None)
+    if first is None:
+        return None
+    end = (first.time_us or 0) + SECOND
+    same = takewhile(lambda event: (event.time_us or 0) <= end, worked)
+    return _best_file((first, *same))

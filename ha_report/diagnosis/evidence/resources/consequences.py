@@ -1,0 +1,255 @@
+"""Describes what followed a failure: bans, where the resource runs now, and which resources stopped with it.
+
+The sentences are added to the cause of the finding, and the lines that prove them to its evidence.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import node_command
+from ha_report.diagnosis.evidence.fencing.fenced_for_failure import HAVE_OUTCOME, fenced_for
+from ha_report.diagnosis.evidence.resources.bans_after_failures import Aftermath, add_bans, earliest, last_start
+from ha_report.diagnosis.evidence.resources.blocked_resources import blocked_nodes, until_clean_up
+from ha_report.diagnosis.evidence.resources.dependencies import waiting_for
+from ha_report.diagnosis.evidence.resources.promoted_instance import who_is_promoted
+from ha_report.diagnosis.evidence.resources.spare_nodes import without_spare
+from ha_report.diagnosis.rules.held_back.scheduler_reasons import obstacles, why_no_failover
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.configuration_lookups import properties_of, resource_of
+from ha_report.incident.event_lookups import events_about
+from ha_report.incident.history.downtime import is_history
+from ha_report.incident.history.intentions import REMOVED
+from ha_report.incident.history.last_state import is_down_now, whereabouts
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.stays import stays_of
+from ha_report.incident.model import OcfRc
+from ha_report.incident.nodes.fencing import fencings
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import failures, later
+from ha_report.incident.operations.old_records import may_all_be_recovered
+from ha_report.incident.phrases import clock, listed
+from ha_report.times import microseconds
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_LEAVES_RUNNING = ("stop", "migrate_to", "migrate_from", "monitor")
+_DATA = when_used(  # agents of storage and databases (resource-agents, drbd-utils, PAF, SAPHanaSR)
+    r"filesystem|lvm|zfs|raid|drbd|crypt|iscsi|nfs|sql|oracle|db2|galera|mariadb|redis|sap|sybase|informix|slapd|virtualdomain",
+    re.IGNORECASE,
+)
+
+
+def aftermath_of(incident: Incident, failures: list[Failure]) -> Aftermath:
+    """Return the consequences of `failures`, which have the same resource and cause."""
+    aftermath = Aftermath()
+    _add_repeats(failures, aftermath)
+    _add_fencing(incident, failures, aftermath)
+    if _add_end(incident, failures, aftermath):
+        return aftermath
+    add_bans(incident, failures, aftermath)
+    _add_block(incident, failures, aftermath)
+    _add_whereabouts(incident, failures[0], aftermath)
+    _add_obstacles(incident, failures[0], aftermath)
+    _add_dependents(incident, failures, aftermath)
+    return aftermath
+
+
+def _add_repeats(failures: list[Failure], aftermath: Aftermath) -> None:
+    """Add how often it failed on each node; repeats within a second need no mention."""
+    for failure in failures:
+        begin, end = failure.time_us, failure.operations[-1].time
+        begins, ends = clock(begin), clock(None if end is None else microseconds(end))
+        if failure.count > 1 and (end is None or begins != ends):
+            until = Phrase(", from {time} to {end}", time=begins, end=ends) if end is not None else ""
+            aftermath.sentences.append(
+                Phrase(
+                    "It failed {count} times on {node}{until}.",
+                    count=failure.count,
+                    node=failure.node or Phrase("its node"),
+                    until=until,
+                )
+            )
+
+
+def _add_fencing(incident: Incident, failures: list[Failure], aftermath: Aftermath) -> None:
+    """Add which nodes were fenced for it, as with on-fail=fence."""
+    for failure in failures:
+        outcome = None if failure.operation in HAVE_OUTCOME else fenced_for(incident, failure)
+        if outcome is not None and failure.node and failure.node not in aftermath.fenced:
+            aftermath.fenced.append(failure.node)
+            aftermath.sentences.append(outcome.sentence)
+            aftermath.sources += outcome.sources
+
+
+def _add_end(incident: Incident, failures: list[Failure], aftermath: Aftermath) -> bool:
+    """Add that the resource was deleted or ran again, if the failure is not why it is stopped now; say whether it is so."""
+    name, last = failures[0].resource, failures[-1].operations[-1].time
+    if last is None or not is_history(incident, name, microseconds(last)):
+        return False
+    if history_of(incident).unwanted_now(name) == REMOVED:
+        aftermath.sentences.append(Phrase("{resource} has since been deleted from the configuration.", resource=name))
+    else:
+        stay = next(stay for stay in stays_of(incident, name) if stay.begin_us > microseconds(last))
+        words = {"resource": name, "node": stay.node, "time": clock(stay.begin_us)}
+        aftermath.sentences.append(Phrase("{resource} ran again on {node} at {time}.", **words))
+        aftermath.sources.append(stay.source)
+    return True
+
+
+def _add_block(incident: Incident, failures: list[Failure], aftermath: Aftermath) -> None:
+    """Add that the cluster leaves the resource alone, as with on-fail=block; of a failed stop its finding reports it."""
+    blocked = blocked_nodes(incident, failures[0].resource)
+    if blocked and not any(failure.operation in HAVE_OUTCOME for failure in failures):
+        aftermath.sentences.append(until_clean_up(blocked))
+
+
+def _add_unmanaged(incident: Incident, failure: Failure, aftermath: Aftermath) -> None:
+    """Add that the cluster does not start it again because of a setting."""
+    resource = resource_of(incident, failure.resource)
+    unmanaged = resource is not None and resource.meta.get("is-managed") == "false"
+    whole = properties_of(incident).get("maintenance-mode") == "true"
+    if unmanaged or whole:
+        aftermath.sentences.append(
+            Phrase(
+                "The cluster does not start it again: {setting} is set.",
+                setting="is-managed=false" if unmanaged else "maintenance-mode=true",
+            )
+        )
+
+
+def _add_whereabouts(incident: Incident, failure: Failure, aftermath: Aftermath) -> None:
+    """Add where the resource runs or may run at the end; nothing if that is not known."""
+    if (promoted := who_is_promoted(incident, failure)) is not None:
+        aftermath.sentences.append(promoted)
+        return
+    if failure.operation in ("demote", "promote"):
+        return
+    places = whereabouts(incident, failure.resource)
+    if places.running:
+        started = last_start(incident, failure.resource, failure.time_us, places.running[0])
+        since = Phrase(" since {time}", time=clock(started.time_us)) if started is not None else ""
+        aftermath.sentences.append(
+            Phrase(
+                "{resource} runs on {nodes}{since}.",
+                resource=failure.resource,
+                nodes=listed(places.running),
+                since=since,
+            )
+        )
+        aftermath.sentences += without_spare(incident, failure)
+        aftermath.sources += [started] if started is not None else []
+    elif places.nowhere:
+        aftermath.sentences.append(Phrase("{resource} runs nowhere.", resource=failure.resource))
+        _add_other_nodes(incident, failure, aftermath)
+        _add_unmanaged(incident, failure, aftermath)
+    elif places.possibly and may_all_be_recovered(incident, failure.resource):
+        aftermath.sentences.append(
+            Phrase(
+                "These files do not show whether the cluster has started {resource} again since.",
+                resource=failure.resource,
+            )
+        )
+    elif failure.node in aftermath.fenced and not _fencing_failed(incident, failure.node):
+        return
+    elif failure.operation in _LEAVES_RUNNING and failure.node in places.possibly:
+        aftermath.sentences.append(
+            Phrase("{resource} may still run on {node}.", resource=failure.resource, node=failure.node)
+        )
+    elif nowhere := earliest(later(events_about(incident, [failure.resource], "cannot-run"), failure.time_us)):
+        aftermath.sentences.append(
+            Phrase("The cluster finds no node that {resource} may run on.", resource=failure.resource)
+        )
+        aftermath.sources.append(nowhere)
+
+
+def _add_obstacles(incident: Incident, failure: Failure, aftermath: Aftermath) -> None:
+    """Add what in the configuration keeps the cluster from starting the resource elsewhere."""
+    if (found := obstacles(incident).get(failure.resource)) is not None:
+        reasons = why_no_failover(found)
+        aftermath.sentences += [reason.text + "." for reason in reasons]
+        aftermath.sources += found.sources(reasons)
+
+
+def _fencing_failed(incident: Incident, node: str) -> bool:
+    return any(fencing.node == node and not fencing.done for fencing in fencings(incident))
+
+
+def _add_other_nodes(incident: Incident, failure: Failure, aftermath: Aftermath) -> None:
+    """Add which other nodes cannot run the resource: those in standby, and those that are offline."""
+    failed = None if failure.is_probe else failure.node
+    others = [node for node in incident.nodes if node.name != failed and "ping" not in node.roles]
+    standby = [node.name for node in others if (node.state or "").startswith("standby")]
+    offline = [node.name for node in others if (node.state or "").lower() == "offline"]
+    if standby:
+        aftermath.sentences.append(
+            Phrase.counted(
+                "{nodes} is in standby and may not run it.",
+                "{nodes} are in standby and may not run it.",
+                len(standby),
+                nodes=listed(standby),
+            )
+        )
+        _add_end_of_standby(incident, failure, standby, aftermath)
+    if offline:
+        aftermath.sentences.append(
+            Phrase.counted("{nodes} is offline.", "{nodes} are offline.", len(offline), nodes=listed(offline))
+        )
+
+
+def _add_end_of_standby(incident: Incident, failure: Failure, standby: list[str], aftermath: Aftermath) -> None:
+    """Add how to let the resource run on a node that an administrator put in standby, unless it failed there, too."""
+    failed = {other.node for other in failures(incident) if other.resource == failure.resource}
+    node = next((name for name in standby if name not in failed and not _is_on_fail(incident, name)), None)
+    if node is None or failure.rc == OcfRc.NOT_CONFIGURED:  # which counts for all nodes
+        return
+    end_standby = node_command(incident, "unstandby", node)
+    words = {"node": node, "resource": failure.resource}
+    if _is_on_shared_data(failure):
+        aftermath.remedy += (
+            Phrase(
+                "Or, if its data is intact and the work on {node} is done, end the standby. The cluster can then start {resource}"
+                " there:",
+                **words,
+            ),
+            *end_standby,
+        )
+    else:
+        aftermath.quick_steps += (
+            Phrase(
+                "Quickest, if the work on {node} is done: end its standby. The cluster can then start {resource} there:",
+                **words,
+            ),
+            *end_standby,
+        )
+
+
+def _is_on_shared_data(failure: Failure) -> bool:
+    """Say whether a resource is storage or a database, or may be: what is wrong with its data goes with it to other nodes."""
+    return failure.agent_type is None or _DATA.search(failure.agent_type) is not None
+
+
+def _is_on_fail(incident: Incident, name: str) -> bool:
+    """Say whether the cluster itself put a node in standby, because of on-fail=standby."""
+    return any(node.name == name and "on-fail" in (node.state or "") for node in incident.nodes)
+
+
+def _add_dependents(incident: Incident, failures: list[Failure], aftermath: Aftermath) -> None:
+    """Add which resources are down because they depend on this one: by group, order or colocation."""
+    name = failures[0].resource
+    if is_down_now(incident, name) is False:
+        return
+    waiting = waiting_for(incident, name)
+    if waiting:
+        aftermath.sentences.append(
+            Phrase.counted(
+                "{resources} waits for it and is stopped, too.",
+                "{resources} wait for it and are stopped, too.",
+                len(waiting),
+                resources=listed(dependency.dependent for dependency in waiting),
+            )
+        )
+        aftermath.sources += [dependency.constraint.source for dependency in waiting if dependency.constraint]

@@ -1,0 +1,54 @@
+"""Resources that failed on a node in the same way at the same time."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.incident.cache import per_incident
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.phrases import listed
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_TOGETHER = 60 * SECOND
+
+
+def failed_alike(incident: Incident, failure: Failure) -> Iterator[Phrase]:
+    """Yield which other resources failed in the same way at the same time, as one cause is likelier than several."""
+    alike = _by_result(incident).get((failure.node, failure.operation, failure.rc), ())
+    names = [
+        other.resource
+        for other in alike
+        if other.resource != failure.resource
+        and other.timed_out == failure.timed_out
+        and None not in (other.time_us, failure.time_us)
+        and abs((other.time_us or 0) - (failure.time_us or 0)) <= _TOGETHER
+    ]
+    if names and failure.node and failure.timed_out:
+        yield Phrase(
+            "{resources} timed out on {node} at the same time. So the cause is more likely the node, its load or its disks, than"
+            " one resource.",
+            resources=listed(names),
+            node=failure.node,
+        )
+    elif names and failure.node:
+        yield Phrase(
+            "{resources} failed on {node} in the same way at that time, perhaps for the same reason.",
+            resources=listed(names),
+            node=failure.node,
+        )
+
+
+@per_incident
+def _by_result(incident: Incident) -> dict[tuple[str | None, str, int | None], list[Failure]]:
+    """Return the failures by node, operation and return code."""
+    found: dict[tuple[str | None, str, int | None], list[Failure]] = defaultdict(list)
+    for failure in failures(incident):
+        found[failure.node, failure.operation, failure.rc].append(failure)
+    return found

@@ -1,0 +1,98 @@
+"""Finds failures that the last crm_mon still lists although the resource has been running again for long.
+
+Sources: `unpack_rsc_op_failure()` of the scheduler; Pacemaker Explained, failure-timeout: the last failure of each operation
+stays in the status until a clean-up, or until failure-timeout has passed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.configuration_lookups import resource_of, states_of
+from ha_report.incident.event_lookups import END_OF_TIME, between, file_rank, results_of
+from ha_report.incident.model import PROMOTED, RUNNING, Event, OcfRc, OperationRecord, Snapshot, Source
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import failures
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_OLD = 600 * SECOND  # a more recent failure is part of the incident
+_TOGETHER = 120 * SECOND  # in which a collector runs crm_mon on all nodes
+_OVER_ONCE_IT_RUNS = ("start", "monitor", "reload", "reload-agent")  # not "stop": that may fail again
+
+
+class StaleFailure(NamedTuple):
+    """A failure that is over but still listed."""
+
+    failure: Failure
+    shown: Source  # the line of the last crm_mon
+    shown_us: int | None  # the time of the failure in that line
+    since: Event | None  # the successful start; None: only crm_mon shows that it runs
+    only_shown: bool  # the failure is in no log
+
+
+def stale_failures(incident: Incident) -> Iterator[StaleFailure]:
+    """Yield the old failures that are over but still listed by the last crm_mon."""
+    shown = {record.source: record for snapshot in _last(incident) for record in _old_records(snapshot)}
+    files = {snapshot.file for snapshot in incident.snapshots}
+    for failure in failures(incident):
+        place = min(failure.sources & shown.keys(), default=None)
+        if place is None or not _runs(incident, failure):
+            continue
+        since = _started_again(incident, failure, shown[place].time_us or 0)
+        if since is not None or _is_over(incident, failure):
+            yield StaleFailure(
+                failure,
+                place,
+                shown[place].time_us,
+                since,
+                only_shown=all(source.file in files for source in failure.sources),
+            )
+
+
+def _last(incident: Incident) -> list[Snapshot]:
+    """Return the last outputs of crm_mon, of all nodes."""
+    timed = [
+        snapshot
+        for snapshot in incident.snapshots
+        if snapshot.format.startswith("crm_mon") and snapshot.time_us is not None
+    ]
+    end = max((snapshot.time_us or 0 for snapshot in timed), default=0)
+    return [snapshot for snapshot in timed if end - (snapshot.time_us or 0) <= _TOGETHER]
+
+
+def _old_records(snapshot: Snapshot) -> Iterator[OperationRecord]:
+    for record in snapshot.operations:
+        if record.time_us is not None and (snapshot.time_us or 0) - record.time_us >= _OLD:
+            yield record
+
+
+def _runs(incident: Incident, failure: Failure) -> bool:
+    """Say whether the resource runs without a failure where it failed; after a failed promote it must be promoted."""
+    roles = PROMOTED if failure.operation == "promote" else RUNNING
+    return any(
+        instance.role in roles and not instance.failed and not instance.blocked
+        for instance in states_of(incident, failure.resource)
+        if instance.node is not None and instance.node == failure.node
+    )
+
+
+def _started_again(incident: Incident, failure: Failure, since_us: int) -> Event | None:
+    worked = [
+        event
+        for event in between(results_of(incident, failure.resource), since_us + 1, END_OF_TIME - 1)
+        if event.node == failure.node and event.operation == "start" and event.rc == OcfRc.OK
+    ]
+    return min(worked, key=lambda event: (file_rank(event.file), event.time_us or 0), default=None)
+
+
+def _is_over(incident: Incident, failure: Failure) -> bool:
+    """Say whether a running resource proves a restart: not with on-fail=ignore, with which it is never restarted."""
+    resource = resource_of(incident, failure.resource)
+    ignored = resource is not None and any(
+        operation.name == failure.operation and operation.on_fail == "ignore" for operation in resource.operations
+    )
+    return failure.operation in _OVER_ONCE_IT_RUNS and not ignored

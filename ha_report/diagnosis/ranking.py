@@ -1,0 +1,161 @@
+"""The one ranking of claims.  Every output leads with the first."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from datetime import datetime, timedelta
+from enum import IntEnum
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.diagnosis.confidence import rank_of
+from ha_report.diagnosis.rules.held_back.inactive_cluster import needs_quorum
+from ha_report.diagnosis.subjects import affected_resources
+from ha_report.incident.claim import Depth, Topic
+from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.history.downtime import is_history
+from ha_report.incident.history.last_state import is_node_up, whereabouts
+from ha_report.incident.history.overtaken import is_quotation_overtaken
+from ha_report.incident.history.service_state import down_resources, impaired_resources
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.operations.old_records import may_all_be_recovered
+from ha_report.incident.resource_names import base_name
+from ha_report.incident.story.chapters import chapters, is_outdated
+from ha_report.times import microseconds
+
+if TYPE_CHECKING:
+    from ha_report.diagnosis.rule import Rule
+    from ha_report.incident.finding import Finding
+    from ha_report.incident.incident import Incident
+
+SEVERITIES = ("error", "warning", "notice")
+_LONG_BEFORE = timedelta(days=2)
+
+
+class Urgency(IntEnum):
+    """How soon somebody has to look at a claim, by the history."""
+
+    ERROR_LASTS = 0
+    NODE_OR_QUORUM_IS_LOST = 1
+    ERROR_IS_OVER = 2
+    EXPLAINS_WHAT_IS_DOWN = 3
+    NONE = 4
+    OUTDATED = 5
+
+
+class Outage(IntEnum):
+    """What a claim has to do with the services at the end of the files."""
+
+    KEEPS_ONE_DOWN = 0
+    MAY_KEEP_ONE_DOWN = 1  # or one of its resources is down for another reason, too, or has no promoted instance
+    NONE = 2
+    INSTANCE_IS_MISSING = 3  # the clone runs again, but not on that node
+    OVER = 4
+
+
+class Rank(NamedTuple):
+    """The sort key of a claim; the least leads."""
+
+    urgency: Urgency
+    is_advice: bool
+    severity: int  # in SEVERITIES
+    outage: Outage
+    later_incidents: int  # of a claim that is over: the latest incident leads
+    confidence: int
+    time_us: int  # the earliest is most likely the cause of the others
+
+
+def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[str, Rule]) -> dict[int, Rank]:
+    """Return the rank of each claim, in the order of the ranks."""
+    later = {
+        id(finding): number
+        for number, chapter in enumerate(reversed(chapters(incident, claims.values())))
+        for finding in chapter.findings
+    }
+    latest = max((each.time for each in claims.values() if each.time and each.severity == "error"), default=None)
+    restarted = _likely_restarted(incident)
+    held = {
+        name
+        for finding in claims.values()
+        if finding.claim.topic == Topic.HELD_BACK and finding.severity == "error"
+        for name in finding.claim.resources
+    }
+    ranks = {}
+    for number, finding in claims.items():
+        rule = rules[finding.rule]
+        outage = _outage(incident, finding, rule, restarted, held)
+        is_old = is_outdated(incident, finding) or _is_long_before(incident, finding, latest)
+        ranks[number] = Rank(
+            urgency=Urgency.OUTDATED if is_old else _urgency(incident, finding, rule, outage),
+            is_advice=finding.claim.depth == Depth.ADVICE,
+            severity=SEVERITIES.index(_severity(incident, finding)),
+            outage=outage,
+            later_incidents=later.get(id(finding), 0) if outage > Outage.NONE else 0,
+            confidence=rank_of(finding.confidence),
+            time_us=microseconds(finding.time) if finding.time else END_OF_TIME,
+        )
+    return dict(sorted(ranks.items(), key=lambda entry: entry[1]))
+
+
+def _urgency(incident: Incident, finding: Finding, rule: Rule, outage: Outage) -> Urgency:
+    if finding.severity == "error":
+        return Urgency.ERROR_IS_OVER if outage > Outage.NONE else Urgency.ERROR_LASTS
+    claim, is_warning = finding.claim, finding.severity == "warning"
+    if claim.depth >= Depth.QUOTATION:
+        return Urgency.NONE
+    is_node_down = finding.node is not None and is_node_up(incident, finding.node) is False
+    lacks_quorum = claim.includes_quorum and bool(incident.snapshots) and needs_quorum(incident)
+    if is_warning and ((is_node_down and rule.until_node_returns and claim.depth < Depth.STATE) or lacks_quorum):
+        return Urgency.NODE_OR_QUORUM_IS_LOST
+    if is_node_down or (is_warning and (outage < Outage.NONE or claim.topic == Topic.HELD_BACK)):
+        return Urgency.EXPLAINS_WHAT_IS_DOWN
+    return Urgency.NONE
+
+
+def _severity(incident: Incident, finding: Finding) -> str:
+    """Return the severity for the order: an error of unknown meaning does not lead if the cluster worked on after it."""
+    return (
+        "notice"
+        if finding.claim.depth == Depth.QUOTATION and is_quotation_overtaken(incident, finding)
+        else finding.severity
+    )
+
+
+def _outage(
+    incident: Incident, finding: Finding, rule: Rule, restarted: Collection[str], held: Collection[str]
+) -> Outage:
+    """`held` are the resources that nothing would start now, whether or not they had failed."""
+    if finding.claim.depth == Depth.ADVICE:
+        return Outage.NONE
+    name = base_name(finding.resource or "")
+    node_is_up = is_node_up(incident, finding.node) if rule.until_node_returns and finding.node else None
+    if is_history(incident, name, microseconds(finding.time)) if name and finding.time else not name and node_is_up:
+        return Outage.OVER
+    impaired = affected_resources(incident, finding) & impaired_resources(incident)
+    if impaired and name not in restarted:
+        is_held_anyway = name in held and finding.claim.topic != Topic.HELD_BACK
+        # The cluster does not wait for a node that is known to be down.
+        is_sure = node_is_up is not False and not is_held_anyway and not may_all_be_recovered(incident, name)
+        return Outage.KEEPS_ONE_DOWN if is_sure and impaired & down_resources(incident) else Outage.MAY_KEEP_ONE_DOWN
+    places = whereabouts(incident, name)
+    if impaired or not places.running or finding.node in places.possibly:
+        return Outage.NONE
+    is_missing = name in multi_node_resources(incident) and finding.node in places.stopped
+    return Outage.INSTANCE_IS_MISSING if is_missing else Outage.OVER
+
+
+def _is_long_before(incident: Incident, finding: Finding, latest: datetime | None) -> bool:
+    """Say whether only a monitor failed, days before the last error, and no status shows its resource: lists keep old failures."""
+    if finding.resource is None or finding.time is None or latest is None or latest - finding.time < _LONG_BEFORE:
+        return False
+    name = base_name(finding.resource)
+    is_shown = any(base_name(state.id) == name for state in incident.resources)
+    return not is_shown and all(each.operation == "monitor" for each in failures(incident) if each.resource == name)
+
+
+def _likely_restarted(incident: Incident) -> frozenset[str]:
+    """Return the resources of which only a recurring monitor failed, in a bare list that has worse failures."""
+    lasting = {failure.resource for failure in failures(incident) if failure.operation in ("start", "stop", "promote")}
+    if not lasting or any(snapshot.resources for snapshot in incident.snapshots) or incident.event_rows:
+        return frozenset()
+    return frozenset(failure.resource for failure in failures(incident) if not failure.is_probe) - lasting

@@ -1,0 +1,280 @@
+"""Cluster addresses that are the only address on their interface, or are not on the node where the cluster shows them.
+
+Sources: heartbeat/IPaddr2 of resource-agents; sysctl net.ipv4.conf.*.promote_secondaries.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import look_again, networking, watch
+from ha_report.diagnosis.evidence.machines.ipaddr2_starts import addresses, segment_of
+from ha_report.diagnosis.rule import Rule
+from ha_report.incident.configuration import Address, ConfiguredResource, Interface
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.model import Evidence, ResourceState, Snapshot, Source
+from ha_report.incident.nodes.node_network import Ip, NodeNetwork, bare_name, ip_of, last_networks, networks_of
+from ha_report.incident.phrases import listed
+from ha_report.incident.resource_names import base_name, has_name
+from ha_report.times import SECOND, utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_SAME_TIME = 120 * SECOND
+
+
+def no_static_address(incident: Incident) -> Iterator[Finding]:
+    """Say that an address of the cluster is the only one on its interface.
+
+    The agent requires a static address on the interface.  Without it, the interface has no address on the other node, so
+    connected routes are missing before the start, and several cluster addresses depend on the first one.
+    """
+    configured, networks = addresses(incident), _all_networks(incident)
+    cluster = {ip_of(other) for _, other in configured}
+    for resource, address in configured:
+        alone = [
+            found for network in networks if (found := _without_other_address(network, address, cluster)) is not None
+        ]
+        if alone:
+            yield _only(incident, resource, address, alone)
+
+
+def _all_networks(incident: Incident) -> list[NodeNetwork]:
+    names = dict.fromkeys(network.node for network in last_networks(incident))
+    return [network for name in names for network in networks_of(incident, name)]
+
+
+def _without_other_address(
+    network: NodeNetwork, address: str, cluster: set[Ip | None]
+) -> tuple[str, str, Source] | None:
+    """Return node, interface and source if `address` is the only address on its interface besides other cluster addresses."""
+    held = network.holds(address)
+    if held is None:
+        return None
+    device = held.interface.partition(":")[0]
+    others = [
+        other
+        for other in network.addresses
+        if other.interface.partition(":")[0] == device and other.family == held.family and other.scope in ("global", None)
+        and ip_of(other.address) not in cluster
+    ]  # fmt: skip
+    return None if others else (network.node, device, held.source)
+
+
+def _only(
+    incident: Incident, resource: ConfiguredResource, address: str, alone: list[tuple[str, str, Source]]
+) -> Finding:
+    places = listed(Phrase("{device} of {node}", device=device, node=node) for node, device, _ in alone)
+    segment = segment_of(incident, address, resource.parameters)
+    return Finding(
+        rule="ipaddr2-no-static-address",
+        severity="warning",
+        confidence="certain",
+        title=Phrase(
+            "{address} of {resource} is the only address on {places}",
+            address=address,
+            resource=resource.id,
+            places=places,
+        ),
+        cause=Phrase(
+            "The agent requires a static address on the interface, in the same segment. While nic and cidr_netmask are"
+            " set it works without one, with two risks. A second cluster address on the interface becomes a secondary"
+            " address of the first and is removed with it, unless promote_secondaries is on. A node that does not run"
+            " the address has no route into its segment."
+        ),
+        resource=resource.id,
+        node=alone[0][0],
+        evidence=quotes(incident, [*(source for _, _, source in alone), resource.parameter_sources["ip"]]),
+        remedy=(
+            Phrase(
+                "Give the interface a static address in {segment} on each node. Otherwise, keep secondary addresses:",
+                segment=segment or Phrase("the same segment"),
+            ),
+            networking.KEEP_SECONDARIES,
+        ),
+        verify=(
+            Phrase("On each node, the interface must have another address besides the cluster's:"),
+            networking.ADDRESSES_OF_INTERFACE.given(nic=alone[0][1]),
+        ),
+        references=(
+            'IPaddr2, meta-data: "There must be at least one static IP address, which is not managed by the cluster"',
+        ),
+    )
+
+
+def status_disagrees(incident: Incident) -> Iterator[Finding]:
+    """Say that crm_mon shows an address started on a node that does not have it, or has it on an interface without a link.
+
+    The cluster's state is as old as the last monitor.  Up to resource-agents 4.16, the monitor checks only whether the
+    address exists, not whether the link is up.
+    """
+    snapshot = next(
+        (snapshot for snapshot in reversed(incident.snapshots) if snapshot.resources and snapshot.format != "cib"), None
+    )
+    if snapshot is None:
+        return
+    for resource, address in addresses(incident):
+        for state in snapshot.resources:
+            if base_name(state.id) == resource.id and state.role == "Started" and state.node and not state.failed:
+                network = _network_with(incident, snapshot, state.node)
+                if network and network.is_whole and network.addresses and network.holds(address) is None:
+                    yield _disagreement(incident, snapshot, state, resource, address)
+                dead = _dead_interface(network, address)
+                if network is not None and dead is not None:
+                    yield _unreachable(incident, snapshot, state, resource, dead)
+
+
+def _dead_interface(network: NodeNetwork | None, address: str) -> tuple[Address, Interface] | None:
+    """Return the address and its interface, if that interface is set down or has no carrier."""
+    held = network.holds(address) if network is not None else None
+    if network is None or held is None:
+        return None
+    interface = next(
+        (interface for interface in network.interfaces if bare_name(interface.name) == bare_name(held.interface)), None
+    )
+    return (
+        (held, interface) if interface is not None and (interface.up is False or interface.carrier is False) else None
+    )
+
+
+def _unreachable(
+    incident: Incident,
+    snapshot: Snapshot,
+    state: ResourceState,
+    resource: ConfiguredResource,
+    dead: tuple[Address, Interface],
+) -> Finding:
+    held, interface = dead
+    name, node = bare_name(interface.name), state.node or ""
+    return Finding(
+        rule="status-disagrees",
+        severity="error",
+        confidence="certain",
+        title=Phrase(
+            "crm_mon shows {resource} started on {node}, but its interface {name} there {state}: {address} cannot be"
+            " reached",
+            resource=resource.id,
+            node=node,
+            name=name,
+            state=Phrase("is set down") if interface.up is False else Phrase("has no carrier"),
+            address=held.address,
+        ),
+        cause=Phrase(
+            "The address is still on the interface, and the agent's monitor checks only that. It checks the link as"
+            " well from resource-agents 4.17 on (check_link_status)."
+        ),
+        resource=resource.id,
+        node=node,
+        time=utc(snapshot.time_us),
+        evidence=(*_shown(incident, snapshot, resource, node), *quotes(incident, [interface.source, held.source])),
+        remedy=(
+            Phrase("On {node}:", node=node),
+            *(
+                [networking.SET_UP.given(nic=name)]
+                if interface.up is False
+                else [networking.INTERFACE_COUNTERS.given(nic=name), networking.CARRIER.given(nic=name)]
+            ),
+            Phrase(
+                "To have the cluster notice it, monitor the link (a clone of ocf:heartbeat:ethmonitor or ocf:pacemaker:ping,"
+                " and a location rule), or use a bond."
+            ),
+        ),
+        verify=(Phrase("On {node} it must say UP and LOWER_UP:", node=node), networking.INTERFACE.given(nic=name)),
+    )
+
+
+def _shown(incident: Incident, snapshot: Snapshot, resource: ConfiguredResource, node: str) -> tuple[Evidence, ...]:
+    """Return the line of the snapshot that shows the resource on `node`."""
+    lines = incident.quotes.around(Source(snapshot.file, 1), 0, 400)
+    name = re.compile(rf"\b{re.escape(resource.id)}\b")
+    return tuple(line for line in lines if name.search(line.text) and node and has_name(line.text, node, of_node=True))[
+        :1
+    ]
+
+
+def _network_with(incident: Incident, snapshot: Snapshot, node: str) -> NodeNetwork | None:
+    """Return the network of `node` that was collected together with the snapshot."""
+    folder = snapshot.file.rpartition("/")[0].rpartition("/")[0]
+    for network in networks_of(incident, node):
+        distance_us = (
+            None
+            if None in (snapshot.time_us, network.time_us)
+            else abs((snapshot.time_us or 0) - (network.time_us or 0))
+        )
+        if network.gathering == folder and (distance_us is None or distance_us <= _SAME_TIME // 4):
+            return network
+    return None
+
+
+def _disagreement(
+    incident: Incident, snapshot: Snapshot, state: ResourceState, resource: ConfiguredResource, address: str
+) -> Finding:
+    elsewhere = [
+        network.node for network in last_networks(incident) if network.holds(address) and network.node != state.node
+    ]
+    shown = _shown(incident, snapshot, resource, state.node or "")
+    network = _network_with(incident, snapshot, state.node or "")
+    lines = (
+        quotes(incident, [held.source for held in network.addresses if held.scope in ("global", None)][:3])
+        if network
+        else ()
+    )
+    # A single file may lack a line, but two files that agree are a proof.
+    files = {held.source.file for held in network.addresses} if network else set()
+    proof: tuple[Evidence, ...] = (
+        *shown,
+        *lines,
+        *quotes(incident, [resource.parameter_sources["ip"]]),
+    )
+    return Finding(
+        rule="status-disagrees",
+        severity="error",
+        confidence="certain" if shown and len(files) > 1 else "likely",
+        title=Phrase(
+            "crm_mon shows {resource} started on {node}, but {node} does not have {address}",
+            resource=resource.id,
+            node=state.node,
+            address=address,
+        )
+        + (Phrase("; {elsewhere} has it", elsewhere=listed(elsewhere)) if elsewhere else ""),
+        cause=Phrase("The cluster relies on the last monitor")
+        + (
+            Phrase(": none is configured, so it never checks again.")
+            if not _monitored(resource)
+            else Phrase(", which has not run since the address was lost, or checks the wrong place.")
+        ),
+        resource=resource.id,
+        node=state.node,
+        time=utc(snapshot.time_us),
+        evidence=proof,
+        remedy=(Phrase("Let the cluster check the resource again:"), look_again(incident, resource.id)),
+        verify=(Phrase("On {node}:", node=state.node), networking.ADDRESS_HELD.given(ip=address), watch(incident)),
+    )
+
+
+def _monitored(resource: ConfiguredResource) -> bool:
+    return any(operation.name == "monitor" and operation.interval_ms for operation in resource.operations)
+
+
+RULES = (
+    Rule(
+        id="ipaddr2-no-static-address",
+        find=no_static_address,
+        looks_at=("the other addresses on the interface of a cluster address",),
+        example="    inet 192.168.200.200/24 brd 192.168.200.255 scope global eth1",
+    ),
+    Rule(
+        id="status-disagrees",
+        find=status_disagrees,
+        looks_at=(
+            "the node on which crm_mon shows an address started",
+            "the addresses of that node, collected together with crm_mon, and whether their interface is up",
+        ),
+        example=" p_ip\t(ocf::heartbeat:IPaddr2):\tStarted node01",
+    ),
+)

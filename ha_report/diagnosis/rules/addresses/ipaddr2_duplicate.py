@@ -1,0 +1,275 @@
+"""Duplicate addresses: on another host, on two nodes, or configured for two resources.
+
+Sources: heartbeat/IPaddr2 of resource-agents (`run_arping`, `ip_stop`).
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import CLEAN_UP, cleanup, locate, networking, set_parameter, watch
+from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, finding_from, related_failures, where
+from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.evidence.machines.ipaddr2_starts import addresses, is_address, other_stopped, sharing
+from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.network.contradicting_snapshots import separated_nodes
+from ha_report.incident.configuration import ConfiguredResource
+from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.model import Event, OcfRc, Source
+from ha_report.incident.nodes.node_network import NodeNetwork, last_networks
+from ha_report.incident.nodes.partitions import partitions
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import agent_message, lines_of_agent
+from ha_report.incident.phrases import clock, listed
+from ha_report.times import SECOND, utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_COLLISION = re.compile(r"address collision \S+ \[DAD\]|IPv6 duplicate address|dadfailed|duplicate address")
+_SAME_TIME = 120 * SECOND
+# The agent checks only whether the address exists, and removes it on a stop, whichever resource added it.
+_REFERENCE = "IPaddr2: an address that is up already is taken for its own, and ip_stop removes it whoever set it"
+
+
+def duplicate_address(incident: Incident) -> Iterator[Finding]:
+    """Say that an address is up on two nodes, that another host has it, or that two resources share it.
+
+    Addresses that ran twice during a partition of the cluster are part of the finding on the partition.
+    """
+    shared = {resource.id: address for address, several in sharing(incident).items() for resource in several}
+    for address, several in sharing(incident).items():
+        yield from _shared(incident, address, several)
+    for failures in related_failures(incident, lambda failure: is_address(failure) and failure.operation == "start"):
+        collided = [failure for failure in failures if _collision(incident, failure) and failure.resource not in shared]
+        if collided:
+            yield _collided(incident, collided)
+    if not partitions(incident) and separated_nodes(incident) is None:
+        yield from (
+            _on_two(incident, resource, address, places)
+            for resource, address, places in _held_twice(incident)
+            if resource.id not in shared
+        )
+
+
+def _shared(incident: Incident, address: str, several: list[ConfiguredResource]) -> Iterator[Finding]:
+    """Yield the failures that the shared address caused; if there are none yet, that it will cause some."""
+    names = {resource.id for resource in several}
+    groups = list(
+        related_failures(incident, lambda failure: failure.resource in names and _by_sharing(incident, failure))
+    )
+    for related in groups:
+        yield finding_from(incident, related, _why_shared(incident, address, several, related))
+    latest = next(configurations(incident), None)
+    if not groups and latest is not None and names <= {resource.id for resource in latest.resources}:
+        yield _will_fail(incident, address, several)
+
+
+def _by_sharing(incident: Incident, failure: Failure) -> bool:
+    """Say whether the failure fits: another resource had the address, or removed it."""
+    if failure.timed_out:
+        return False
+    if failure.operation == "start":
+        return _collision(incident, failure)
+    return failure.operation == "monitor" and not failure.is_probe and failure.rc == OcfRc.NOT_RUNNING
+
+
+def _why_shared(
+    incident: Incident, address: str, several: list[ConfiguredResource], failures: list[Failure]
+) -> Conclusion:
+    """Return the conclusion; it is certain if the log has the stop of the other resource just before."""
+    stops = [stop for failure in failures if (stop := other_stopped(incident, failure)) and _is_of(stop, several)]
+    others = listed(resource.id for resource in several if resource.id != failures[0].resource)
+    return Conclusion(
+        rule="ipaddr2-duplicate-address",
+        confidence="certain" if stops else "likely",
+        title=failure_title(
+            failures, Phrase("{others} is configured with the same address {address}", others=others, address=address)
+        ),
+        cause=Phrase.joined([*(_removed(stop, address) for stop in stops[:1]), _SHARED_ADDRESS]),
+        sources=(*stops, *_configured(several), *(source for _, source in _holders(incident, address))),
+        remedy=(*_give_another(incident, several), CLEAN_UP, *_cleanups(incident, failures)),
+        verify=(*_verify(address), watch(incident)),
+        references=(_REFERENCE,),
+    )
+
+
+_SHARED_ADDRESS = Phrase(
+    "The cluster treats them as two separate resources and may run them on two nodes. On the same node, each takes the"
+    " other's address for its own and removes it when it stops."
+)
+
+
+def _is_of(stop: Event, several: list[ConfiguredResource]) -> bool:
+    return stop.resource in {resource.id for resource in several}
+
+
+def _removed(stop: Event, address: str) -> Phrase:
+    return Phrase(
+        "When the cluster stopped {other} on {node} at {time}, {address} was removed, too.",
+        other=stop.resource,
+        node=stop.node,
+        time=clock(stop.time_us),
+        address=address,
+    )
+
+
+def _configured(several: list[ConfiguredResource]) -> list[Source]:
+    return [resource.parameter_sources["ip"] for resource in several]
+
+
+def _holders(incident: Incident, address: str) -> list[tuple[str, Source]]:
+    """Return the nodes that have `address`, with the lines that show it."""
+    return [(network.node, held.source) for network in last_networks(incident) if (held := network.holds(address))]
+
+
+def _give_another(incident: Incident, several: list[ConfiguredResource]) -> tuple[str, ...]:
+    """Return how to give them different addresses; which one is wrong is not known."""
+    last = several[-1].id
+    return (
+        Phrase("Give one of them a different address, or delete one that was added by mistake:"),
+        *set_parameter(incident, last, "ip", "ADDRESS"),
+    )
+
+
+def _cleanups(incident: Incident, failures: list[Failure]) -> tuple[str, ...]:
+    return tuple(cleanup(incident, failure.resource, failure.node) for failure in failures)
+
+
+def _verify(address: str) -> tuple[str, ...]:
+    return (
+        Phrase("Run this on each node. Only one node may show the address:"),
+        networking.ADDRESS_HELD.given(ip=address),
+    )
+
+
+def _will_fail(incident: Incident, address: str, several: list[ConfiguredResource]) -> Finding:
+    """Return the finding on a shared address without a failure; it is an error if two nodes have the address now."""
+    holders = _holders(incident, address)
+    twice = len(holders) > 1 and not partitions(incident) and separated_nodes(incident) is None
+    held = Phrase("{address} is up on {nodes} at once.", address=address, nodes=listed(node for node, _ in holders))
+    return Finding(
+        rule="ipaddr2-duplicate-address",
+        severity="error" if twice else "warning",
+        confidence="certain",
+        title=Phrase(
+            "{resources} are configured with the same address {address}",
+            resources=listed(resource.id for resource in several),
+            address=address,
+        ),
+        cause=Phrase.joined([*([held] if twice else []), _SHARED_ADDRESS]),
+        resource=several[0].id,
+        evidence=quotes(incident, [*_configured(several), *(source for _, source in holders)]),
+        remedy=_give_another(incident, several),
+        verify=_verify(address),
+        references=(_REFERENCE,),
+    )
+
+
+def _collision(incident: Incident, failure: Failure) -> bool:
+    messages = (failure.reason or "", *map(agent_message, lines_of_agent(incident, failure)))
+    return any(_COLLISION.search(message) for message in messages)
+
+
+def _collided(incident: Incident, failures: list[Failure]) -> Finding:
+    first = failures[0]
+    address = next((ip for resource, ip in addresses(incident) if resource.id == first.resource), Phrase("its address"))
+    why = Conclusion(
+        rule="ipaddr2-duplicate-address",
+        confidence="certain",
+        title=Phrase(
+            "{resource} could not start{where}: another host answers for {address}",
+            resource=first.resource,
+            where=where(failures),
+            address=address,
+        ),
+        cause=Phrase(
+            "The agent asks the network before it sets an address, and another host answered. This is another machine,"
+            " or a cluster node that could not stop the resource."
+        ),
+        remedy=(
+            Phrase("Find the other host by its hardware address, and remove the IP address there:"),
+            networking.OTHER_HOLDER.given(nic="INTERFACE", ip=address),
+            CLEAN_UP,
+            *cleanups(incident, failures),
+        ),
+        verify=(
+            Phrase("While the resource is stopped, no host may answer:"),
+            networking.OTHER_HOLDER.given(nic="INTERFACE", ip=address),
+        ),
+        references=("IPaddr2: run_arping; duplicate address detection of IPv6",),
+    )
+    return finding_from(incident, failures, why)
+
+
+def _held_twice(incident: Incident) -> Iterator[tuple[ConfiguredResource, str, list[tuple[NodeNetwork, Source]]]]:
+    """Yield the addresses that two nodes have at the same time, by files that were collected together."""
+    for resource, address in addresses(incident):
+        if resource.id in multi_node_resources(incident):
+            continue
+        held = [(network, found.source) for network in last_networks(incident) if (found := network.holds(address))]
+        if len(held) > 1 and _together([network for network, _ in held]):
+            yield resource, address, held
+
+
+def _together(networks: list[NodeNetwork]) -> bool:
+    """Say whether the files were collected together, so that they show the same moment."""
+    times = [network.time_us for network in networks if network.time_us is not None]
+    one_folder = len({network.gathering for network in networks}) == 1
+    return one_folder and (not times or max(times) - min(times) <= _SAME_TIME)
+
+
+def _on_two(
+    incident: Incident, resource: ConfiguredResource, address: str, places: list[tuple[NodeNetwork, Source]]
+) -> Finding:
+    nodes = listed(network.node for network, _ in places)
+    return Finding(
+        rule="ipaddr2-duplicate-address",
+        severity="error",
+        confidence=OPEN_CAUSE,
+        title=Phrase(
+            "{address} of {resource} is up on {nodes} at once", address=address, resource=resource.id, nodes=nodes
+        ),
+        cause=Phrase(
+            "Both nodes answer for it, so connections reach sometimes one node, sometimes the other. The cluster runs"
+            " it on one node. The other node has it from a stop that failed, or from its own network configuration."
+        ),
+        resource=resource.id,
+        node=places[0][0].node,
+        time=utc(places[0][0].time_us),
+        evidence=quotes(incident, [source for _, source in places]),
+        remedy=(
+            Phrase(
+                "Check where the cluster runs {resource}. Do not remove the address from that node:",
+                resource=resource.id,
+            ),
+            locate(incident, resource.id),
+            Phrase("On the other node, remove it. This interrupts connections to that node:"),
+            networking.REMOVE_ADDRESS.given(ip=address, cidr_netmask="PREFIX", nic="INTERFACE"),
+        ),
+        verify=(
+            Phrase("Run this on each node. Only one node may show the address:"),
+            networking.ADDRESS_HELD.given(ip=address),
+        ),
+    )
+
+
+RULES = (
+    Rule(
+        id="ipaddr2-duplicate-address",
+        find=duplicate_address,
+        looks_at=(
+            "resources with the same address, and the stop of one that removed it from the other",
+            'the agent\'s messages "IPv4 address collision", "IPv6 address collision" (run_arping, DAD)',
+            "addresses of all nodes that were collected within two minutes",
+            "that no partition of the cluster explains it",
+        ),
+        example="IPaddr2(r_ip)[169]:    ERROR: IPv4 address collision 192.168.200.50 [DAD]",
+    ),
+)

@@ -1,0 +1,1 @@
+"""Rules on the cluster's own daemons."""

@@ -1,0 +1,1 @@
+"""Rules on fencing that failed, was missing, or left a node running."""

@@ -1,0 +1,234 @@
+"""Findings on fence devices themselves: a failed start or monitor, or an error of an agent without a known operation."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import CLEAN_UP, cleanup, confirm_off, fence_devices, fence_devices_now, system, watch
+from ha_report.diagnosis.advice.symptom_steps import lines_of
+from ha_report.diagnosis.build_finding import Conclusion, finding_from, related_failures, where
+from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.evidence.fencing.fence_explanations import Explanation, explain
+from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
+from ha_report.incident.event_lookups import between, events_of, quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.model import Event, OcfRc, Source
+from ha_report.incident.nodes.fence_devices import agent_statements, program_of, statements_of
+from ha_report.incident.nodes.fence_devices import fence_devices as configured_devices
+from ha_report.incident.nodes.fencing import fencings, worked
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failure_wording import answer_text, attempted
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.phrases import clock
+from ha_report.times import SECOND, utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_COMMAND_ABOVE = 12  # lines
+_AGENT = re.compile(r"\bfence_[a-z]\w+")
+_RETRY = 120 * SECOND  # after an agent's error, in which a success shows that a retry worked
+
+
+def broken_devices(incident: Incident, explained: Collection[int]) -> Iterator[Finding]:
+    """Yield a finding for each fence device whose start or monitor failed, except the failures in `explained`."""
+    for related in related_failures(
+        incident, lambda failure: failure.is_fence_device and id(failure) not in explained, whole=True
+    ):
+        for part in _by_cause(incident, related):
+            yield finding_from(incident, [failure for failure, _ in part], _broken(incident, part))
+
+
+def _by_cause(incident: Incident, related: list[Failure]) -> list[list[tuple[Failure, Explanation]]]:
+    """Return the failures with their explanations, grouped by cause; those without a cause join the first group."""
+    parts: dict[object, list[tuple[Failure, Explanation]]] = {}
+    silent = []
+    for failure in related:
+        reasons = (failure.reason, failure.first.rc_text)
+        explanation = explain(incident, statements_of(incident, failure), failure.resource, failure.node, more=reasons)
+        if explanation.seen and not (failure.timed_out and not explanation.seen.symptom.waits):
+            parts.setdefault(explanation.seen.key, []).append((failure, explanation))
+        else:
+            silent.append((failure, explanation))
+    if silent:
+        parts.setdefault(next(iter(parts), None), []).extend(silent)
+    return list(parts.values())
+
+
+def _broken(incident: Incident, part: list[tuple[Failure, Explanation]]) -> Conclusion:
+    failures = [failure for failure, _ in part]
+    first, explanation = part[0]
+    result = (
+        Phrase("it did not answer in time")
+        if first.timed_out
+        else Phrase("its agent returned {answer}", answer=answer_text(first))
+    )
+    words = first.reason if first.reason and not explanation.seen else explanation.reason
+    found_symptom = explanation.seen
+    slow_disk = first.timed_out and not found_symptom and "sbd" in (first.agent or first.resource).lower()
+    return Conclusion(
+        rule="fencing-failed",
+        confidence=found_symptom.proof if found_symptom else OPEN_CAUSE if words else "likely",
+        title=Phrase(
+            "The fence device {resource} {attempted}{where}: {why}",
+            resource=first.resource,
+            attempted=attempted(first),
+            where=where(failures),
+            why=words or result,
+        ),
+        cause=Phrase.joined(
+            [
+                *explanation.causes(),
+                *([_DISK_AWAY] if slow_disk else []),
+                Phrase(
+                    "If the monitor or start of a fence device fails, it can most likely not fence a node when"
+                    " it is needed."
+                ),
+            ]
+        ),
+        sources=explanation.lines[:3],
+        remedy=(
+            *(_look_at_disks(incident, first) if slow_disk else explanation.remedy(incident)),
+            CLEAN_UP,
+            *dict.fromkeys(cleanup(incident, failure.resource, failure.node) for failure in failures),
+        ),
+        verify=tuple(
+            dict.fromkeys(
+                [
+                    *(lines_of(incident, found_symptom.symptom.verify, explanation.names) if found_symptom else ()),
+                    watch(incident),
+                ]
+            )
+        ),
+        references=explanation.references(),
+        symptom=explanation.symptom,
+    )
+
+
+# external/sbd of cluster-glue and fence_sbd read the header of each disk with `sbd -d ... list` or `dump`.
+_DISK_AWAY = Phrase(
+    "The check reads all disks of SBD, so it is enough that one of them does not answer: its path or its storage failed, or is slow. The sbd daemon"
+    " itself goes on while it reaches most of them."
+)
+
+
+def _look_at_disks(incident: Incident, failure: Failure) -> Iterator[str]:
+    """Yield how to find the disk of SBD that does not answer."""
+    yield Phrase("See on {node} whether each disk of SBD answers at once:", node=failure.node or Phrase("the node"))
+    parameters = parameters_of(incident, failure.resource) or {}
+    yield from fence_devices.SBD_SLOTS.for_each_disk({"devices": "DEVICES", **parameters})
+    yield Phrase("Look at the paths to the disks:")
+    yield system.ISCSI_SESSIONS
+    yield system.DISK_PATHS
+
+
+def errors_without_failure(incident: Incident) -> Iterator[Finding]:
+    """Yield a finding for each fence agent that reports an error without a known failed operation of its device."""
+    known = {failure.agent_type for failure in failures(incident) if failure.is_fence_device}
+    if None in known:
+        return
+    groups: dict[tuple[str | None, str | None], list[Event]] = {}
+    for event in (_with_command(incident, event) for event in agent_statements(incident)):
+        if program_of(event) not in known and not _worked_later(incident, event):
+            groups.setdefault((program_of(event), event.writer), []).append(event)
+    for (program, node), lines in groups.items():
+        finding = _statement(incident, program, node, lines)
+        if finding is not None:
+            yield finding
+
+
+def _with_command(incident: Incident, statement: Event) -> Event:
+    """Return what an agent printed on a terminal with its name, by the command a few lines above."""
+    if statement.kind != "fence-agent-output" or program_of(statement) is not None:
+        return statement
+    above = incident.quotes.around(Source(statement.file, statement.line), _COMMAND_ABOVE, 0)
+    found = [match[0] for line in above if (match := _AGENT.search(line.text))]
+    return statement._replace(value=found[-1]) if found else statement
+
+
+def _worked_later(incident: Incident, statement: Event) -> bool:
+    """Say whether the device worked soon after an error, as after a retry."""
+    if statement.time_us is None:
+        return False
+    results = events_of(incident, "fencing-device-result", "fencing-result", "operation-result", "operation-ended")
+    soon = between(results, statement.time_us, statement.time_us + _RETRY)
+    names = (*configured_devices(incident), program_of(statement))
+    return any(
+        worked(event)
+        if event.kind == "fencing-result"
+        else event.rc == OcfRc.OK and (event.node != event.writer or event.resource in names)
+        for event in soon
+    )
+
+
+def _statement(incident: Incident, program: str | None, node: str | None, lines: list[Event]) -> Finding | None:
+    device = _device_of(incident, program)
+    explanation = explain(incident, lines, device, node)
+    if explanation.reason is None:
+        return None
+    # A log with results of operations would also have the failure.
+    complete = any(event.writer == node for event in events_of(incident, "operation-result"))
+    agent = program or Phrase("a fence agent")
+    title = (
+        Phrase(
+            "The fence device {device} ({agent}) reports an error", device=device, agent=explanation.program or agent
+        )
+        if device
+        else Phrase("The fence agent {agent} reports an error", agent=agent)
+        if program
+        else Phrase("A fence agent reports an error")
+    )
+    at = Phrase(" on {nodes}", nodes=node) if node else ""
+    request = _open_request(incident)
+    if request is not None:
+        title, at = Phrase("{node} could most likely not be fenced", node=request.node), ""
+    return Finding(
+        rule="fencing-failed",
+        severity="warning" if complete else "error",
+        confidence="likely",
+        title=Phrase("{title}{where}: {why}", title=title, where=at, why=explanation.reason),
+        cause=Phrase.joined(
+            [
+                *explanation.causes(),
+                Phrase("These files do not tell which operation it was, nor whether a later one worked.")
+                if request is None
+                else Phrase(
+                    "Fencing of {node} was requested at {time}, and these files do not show its result. Until it succeeds, what ran on {node} is"
+                    " not started elsewhere.",
+                    node=request.node,
+                    time=clock(request.time_us),
+                ),
+            ]
+        ),
+        resource=device,
+        node=node if request is None else request.node,
+        time=utc(explanation.lines[0].time_us if request is None else request.time_us),
+        evidence=quotes(incident, [*explanation.lines[:3], *([] if request is None else [request])]),
+        remedy=(
+            *explanation.remedy(incident, None if request is None else request.node),
+            *(confirm_off(incident, request.node) if request is not None and request.node else ()),
+        ),
+        verify=(fence_devices_now(incident), watch(incident)),
+        references=explanation.references(),
+        symptom=explanation.symptom,
+    )
+
+
+def _open_request(incident: Incident) -> Event | None:
+    """Return the first request to fence the only node of which fencing was requested, if no result is known."""
+    requests = [event for event in events_of(incident, "fencing-requested", "fencing-delegated") if event.node]
+    if len({event.node for event in requests}) != 1 or fencings(incident):
+        return None
+    return requests[0]
+
+
+def _device_of(incident: Incident, program: str | None) -> str | None:
+    """Return the device that a line names, or the only one of that agent."""
+    devices = configured_devices(incident)
+    if program in devices:
+        return program
+    matching = [device for device in devices if program in (None, agent_type(agent_of(incident, device)))]
+    return matching[0] if len(matching) == 1 else None

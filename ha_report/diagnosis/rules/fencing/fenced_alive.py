@@ -1,0 +1,211 @@
+"""Nodes that were notified of their own fencing while they were running, and therefore stopped their cluster.
+
+Sources: `tengine_stonith_notify()` of the controller (daemons/controld/controld_fencing.c), which then ends itself so that
+pacemakerd does not start it again; fence-reaction=panic reboots the host instead.  agents/scsi/fence_scsi.py and
+agents/mpath/fence_mpath.py of fence-agents, which remove a node's key from the disks but do not switch the node off.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import (
+    EDIT_COROSYNC_UNIT,
+    fencing_history,
+    start_cluster,
+    system,
+    try_fence_device,
+    watch,
+)
+from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.rule import Rule
+from ha_report.incident.configuration_lookups import agent_of, agent_type
+from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.model import Event
+from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS, device_for
+from ha_report.incident.nodes.fencing import Fencing, fencings, worked
+from ha_report.incident.phrases import clock
+from ha_report.times import SECOND, utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_NEAR = 600 * SECOND  # until the notification reaches a node that was restarted
+
+
+def fenced_alive(incident: Incident) -> Iterator[Finding]:
+    """Say that a node was notified of its own fencing while it was running, and that its cluster has been stopped since.
+
+    Either the fence device did not switch it off, or it was back in the cluster before the notification was sent.
+    """
+    for event in distinct_events(events_of(incident, "fencing-of-itself")):
+        at = event.time_us or 0
+        fencing = next(
+            (
+                fencing
+                for fencing in fencings(incident)
+                if fencing.node == event.writer and abs(fencing.end_us - at) <= _NEAR
+            ),
+            None,
+        )
+        before = _ran_before(incident, event, fencing)
+        yield _still_ran(incident, event, fencing, before) if before else _ran_again(incident, event, fencing)
+
+
+def _ran_before(incident: Incident, event: Event, fencing: Fencing | None) -> Event | None:
+    """Return a line that the node logged after its fencing began, if it was not restarted before the notification."""
+    at = event.time_us or 0
+    begin = fencing.begin_us if fencing else at
+    started = [
+        other
+        for other in between(events_of(incident, "stack-started"), begin - _NEAR, at)
+        if other.writer == event.writer
+    ]
+    if started or event.writer is None:
+        return None
+    kinds = ("fence-eligible", "fencing-requested", "fencing-delegated", "fencing-delayed", "fencing-device-result")
+    part = [
+        other
+        for other in between(events_of(incident, *kinds), begin - _NEAR, at)
+        if other.node == event.writer == other.writer
+    ]
+    return part[-1] if part else None
+
+
+def _storage_device(incident: Incident, event: Event, before: Event) -> str | None:
+    """Return the device if it only cuts a node off from the disks, by its agent or else by its name."""
+    device = (
+        before.value
+        if before.kind in ("fence-eligible", "fencing-device-result")
+        else device_for(incident, event.writer or "")
+    )
+    if device is None:
+        return None
+    agent = agent_type(agent_of(incident, device))
+    by_name = agent is None and any(word in device.lower() for word in ("scsi", "mpath"))
+    return device if agent in STORAGE_AGENTS or by_name else None
+
+
+def _still_ran(incident: Incident, event: Event, fencing: Fencing | None, before: Event) -> Finding:
+    node = event.writer or ""
+    storage = _storage_device(incident, event, before)
+    return Finding(
+        rule="fenced-alive",
+        severity="error",
+        confidence="certain" if storage else OPEN_CAUSE,
+        title=Phrase(
+            "{node} was fenced but not switched off: it kept running, and stopped its cluster when it was notified",
+            node=node,
+        ),
+        cause=Phrase.joined(_causes(event, fencing, storage)),
+        node=node,
+        time=utc(event.time_us),
+        evidence=quotes(incident, [before, event, *_results(fencing)[:1]]),
+        remedy=(
+            *_remedy(incident, node, storage),
+            Phrase("Start the cluster again on {node}:", node=node),
+            start_cluster(incident).on(event.writer),
+        ),
+        verify=(Phrase("The uptime tells whether the device switched it off:"), system.UPTIME, watch(incident)),
+    )
+
+
+def _causes(event: Event, fencing: Fencing | None, storage: str | None) -> Iterator[str]:
+    yield Phrase(
+        "At {time} it was notified that {by} had fenced it, but it had not been rebooted. The fence device reported"
+        " success without switching it off. Pacemaker then stops itself and is not started again.",
+        time=clock(event.time_us),
+        by=event.value or Phrase("another node"),
+    )
+    if storage:
+        yield Phrase(
+            "{device} cuts a node off from the shared disks, but does not switch it off. Only a watchdog on the node"
+            " makes it reboot.",
+            device=storage,
+        )
+    else:
+        yield Phrase("Most often the configured plug belongs to another machine.")
+    if fencing is not None and fencing.client:
+        yield Phrase("An administrator requested it with {program}.", program=fencing.client)
+
+
+def _remedy(incident: Incident, node: str, storage: str | None) -> Iterator[str]:
+    if storage:
+        yield Phrase(
+            "If a node should reboot when it is fenced, use a device that switches its power, or let the watchdog"
+            " daemon run fence_scsi_check_hardreboot (fence_mpath_check_hardreboot) on each node. Check what is"
+            " installed:"
+        )
+        yield system.WATCHDOG_SCRIPTS
+        return
+    yield Phrase("Check which device fenced it, and whether the device's plug belongs to {node}:", node=node)
+    yield fencing_history(incident)
+    device = device_for(incident, node)
+    if device:
+        yield from try_fence_device(incident, device, node)
+
+
+def _ran_again(incident: Incident, event: Event, fencing: Fencing | None) -> Finding:
+    node = event.writer or Phrase("a node")
+    return Finding(
+        rule="fenced-alive",
+        severity="error",
+        confidence=OPEN_CAUSE,
+        title=Phrase(
+            "{node} was running when it was notified that it had been fenced, and stopped its cluster", node=node
+        ),
+        cause=Phrase(
+            "At {time} it was notified that {by} had fenced it. Pacemaker then stops itself and is not started again,"
+            " so the node stays out of the cluster. Either the node came back before the other nodes sent the"
+            " notification, or the device did not switch it off.",
+            time=clock(event.time_us),
+            by=event.value or Phrase("another node"),
+        ),
+        node=event.writer,
+        time=utc(event.time_us),
+        evidence=quotes(incident, [event, *_results(fencing)[:1]]),
+        remedy=(
+            Phrase("Start the cluster again on {node}:", node=node),
+            start_cluster(incident).on(event.writer),
+            *_not_again(),
+        ),
+        verify=(watch(incident),),
+    )
+
+
+def _not_again() -> Iterator[str]:
+    """Yield how to avoid a repeat, for each way in which the device may work."""
+    yield Phrase("See when the node was booted last:")
+    yield system.UPTIME
+    yield Phrase(
+        "If it was not rebooted, the device does not switch it off: fence_scsi and fence_mpath only cut a node off"
+        " from its disks."
+    )
+    yield Phrase(
+        "If it was rebooted, corosync started too early. The other nodes must first declare the node lost (timeouts"
+        " token and consensus). Add a delay before corosync starts:"
+    )
+    yield EDIT_COROSYNC_UNIT
+
+
+def _results(fencing: Fencing | None) -> list[Event]:
+    return [result for result in fencing.results if worked(result)] if fencing else []
+
+
+RULES = (
+    Rule(
+        id="fenced-alive",
+        until_node_returns=True,
+        find=fenced_alive,
+        looks_at=(
+            "the controller's message that its own node was fenced",
+            "the fencing in the logs of the other nodes",
+            "whether the node's own log continues during the fencing",
+        ),
+        example="Nov 23 02:53:09 node02 pacemaker-controld[1323]:  crit: We were allegedly just fenced by node01 for node01!",
+        repeats=True,
+    ),
+)

@@ -1,0 +1,403 @@
+"""Failed fencing: nodes that could not be fenced, fence devices that do not work, and why.
+
+Sources: daemons/fenced of Pacemaker 1.1 to 3.0, stonithd of 1.0, fence-agents' lib/fencing.py.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.diagnosis.advice import (
+    add_fence_devices,
+    allow_more_time,
+    confirm_off,
+    fence_again,
+    fence_devices_now,
+    fencing_history,
+    watch,
+)
+from ha_report.diagnosis.build_finding import joined
+from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.evidence.fencing.fence_explanations import Explanation, explain, lost_power, type_for_tests
+from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.fencing.fence_device_failures import broken_devices, errors_without_failure
+from ha_report.diagnosis.rules.fencing.fencing_by_others import (
+    PASSES_ON,
+    broken_handlers,
+    handlers_alone,
+    repair_handler,
+    why_broken,
+)
+from ha_report.diagnosis.rules.fencing.fencing_of_strangers import is_stranger, no_such_node
+from ha_report.diagnosis.rules.held_back.start_refused import named
+from ha_report.incident.claim import Topic
+from ha_report.incident.configuration_lookups import fencing_option
+from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.model import Event
+from ha_report.incident.nodes.fence_devices import (
+    agent_statements,
+    device_for,
+    has_worked,
+    statements_of,
+    waiting_resources,
+)
+from ha_report.incident.nodes.fencing import Fencing, fencings
+from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import failures, result_lines
+from ha_report.incident.phrases import clock, listed
+from ha_report.times import SECOND, utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_UNFENCING = 60 * SECOND  # the default of stonith-timeout
+
+
+class _Attempt(NamedTuple):
+    """A failed attempt to fence a node, with everything that can explain it."""
+
+    fencing: Fencing
+    departure: Departure | None  # how the node was lost before
+    device: str | None
+    device_failures: tuple[Failure, ...]  # of the device itself
+    other_failures: tuple[Failure, ...]  # of other fence devices
+    explanation: Explanation
+    given_up: tuple[Event, ...]
+
+    @property
+    def failed_before(self) -> Failure | None:
+        """Return the first failure of the device before the fencing was requested."""
+        begin = self.fencing.begin_us
+        return next(
+            (failure for failure in self.device_failures if failure.time_us is not None and failure.time_us < begin),
+            None,
+        )
+
+
+def fencing_failed(incident: Incident) -> Iterator[Finding]:
+    """Say that a node could not be fenced, or a fence device does not work, and why.
+
+    Until a lost node is fenced, the cluster may not start its resources on other nodes.
+    """
+    explained: set[int] = set()
+    nodes = [
+        fencing
+        for fencing in fencings(incident)
+        if fencing.failed_tries and not (fencing.no_device and not fencing.done)
+    ]
+    strangers = [fencing for fencing in nodes if is_stranger(incident, fencing)]
+    yield from (no_such_node(incident, fencing) for fencing in strangers)
+    for fencing in [fencing for fencing in nodes if fencing not in strangers]:
+        attempt = _attempt(incident, fencing)
+        explained |= {id(failure) for failure in (*attempt.device_failures, *attempt.other_failures)}
+        yield _not_fenced(incident, attempt)
+    yield from broken_devices(incident, explained)
+    yield from _still_off(incident)
+    yield from _not_unfenced(incident)
+    if not any(_is_open(fencing) for fencing in nodes):
+        yield from handlers_alone(incident)
+    if not nodes:
+        yield from errors_without_failure(incident)
+
+
+def _is_open(fencing: Fencing) -> bool:
+    return not fencing.done and not fencing.only_listed
+
+
+def _still_off(incident: Incident) -> Iterator[Finding]:
+    """Yield the nodes that were fenced but not switched on again.
+
+    For a reboot, fence agents report that as a success (`fence_action()` of lib/fencing.py), as the node is safely off.
+    """
+    for fencing in fencings(incident):
+        lines = [event for event in fencing.agent_lines if "waiting to power ON" in event.text]
+        if fencing.done and lines and not is_up(incident, fencing.node):
+            yield Finding(
+                rule="fencing-failed",
+                severity="warning",
+                confidence="likely",
+                title=Phrase("{node} was fenced and not switched on again: it may still be off", node=fencing.node),
+                cause=Phrase(
+                    "The fencing worked, so what ran on {node} may be started elsewhere. The device did not report in time that the"
+                    " machine is on again.",
+                    node=fencing.node,
+                ),
+                node=fencing.node,
+                time=utc(fencing.end_us),
+                evidence=quotes(incident, [*lines[:2], fencing.results[0]]),
+                remedy=(Phrase("See whether {node} runs, and switch it on if it does not.", node=fencing.node),),
+                verify=(watch(incident),),
+            )
+
+
+def _not_unfenced(incident: Incident) -> Iterator[Finding]:
+    """Yield the nodes without access to the shared disks: devices such as fence_scsi grant it when a node joins."""
+    for event in distinct_events(events_of(incident, "unfencing-failed")):
+        at, lines = event.time_us, agent_statements(incident)
+        recent = (
+            lines if at is None else [*between(lines, at - _UNFENCING, at), *between(lines, END_OF_TIME, END_OF_TIME)]
+        )
+        explanation = explain(
+            incident, [line for line in recent if line.writer in (event.node, None)], None, event.node
+        )
+        yield Finding(
+            rule="fencing-failed",
+            severity="error",
+            confidence=OPEN_CAUSE,
+            title=Phrase(
+                "{node} could not be unfenced: {why}", node=event.node, why=explanation.reason or event.reason
+            ),
+            cause=Phrase(
+                "The fence device did not give {node} access to what it guards, such as shared disks. The cluster starts no resource"
+                " there that needs it.",
+                node=event.node,
+            ),
+            node=event.node,
+            time=utc(event.time_us),
+            evidence=quotes(incident, [event, *explanation.lines[:2]]),
+            remedy=(
+                *(explanation.remedy(incident) if explanation.seen else ()),
+                Phrase("See which devices the cluster can use, and what they report:"),
+                fence_devices_now(incident),
+            ),
+            verify=(watch(incident),),
+        )
+
+
+def _attempt(incident: Incident, fencing: Fencing) -> _Attempt:
+    departure = next(
+        (
+            lost
+            for lost in departures(incident)
+            if lost.node == fencing.node and lost.time_us <= fencing.begin_us + 5 * SECOND
+        ),
+        None,
+    )
+    device_failures = [failure for failure in failures(incident) if failure.is_fence_device]
+    device = next(iter(fencing.devices), None) or device_for(incident, fencing.node)
+    device = device or (
+        device_failures[0].resource if len({failure.resource for failure in device_failures}) == 1 else None
+    )
+    related = tuple(failure for failure in device_failures if device in (None, failure.resource))
+    lines = fencing.agent_lines or tuple(event for failure in related for event in statements_of(incident, failure))
+    given_up = between(events_of(incident, "fencing-given-up"), fencing.begin_us, fencing.end_us + 60 * SECOND)
+    given_up_here = tuple(event for event in given_up if event.node == fencing.node)
+    writer = next((event.writer for event in (*lines, *fencing.device_lines) if event.writer), None)
+    reasons = [
+        *(failure.reason for failure in related),
+        *(event.reason for event in fencing.results if fencing.only_listed),
+    ]
+    explanation = explain(incident, lines, device, fencing.fenced_by or writer, fencing.node, reasons)
+    if explanation.reason is None and not (related or fencing.timed_out):
+        explanation = explain(incident, given_up_here, device, fencing.fenced_by or writer, fencing.node)
+    others = () if fencing.done else tuple(failure for failure in device_failures if failure not in related)
+    return _Attempt(fencing, departure, device, related, others, explanation, given_up_here)
+
+
+def _why(incident: Incident, attempt: _Attempt) -> str | None:
+    """Return the reason for the title; None if it is not known."""
+    device, fencing, reason = attempt.device, attempt.fencing, attempt.explanation.reason
+    if device == PASSES_ON:
+        return Phrase("Pacemaker, which cman asked for it, reported an error")
+    if reason is not None:
+        if attempt.explanation.seen:
+            return Phrase("{device}: {why}", device=device or Phrase("the device"), why=reason)
+        return Phrase("{device} says: {words}", device=device, words=reason) if device else reason
+    tests = type_for_tests(incident, device)
+    if tests:
+        return Phrase(
+            "a fence device of the type {agent} is meant for tests, and cannot fence a node that is down", agent=tests
+        )
+    before = attempt.failed_before
+    if device and before is not None and not has_worked(incident, device):
+        return Phrase(
+            "its fence device {device} did not work: its {operation} had already failed at {time}",
+            device=device,
+            operation=before.operation,
+            time=clock(before.time_us),
+        )
+    if fencing.timed_out:
+        return Phrase("{device} did not finish in time", device=device or Phrase("the fence device"))
+    words = _result_in_words(fencing)
+    if words:
+        return Phrase("{device} says: {words}", device=device, words=words) if device else words
+    return Phrase("{device} failed", device=device) if device else None
+
+
+def _result_in_words(fencing: Fencing) -> str | None:
+    """Return the fencer's message, if it says more than that the fencing failed."""
+    reasons = [line.reason for line in fencing.results if fencing.only_listed]
+    statuses = [line.status for line in fencing.device_lines]
+    return next((text for text in (*reasons, *statuses) if text and text.lower() not in _EMPTY), None)
+
+
+_EMPTY = ("done", "complete", "error", "failed", "error occurred", "agent returned error", "generic pacemaker error")
+
+
+def _not_fenced(incident: Incident, attempt: _Attempt) -> Finding:
+    fencing, departure, explanation = attempt.fencing, attempt.departure, attempt.explanation
+    why = _why(incident, attempt)
+    device_failures = (*attempt.device_failures, *attempt.other_failures)
+    lines = [line for failure in device_failures for line in result_lines(incident, failure)]
+    sources = [
+        *explanation.lines[:2],
+        *attempt.given_up[:1],
+        *fencing.device_lines[:1],
+        *fencing.results[:1],
+        *([departure.reports[0], *departure.proof[:1]] if departure else []),
+        *(broken_handlers(incident) if _is_open(fencing) else []),
+    ]
+    return Finding(
+        rule="fencing-failed",
+        severity=_severity(incident, fencing),
+        confidence=_confidence(incident, attempt, why),
+        title=_title(attempt, why),
+        cause=Phrase.joined([*explanation.causes(), *_cause(incident, attempt)]),
+        resource=attempt.device,
+        node=fencing.node,
+        time=utc(fencing.begin_us),
+        evidence=joined(quotes(incident, sources), lines),
+        remedy=tuple(dict.fromkeys(_remedy(incident, attempt))),
+        verify=(Phrase("The last fencing must be listed as successful:"), fencing_history(incident)),
+        references=(
+            *explanation.references(),
+            "Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",
+        ),
+        symptom=explanation.symptom,
+    )
+
+
+def _confidence(incident: Incident, attempt: _Attempt, why: str | None) -> str:
+    """Return the confidence in the reason; messages without a symptom may name none."""
+    if attempt.explanation.seen:
+        return attempt.explanation.seen.proof
+    if why is None or attempt.device is None:
+        return "likely"
+    is_for_tests = attempt.explanation.reason is None and type_for_tests(incident, attempt.device)
+    return "certain" if is_for_tests else OPEN_CAUSE
+
+
+def _severity(incident: Incident, fencing: Fencing) -> str:
+    """Return the severity; it is lower if a later attempt succeeded."""
+    if fencing.done:
+        return "notice" if fencing.only_listed and is_up(incident, fencing.node) else "warning"
+    may_be_up = is_up(incident, fencing.node) or not _is_state_known(incident, fencing.node)
+    return "warning" if fencing.only_listed and may_be_up else "error"
+
+
+def _is_state_known(incident: Incident, name: str) -> bool:
+    """Say whether a status output lists the state of a node, which may be missing in a copied part."""
+    return any(node.name == name and node.state for node in incident.nodes)
+
+
+def _title(attempt: _Attempt, why: str | None) -> Phrase:
+    fencing = attempt.fencing
+    if fencing.done:
+        title = Phrase.counted(
+            "{node} was fenced only after {count} failed try",
+            "{node} was fenced only after {count} failed tries",
+            fencing.failed_tries,
+            node=fencing.node,
+        )
+    elif attempt.departure is not None:
+        title = Phrase("{node} was lost and could not be fenced", node=fencing.node)
+    elif fencing.client:
+        title = Phrase("{node} could not be fenced by hand", node=fencing.node)
+    else:
+        title = Phrase("{node} could not be fenced", node=fencing.node)
+    return Phrase("{title}: {why}", title=title, why=why) if why else title
+
+
+def is_up(incident: Incident, name: str) -> bool:
+    """Say whether a node is in the cluster in the last known state; crm_mon lists failed fencing until a clean-up."""
+    states = (node.state or "" for node in incident.nodes if node.name == name)
+    return any(state and not any(word in state for word in ("offline", "UNCLEAN", "pending")) for state in states)
+
+
+def _cause(incident: Incident, attempt: _Attempt) -> Iterator[str]:
+    fencing, departure, before = attempt.fencing, attempt.departure, attempt.failed_before
+    yield from lost_power(incident, attempt.explanation, fencing.node)
+    if attempt.explanation.reason and before is not None and not has_worked(incident, attempt.device or ""):
+        yield Phrase("The device had already failed at {time}, before it was needed.", time=clock(before.time_us))
+    if attempt.other_failures:
+        others = listed(failure.resource for failure in attempt.other_failures)
+        yield Phrase("These fence devices failed, too: {devices}.", devices=others)
+    if departure is not None:
+        yield Phrase("{node} was lost at {time} without a shutdown.", node=fencing.node, time=clock(departure.time_us))
+    if fencing.client:
+        yield Phrase("An administrator requested it with {program}.", program=fencing.client)
+    if fencing.done:
+        yield Phrase("It worked at {time}. Until then, nothing was recovered.", time=clock(fencing.end_us))
+        if is_up(incident, fencing.node):
+            yield Phrase("{node} is in the cluster again, so nothing is left to do.", node=fencing.node)
+        return
+    yield Phrase.counted(
+        "Fencing was tried at {time}.",
+        "Fencing was tried {count} times, from {time} to {time2}.",
+        fencing.failed_tries,
+        time=clock(fencing.begin_us),
+        time2=clock(fencing.end_us),
+    )
+    yield from _state_after(incident, attempt)
+
+
+def _state_after(incident: Incident, attempt: _Attempt) -> Iterator[str]:
+    """Yield what failed fencing means for the node and for what ran on it, and what else could not fence it."""
+    fencing, departure = attempt.fencing, attempt.departure
+    if attempt.device == PASSES_ON:
+        yield Phrase("Until it works, everything that needs the locks of DLM hangs, such as GFS2 and clvmd.")
+    if _is_open(fencing):
+        yield from map(why_broken, broken_handlers(incident))
+    if is_up(incident, fencing.node):
+        yield Phrase("{node} is a member of the cluster.", node=fencing.node)
+    elif fencing.only_listed and departure is None and not _is_state_known(incident, fencing.node):
+        yield Phrase(
+            "The text does not show the state of {node}: if it is online, nothing waits for this fencing.",
+            node=fencing.node,
+        )
+    elif departure is not None or not fencing.client:
+        yield Phrase("{node} stays UNCLEAN, and what ran on it is not started elsewhere.", node=fencing.node)
+        waiting = waiting_resources(incident, fencing.node)
+        if waiting:
+            yield Phrase("Until it is fenced, {resources} cannot be recovered.", resources=named(waiting))
+
+
+def _remedy(incident: Incident, attempt: _Attempt) -> Iterator[str]:
+    fencing, device = attempt.fencing, attempt.device
+    if attempt.explanation.reason is None and type_for_tests(incident, device):
+        yield from add_fence_devices(incident)
+    else:
+        yield from attempt.explanation.remedy(incident, fencing.node)
+    if device and fencing.timed_out:
+        yield Phrase("If it is only slow, give it more time, and set stonith-timeout to more than that:")
+        waited = fencing_option(incident, "timeout")[1] or ""
+        yield from allow_more_time(incident, device, "pcmk_reboot_timeout", "120s", waited)
+    if _is_open(fencing) and broken_handlers(incident):
+        yield from repair_handler()
+    if not fencing.done:
+        yield from fence_again(incident, fencing.node)
+        yield from confirm_off(incident, fencing.node)
+
+
+RULES = (
+    Rule(
+        id="fencing-failed",
+        topic=Topic.FENCING,
+        until_node_returns=True,
+        find=fencing_failed,
+        looks_at=(
+            "failed results of fencing, and whether a later attempt worked",
+            "which device was used, its result, and the output of its agent",
+            "failed starts and monitors of fence devices, also from before the node was lost",
+            "a fence agent's own lines, if nothing else was pasted",
+            "whether the node was lost before, or an administrator requested the fencing",
+        ),
+        example="Nov 23 02:07:18.379 node01 pacemaker-fenced    [90] (log_op_output) \tinfo: fence_halab_reboot_1of2[266] error"
+        " output [ Failed: Unable to connect/login to fencing device ]",
+        repeats=True,
+    ),
+)

@@ -1,0 +1,252 @@
+"""Fencing that was needed but not configured: turned off, or on without a fence device.
+
+Sources: `unpack_status()` and `pcmk__order_stops_before_fencing()` of the scheduler; `finalize_op()` of the fencer, with the
+result "No such device" (1.1 to 2.1) or "No fence device" (2.1.3 and later).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import (
+    CHECK_CONFIGURATION,
+    add_fence_devices,
+    confirm_off,
+    fence_devices_now,
+    fencing_history,
+    set_parameter,
+    turn_on_fencing,
+)
+from ha_report.diagnosis.build_finding import joined
+from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.evidence.fencing.missing_fence_device import unclean_nodes, warning_of_pcs
+from ha_report.diagnosis.evidence.fencing.unusable_fence_devices import UnusableDevice, unusable_devices
+from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.fencing.locks_without_fencing import locks_without_fencing
+from ha_report.diagnosis.rules.held_back.start_refused import line_of, named
+from ha_report.diagnosis.rules.held_back.stopped_by_hand import stopped_by_hand
+from ha_report.incident.claim import Claim
+from ha_report.incident.configuration_lookups import configurations, property_source
+from ha_report.incident.event_lookups import distinct_events, events_of, quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.history.last_state import stopped_everywhere
+from ha_report.incident.model import Event, Evidence
+from ha_report.incident.nodes.fence_devices import fence_devices, fences_by_watchdog, fencing_is_off, waiting_resources
+from ha_report.incident.nodes.fencing import Fencing, fencings
+from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.phrases import clock, listed
+from ha_report.incident.resource_names import base_name
+from ha_report.times import utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_MOST_DEVICES = 3  # that a finding names
+
+
+def fencing_unconfigured(incident: Incident) -> Iterator[Finding]:
+    """Say that a node cannot be fenced because no fence device is configured for it, and which resources wait for that.
+
+    The rule also reports nodes that were lost while fencing was off, and clusters that start nothing without a fence device.
+    """
+    yield from locks_without_fencing(incident, _no_devices(incident))
+    lost = [departure for departure in departures(incident) if departure.kind == "lost"]
+    if fencing_is_off(incident):
+        if lost:
+            yield _nothing_fenced(incident, lost)
+        return
+    refused = {fencing.node: fencing for fencing in fencings(incident) if fencing.no_device and not fencing.done}
+    unclean = [node.name for node in unclean_nodes(incident)]
+    proof = _no_devices(incident)
+    waiting = [*refused, *(name for name in unclean if proof is not None and name not in refused)]
+    for node in waiting:
+        yield _cannot_fence(incident, node, refused.get(node), proof)
+    if not waiting and proof is not None and not _has_started_any(incident):
+        tried = {failure.resource for failure in failures(incident) if not failure.is_probe}
+        stopped = [name for name in stopped_everywhere(incident) if name not in tried]
+        is_waiting = set(stopped) == {base_name(instance.id) for instance in incident.resources} and not any(
+            stopped_by_hand(incident, resource) for resource in stopped
+        )
+        if stopped and is_waiting:
+            yield _nothing_starts(incident, stopped, proof)
+
+
+def _no_devices(incident: Incident) -> tuple[Evidence, ...] | None:
+    """Return the lines that prove that no fence device is configured; None if there is one, or if it is not known."""
+    if fence_devices(incident) or fences_by_watchdog(incident):
+        return None
+    proof = (*warning_of_pcs(incident), *quotes(incident, events_of(incident, "setup-no-fencing")[-1:]))
+    is_known = any(configuration.is_whole and configuration.resources for configuration in configurations(incident))
+    return proof if proof or is_known else None
+
+
+def _has_started_any(incident: Incident) -> bool:
+    """Say whether the cluster tried to start anything, so that it does not wait for a fence device."""
+    tried = any(failure.operation == "start" for failure in failures(incident))
+    return tried or any(event.operation == "start" for event in events_of(incident, "operation-result"))
+
+
+def _cannot_fence(
+    incident: Incident, node: str, refused: Fencing | None, proof: tuple[Evidence, ...] | None
+) -> Finding:
+    none_at_all = proof is not None
+    blocked = waiting_resources(incident, node)
+    silent = [event for event in distinct_events(events_of(incident, "fence-ineligible")) if event.node == node]
+    departure = next((departure for departure in departures(incident) if departure.node == node), None)
+    is_unclean = any(shown.name == node for shown in unclean_nodes(incident))
+    # By hand, of a node that nobody lost.
+    is_test = refused is not None and refused.client is not None and departure is None and not is_unclean
+    unusable = unusable_devices(incident, node)[:_MOST_DEVICES]
+    corrections = [step for device in unusable for step in device.remedy]
+    return Finding(
+        rule="fencing-unconfigured",
+        severity="error",
+        confidence="likely" if not (refused or proof) else "certain" if none_at_all else OPEN_CAUSE,
+        title=_title(node, blocked, none_at_all=none_at_all),
+        claim=Claim(resources=tuple(blocked)),
+        cause=Phrase.joined(_cause(node, refused, blocked, silent, unusable, none_at_all=none_at_all, is_test=is_test)),
+        node=node,
+        time=utc(refused.begin_us if refused else departure.time_us if departure else None),
+        evidence=joined(
+            quotes(incident, [*(refused.results[:2] if refused else ()), *silent[:2]]),
+            proof or (),
+            (line for device in unusable for line in device.evidence),
+            quotes(incident, departure.reports[:1] if departure else ()),
+            line_of(incident, node, "UNCLEAN"),
+        ),
+        remedy=(
+            *(corrections or _remedy(incident, none_at_all=none_at_all)),
+            *(() if is_test else confirm_off(incident, node)),
+        ),
+        verify=(Phrase("The last fencing must be listed as successful:"), fencing_history(incident)),
+        references=("Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",),
+    )
+
+
+def _title(node: str, blocked: list[str], *, none_at_all: bool) -> Phrase:
+    title = (
+        Phrase("{node} cannot be fenced: fencing is on, and no fence device is configured", node=node)
+        if none_at_all
+        else Phrase("{node} cannot be fenced: the cluster has no fence device for it", node=node)
+    )
+    if not blocked:
+        return title
+    return Phrase("{title}; {resources} cannot be recovered", title=title, resources=named(blocked))
+
+
+def _cause(
+    node: str,
+    refused: Fencing | None,
+    blocked: list[str],
+    silent: list[Event],
+    unusable: list[UnusableDevice],
+    *,
+    none_at_all: bool,
+    is_test: bool,
+) -> Iterator[str]:
+    yield from (device.why + "." for device in unusable)
+    if refused is not None:
+        yield Phrase("Fencing was asked for at {time}, and no device was found.", time=clock(refused.begin_us))
+    if not none_at_all and not unusable:
+        yield Phrase(
+            "Either none is configured, or none lists {node} in pcmk_host_list or pcmk_host_map, or the device that should know it"
+            " does not answer.",
+            node=node,
+        )
+    for event in silent[:2]:
+        yield Phrase("{device} was not used for it: {why}.", device=event.value, why=event.reason)
+    if blocked:
+        yield Phrase(
+            "The cluster may start {resources} on no other node until {node} is fenced.",
+            resources=named(blocked),
+            node=node,
+        )
+    elif is_test:
+        yield Phrase(
+            "An administrator asked for it with {program}, and these files do not show that {node} was lost: then nothing waits"
+            " for it. But if the cluster loses {node} one day, it cannot recover what runs there.",
+            node=node,
+            program=refused.client if refused else None,
+        )
+    else:
+        yield Phrase("Until {node} is fenced, the cluster may not start elsewhere what ran there.", node=node)
+
+
+def _remedy(incident: Incident, *, none_at_all: bool) -> Iterator[str]:
+    if none_at_all:
+        yield from add_fence_devices(incident)
+        return
+    yield Phrase("See which devices the cluster can use, and which of them should fence the node:")
+    yield fence_devices_now(incident)
+    yield Phrase("Then tell that device which nodes it fences, and under which names it knows them:")
+    yield from set_parameter(incident, "DEVICE", "pcmk_host_map", "NODE:PLUG")
+
+
+def _nothing_fenced(incident: Incident, lost: list[Departure]) -> Finding:
+    nodes = listed(departure.node for departure in lost)
+    return Finding(
+        rule="fencing-unconfigured",
+        severity="warning",
+        confidence="certain",
+        title=Phrase.counted(
+            "{nodes} was lost, and fencing is off: resources may have run twice",
+            "{nodes} were lost, and fencing is off: resources may have run twice",
+            len({departure.node for departure in lost}),
+            nodes=nodes,
+        ),
+        cause=Phrase(
+            "Without fencing, the cluster assumes that a lost node runs nothing. But a node that only lost its"
+            " network keeps running its resources."
+        ),
+        node=lost[0].node,
+        time=utc(lost[0].time_us),
+        evidence=quotes(
+            incident, [property_source(incident, "fencing-enabled", "stonith-enabled"), lost[0].reports[0]]
+        ),
+        remedy=(*turn_on_fencing(incident),),
+        verify=(fence_devices_now(incident),),
+        references=("Pacemaker Explained: fencing",),
+    )
+
+
+def _nothing_starts(incident: Incident, stopped: list[str], proof: tuple[Evidence, ...]) -> Finding:
+    source = property_source(incident, "fencing-enabled", "stonith-enabled")
+    return Finding(
+        rule="fencing-unconfigured",
+        severity="error",
+        confidence="likely",
+        title=Phrase.counted(
+            "{resources} is not started: fencing is on, and no fence device is configured",
+            "{resources} are not started: fencing is on, and no fence device is configured",
+            len(stopped),
+            resources=named(stopped),
+        ),
+        cause=Phrase(
+            "With stonith-enabled=true, which is the default, the cluster starts nothing until a fence device is"
+            " defined."
+        ),
+        resource=stopped[0],
+        claim=Claim(resources=tuple(stopped)),
+        evidence=joined(proof, quotes(incident, [source])),
+        remedy=(*add_fence_devices(incident),),
+        verify=(CHECK_CONFIGURATION,),
+    )
+
+
+RULES = (
+    Rule(
+        id="fencing-unconfigured",
+        find=fencing_unconfigured,
+        looks_at=(
+            "stonith-enabled (fencing-enabled from 3.0.2 on), and the configured fence devices",
+            "nodes that are UNCLEAN, or for whose fencing no device was found",
+            "devices that are disabled, or whose pcmk_host_list or pcmk_host_map lacks the node",
+            "nodes that were lost meanwhile, or a cluster in which no resource is started",
+            "failures of the lock manager (DLM), which needs fencing",
+        ),
+        example='        <nvpair id="cib-bootstrap-options-stonith-enabled" name="stonith-enabled" value="false"/>',
+    ),
+)

@@ -1,0 +1,1 @@
+"""Rules on resources that the cluster does not start although nothing failed."""

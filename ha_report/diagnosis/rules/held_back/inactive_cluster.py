@@ -1,0 +1,280 @@
+"""Finds out why a whole cluster runs nothing: it is stopped on all nodes, has no quorum, or all nodes are in standby.
+
+Sources: votequorum(5) of corosync, on wait_for_all and two_node; Pacemaker Explained, on standby.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import QUORUM, node_command, set_property, start_cluster, watch
+from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.rules.held_back.start_refused import RULE, line_of, named, not_started, stop_of_all
+from ha_report.diagnosis.rules.held_back.waiting_for_members import nodes_that_wait, start_others, waits_for_members
+from ha_report.incident.claim import Claim
+from ha_report.incident.configuration import StackFacts
+from ha_report.incident.configuration_lookups import known_nodes, properties_of, property_source, serves
+from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.history.last_state import (
+    absence_of,
+    has_stopped_cluster,
+    is_down_now,
+    is_node_up,
+    stopped_everywhere,
+)
+from ha_report.incident.history.model import Membership, NodePeriod
+from ha_report.incident.model import CLUSTER_STOPPED, Event, Evidence, Source
+from ha_report.incident.nodes.node_views import last_views
+from ha_report.incident.nodes.partitions import partitions
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.phrases import clock, listed
+from ha_report.times import utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+
+def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:
+    """Yield that the cluster is stopped on all nodes, if the files of each node prove it."""
+    nodes = known_nodes(incident)
+    ends = {node: away[0] for node in nodes if (away := absence_of(incident, node)) and _has_stopped(incident, away)}
+    if len(nodes) < 2 or len(ends) < len(nodes) or any(view.is_of_member for view in last_views(incident)):  # noqa: PLR2004 - of one node's log nothing follows for the cluster
+        return
+    times = [end.begin_us for end in ends.values() if end.is_exact and end.begin_us is not None]
+    where = [
+        Phrase("{node} since {time}", node=node, time=clock(end.begin_us)) if end.is_exact else node
+        for node, end in ends.items()
+    ]
+    down = [name for name in stopped_everywhere(incident) if serves(incident, name)]
+    yield Finding(
+        rule=RULE,
+        severity="error",
+        confidence="certain",
+        title=Phrase("Nothing runs: the cluster is stopped on all nodes, on {nodes}", nodes=listed(where)),
+        cause=Phrase("It was shut down cleanly on each of them. Nothing failed.")
+        + (Phrase(" Down since then: {resources}.", resources=named(down)) if down else ""),
+        resource=down[0] if down else None,
+        claim=Claim(resources=tuple(down)),
+        time=utc(max(times, default=None)),
+        evidence=quotes(incident, (end.source for end in ends.values())),
+        remedy=(Phrase("Start the cluster on each node:"), start_cluster(incident)),
+        verify=(watch(incident),),
+    )
+
+
+def _has_stopped(incident: Incident, absence: list[NodePeriod]) -> bool:
+    """Say whether a node's cluster was shut down, or a collector found it stopped."""
+    return absence[-1].state == Membership.SHUT_DOWN or has_stopped_cluster(incident, absence[-1].node)
+
+
+def not_running(incident: Incident) -> Iterator[Finding]:
+    """Yield that no cluster runs on the node of a status output, if nothing else is known."""
+    answers = [file for file in incident.inputs if file.format == CLUSTER_STOPPED]
+    if not answers or incident.event_rows or incident.snapshots:
+        return
+    nodes = [file.node for file in answers if file.node]
+    where = listed(nodes) if nodes else Phrase("the node that was asked")
+    yield Finding(
+        rule=RULE,
+        severity="error",
+        confidence=OPEN_CAUSE,
+        title=Phrase("The cluster does not run on {nodes}", nodes=where),
+        cause=Phrase("A status command got no answer there. The state of the cluster on other nodes is unknown."),
+        node=nodes[0] if len(nodes) == 1 else None,
+        evidence=quotes(incident, [Source(file.path, 1) for file in answers]),
+        remedy=(Phrase("See on another node whether the cluster runs there:"), watch(incident)),
+    )
+
+
+def _ignores_quorum(incident: Incident) -> bool:
+    """Say whether a partition without quorum goes on, by the configuration or else by what the scheduler logs."""
+    policy = properties_of(incident).get("no-quorum-policy")
+    logged = [event for event in events_of(incident, "setup-policy") if "uorum: " in event.text]
+    return policy == "ignore" if policy else bool(logged) and (logged[-1].value or "").lower().startswith("ignore")
+
+
+def needs_quorum(incident: Incident) -> bool:
+    """Say whether the last state is a partition that starts nothing, because it has no quorum."""
+    return _lacks_quorum(incident) and not _ignores_quorum(incident) and not _is_together_again(incident)
+
+
+def failed_before_quorum(incident: Incident) -> list[str]:
+    """Return the resources that are stopped after a failure, and that a missing quorum keeps down all the same."""
+    if not needs_quorum(incident):
+        return []
+    failed = {failure.resource for failure in failures(incident) if not failure.is_probe}
+    return [name for name in stopped_everywhere(incident) if name in failed and is_down_now(incident, name)]
+
+
+def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) -> Iterator[Finding]:
+    """Yield that the last state is a partition without quorum, with the resources that are down because of it.
+
+    `failed` are those of them that had failed before.
+    """
+    if not needs_quorum(incident):
+        if not _is_quorum_known(incident):
+            yield from nodes_that_wait(incident)
+        return
+    missing = [node for node in known_nodes(incident) if is_node_up(incident, node) is not True]
+    waiting = waits_for_members(incident)
+    lines = (*line_of(incident, "WITHOUT quorum"), *quotes(incident, waiting))
+    if waiting:
+        cause = Phrase(
+            "After a start, corosync has no quorum until it has seen all nodes once (wait_for_all, which two_node: 1 turns on)."
+        )
+        remedy = start_others(incident, missing)
+        others = listed(missing) or Phrase("the other nodes")
+        why = Phrase("the cluster waits until it has seen {nodes}", nodes=others)
+    else:
+        votes = _votes(incident)
+        offline = [node for node in missing if is_node_up(incident, node) is False]
+        cause = Phrase.joined(
+            [
+                Phrase("A partition without quorum starts nothing, and by default stops what it ran."),
+                *(
+                    [Phrase.counted("{nodes} is offline.", "{nodes} are offline.", len(offline), nodes=listed(offline))]
+                    if offline
+                    else []
+                ),
+                *(
+                    Phrase(
+                        "corosync expects {expected} votes and has {total}; it needs more than half.",
+                        expected=facts.expected_votes,
+                        total=facts.total_votes,
+                    )
+                    for facts in votes
+                ),
+                *(Phrase("The quorum device gives no vote.") for facts in votes if facts.device_votes == 0),
+            ]
+        )
+        remedy = (
+            Phrase("Bring the other nodes back, or repair the network to them:"),
+            QUORUM,
+            *(
+                (
+                    Phrase("If the machines run, start the cluster on {nodes}:", nodes=listed(offline)),
+                    start_cluster(incident),
+                )
+                if offline
+                else ()
+            ),
+            *(
+                Phrase(
+                    "If corosync also counts nodes that no longer exist, remove them from the cluster with its tools, and from"
+                    " corosync.conf on all nodes."
+                )
+                for _ in votes
+            ),
+        )
+        why = Phrase("this partition has no quorum")
+        lines += quotes(incident, [facts.sources.get("total_votes") for facts in votes])
+        lines += quotes(incident, [*_quorum_lost(incident), property_source(incident, "no-quorum-policy")])
+    if failed:
+        again = Phrase(
+            "{resources} had failed before. Look at that when there is quorum again: see the next findings.",
+            resources=named(failed),
+        )
+        cause = Phrase.joined([cause, again])
+    if stopped or failed:
+        yield not_started(
+            incident,
+            [*stopped, *failed],
+            why,
+            cause,
+            lines,
+            remedy,
+            confidence="certain" if lines else "likely",
+            lacks_quorum=True,
+        )
+    else:
+        severity = "error" if any(facts.quorate is False for facts in _votes(incident)) else "warning"
+        yield Finding(
+            rule=RULE,
+            severity=severity,
+            confidence="certain" if lines else "likely",
+            title=Phrase("No resource is started: {why}", why=why),
+            cause=cause,
+            evidence=lines,
+            remedy=remedy,
+            verify=(Phrase("It must say: Quorate: Yes"), QUORUM),
+            claim=Claim(includes_quorum=True),
+        )
+
+
+def _lacks_quorum(incident: Incident) -> bool:
+    """Say whether the last status output shows no quorum; without one, corosync's own status counts."""
+    if incident.cluster.quorum is not None:
+        return not incident.cluster.quorum
+    known = [file.facts.quorate for file in incident.facts if isinstance(file.facts, StackFacts)]
+    return False in known and True not in known
+
+
+def _is_quorum_known(incident: Incident) -> bool:
+    """Say whether a status output of the cluster or of corosync shows whether there is quorum."""
+    known = [file.facts.quorate for file in incident.facts if isinstance(file.facts, StackFacts)]
+    return incident.cluster.quorum is not None or any(quorate is not None for quorate in known)
+
+
+def _is_together_again(incident: Incident) -> bool:
+    """Say whether the last that is known of quorum is its loss in a partition that has ended since."""
+    if any(snapshot.cluster.quorum is not None for snapshot in incident.snapshots):
+        return False
+    losses = events_of(incident, "quorum")[-1:]
+    return any(
+        partition.end_us is not None and event.writer in partition.cut_off and (event.time_us or 0) <= partition.end_us
+        for event in losses
+        for partition in partitions(incident)
+    )
+
+
+def _votes(incident: Incident) -> list[StackFacts]:
+    """Return corosync's own status without quorum, if it has the votes."""
+    known = [file.facts for file in incident.facts if isinstance(file.facts, StackFacts)]
+    return [facts for facts in known if facts.quorate is False and facts.expected_votes and facts.total_votes][-1:]
+
+
+def _quorum_lost(incident: Incident) -> list[Event]:
+    events = events_of(incident, "no-quorum", "quorum")
+    return [event for event in events if event.kind != "quorum" or event.value in ("lost", "non-primary")][-2:]
+
+
+def no_node_may_run(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+    """Yield that all nodes that are up are in standby, while resources are down."""
+    up = [node for node in incident.nodes if (node.state or "").startswith(("online", "standby", "maintenance"))]
+    if not stopped or not up or any(not (node.state or "").startswith("standby") for node in up):
+        return
+    standby = [node.name for node in up]
+    away = [node.name for node in incident.nodes if node not in up and "offline" in (node.state or "").lower()]
+    why = Phrase.counted("{nodes} is in standby", "{nodes} are in standby", len(standby), nodes=listed(standby))
+    if away:
+        offline = Phrase.counted("{nodes} is offline", "{nodes} are offline", len(away), nodes=listed(away))
+        why = Phrase("{standby} and {offline}", standby=why, offline=offline)
+    lines: tuple[Evidence, ...] = tuple(line for node in [*standby, *away] for line in line_of(incident, node))
+    yield not_started(
+        incident,
+        stopped,
+        why,
+        Phrase("No node is left that may run resources."),
+        lines,
+        (
+            Phrase("When they may run resources again:"),
+            *(command for node in standby for command in node_command(incident, "unstandby", node)),
+        ),
+        node=standby[0],
+    )
+
+
+def all_kept_stopped(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+    """Yield that the cluster was told to stop all resources."""
+    if stopped and (lines := stop_of_all(incident)):
+        yield not_started(
+            incident,
+            stopped,
+            Phrase("the cluster keeps all resources stopped (stop-all-resources=true)"),
+            Phrase("Somebody set this property of the cluster. It holds until it is changed."),
+            lines,
+            (Phrase("When the resources may run again:"), *set_property(incident, "stop-all-resources", "false")),
+        )

@@ -1,0 +1,49 @@
+"""Says that resources do not run which a status does not list by name."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import watch
+from ha_report.diagnosis.rules.held_back.start_refused import RULE
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.history.hidden_resources import hidden_resources
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+
+def left_out_resources(incident: Incident) -> Iterator[Finding]:
+    """Yield that the status lists only active resources while others do not run; a notice if all of those are disabled."""
+    hidden = hidden_resources(incident)
+    if hidden is None:
+        return
+    yield Finding(
+        rule=RULE,
+        severity="warning" if hidden.missing > hidden.disabled else "notice",
+        confidence="likely",
+        title=Phrase.counted(
+            "{count} of {all} resource instances does not run, and the status does not name it",
+            "{count} of {all} resource instances do not run, and the status does not name them",
+            hidden.missing,
+            all=hidden.configured,
+        ),
+        cause=Phrase.joined(
+            [
+                Phrase("This status lists only active resources."),
+                Phrase.counted(
+                    "{count} is disabled: somebody set its target-role to Stopped.",
+                    "{count} are disabled: somebody set their target-role to Stopped.",
+                    hidden.disabled,
+                )
+                if hidden.disabled
+                else "",
+            ]
+        ),
+        evidence=quotes(incident, [hidden.source]),
+        remedy=(Phrase("See which ones they are, and what failed:"), watch(incident)),
+        verify=(watch(incident),),
+    )

@@ -1,0 +1,80 @@
+"""Promotable resources, such as replicated databases, that run only as the promoted instance: nothing could take over.
+
+Source: `clone_default()` of Pacemaker's lib/pengine/clone.c, which lists under "Stopped" the nodes without an instance.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import look_closer, watch
+from ha_report.diagnosis.rules.held_back.bans import bans_of, left_behind, lift_bans
+from ha_report.diagnosis.rules.held_back.start_refused import RULE, line_of
+from ha_report.incident.configuration_lookups import states_of
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.model import PROMOTED
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.phrases import listed
+from ha_report.incident.resource_names import base_name
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.configuration import Constraint
+    from ha_report.incident.incident import Incident
+
+
+def missing_replicas(incident: Incident) -> Iterator[Finding]:
+    """Yield the promotable resources without a replica, though another node is up and nothing is known to have failed."""
+    failed = {failure.resource for failure in failures(incident)}
+    up = _nodes_up(incident)
+    promoted = {base_name(state.id): state for state in incident.resources if state.role in PROMOTED and state.node}
+    for name, instance in promoted.items():
+        others = [state for state in states_of(incident, name) if state.node != instance.node]
+        stopped = [state.node for state in others if state.role == "Stopped" and state.node in up]
+        if name in failed or not stopped or any(state.runs for state in others):
+            continue
+        finding = Finding(
+            rule=RULE,
+            severity="warning",
+            confidence="likely",
+            title=Phrase(
+                "{resource} is stopped on {nodes}: no replica could take over from {promoted}",
+                resource=name,
+                nodes=listed(node or "" for node in stopped),
+                promoted=instance.node,
+            ),
+            cause=Phrase(
+                "These files do not show why. The list of failed actions at the end of a status, or the log of the node, names the"
+                " operation that failed there."
+            ),
+            resource=name,
+            node=stopped[0],
+            evidence=line_of(incident, stopped[0] or "", "topped"),
+            remedy=(
+                Phrase("See the failed actions and fail counts:"),
+                watch(incident),
+                *look_closer(incident, name, stopped[0], None),
+            ),
+            verify=(Phrase("It must run on both nodes:"), watch(incident)),
+        )
+        bans = [ban for node, ban in bans_of(incident, name).items() if node in stopped]
+        yield _with_bans(incident, finding, name, bans) if bans else finding
+
+
+def _with_bans(incident: Incident, finding: Finding, name: str, bans: list[Constraint]) -> Finding:
+    """Return the finding with the constraints that keep the replica from its nodes."""
+    cause = Phrase("{constraints} bans it from there.", constraints=listed(ban.id or ban.text for ban in bans))
+    return finding._replace(
+        confidence="certain",
+        cause=left_behind(bans) or cause,
+        evidence=(*quotes(incident, [ban.source for ban in bans]), *finding.evidence),
+        remedy=tuple(lift_bans(incident, name, bans)),
+    )
+
+
+def _nodes_up(incident: Incident) -> set[str | None]:
+    """Return the nodes that a status shows online, or on which a resource runs."""
+    online = {node.name for node in incident.nodes if (node.state or "").lower() == "online"}
+    return online | {state.node for state in incident.resources if state.runs}

@@ -1,0 +1,332 @@
+"""Resources that do not run although nothing failed: the configuration, an administrator or a missing quorum prevents it.
+
+Sources: Pacemaker Explained, on target-role, is-managed, maintenance-mode, standby and constraints.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import (
+    constraints_of,
+    fence_devices_now,
+    fencing_history,
+    show_configuration,
+    show_scores,
+    watch,
+    watch_attributes,
+)
+from ha_report.diagnosis.evidence.fencing.missing_fence_device import warning_of_pcs
+from ha_report.diagnosis.evidence.machines.ping_targets import attribute_ban, nodes_without_ping, ping_attributes
+from ha_report.diagnosis.evidence.resources.dependencies import Dependency, roots_of
+from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.held_back.bans import banned, banned_and_not_listed, banned_by_failures, left_by_moves
+from ha_report.diagnosis.rules.held_back.drbd_fence_constraints import drbd_fence_constraints
+from ha_report.diagnosis.rules.held_back.inactive_cluster import (
+    all_kept_stopped,
+    failed_before_quorum,
+    needs_quorum,
+    no_node_may_run,
+    not_running,
+    stopped_on_all_nodes,
+    without_quorum,
+)
+from ha_report.diagnosis.rules.held_back.left_out_resources import left_out_resources
+from ha_report.diagnosis.rules.held_back.missing_replica import missing_replicas
+from ha_report.diagnosis.rules.held_back.no_eligible_node import shown_obstacle
+from ha_report.diagnosis.rules.held_back.scheduler_reasons import is_held_by_setting, obstacles, refused_by_scheduler
+from ha_report.diagnosis.rules.held_back.standby_and_maintenance import maintenance, nodes_in_standby
+from ha_report.diagnosis.rules.held_back.start_refused import RULE, line_of, named, not_started
+from ha_report.diagnosis.rules.held_back.stopped_by_hand import ByHand, stopped_by_hand, unmanaged_by_configuration
+from ha_report.diagnosis.rules.held_back.tickets_and_promotion import waiting
+from ha_report.diagnosis.rules.held_back.unmanaged_running import unmanaged_running
+from ha_report.diagnosis.rules.network.contradicting_snapshots import lacks_quorum_by_split
+from ha_report.incident.claim import Claim, Depth, Topic
+from ha_report.incident.configuration_lookups import configurations, parents_of, serves
+from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.history.last_state import is_down_now, is_node_up, stopped_everywhere
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.phrases import listed
+from ha_report.incident.resource_names import base_name
+from ha_report.times import utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+
+def start_refused(incident: Incident) -> Iterator[Finding]:
+    """Say that resources do not run although nothing failed, and why: standby, maintenance, target-role, a ban, no quorum, a ticket.
+
+    The finding is an error while resources are down for that reason, else a notice.
+    """
+    ended = [*stopped_on_all_nodes(incident), *not_running(incident)]
+    if ended:
+        yield from ended
+        return
+    stopped = _stopped(incident)
+    is_split = lacks_quorum_by_split(incident)  # which another rule reports, with these resources
+    found = [] if is_split else [*without_quorum(incident, stopped, failed_before_quorum(incident))]
+    found += [*no_node_may_run(incident, stopped), *all_kept_stopped(incident, stopped)]
+    by_hand = [name for name in stopped if stopped_by_hand(incident, name) is not None]
+    waiting_for = by_hand if is_split or any(finding.severity == "error" for finding in found) else stopped
+    found += [
+        *nodes_in_standby(incident),
+        *maintenance(incident, [name for name in waiting_for if name not in by_hand]),
+    ]
+    for root, dependents in roots_of(incident, waiting_for).items():
+        found += _reasons(incident, root, dependents)
+    found += [finding for name in banned_and_not_listed(incident) for finding in banned(incident, [name])]
+    found += unmanaged_by_configuration(incident)
+    yield from unmanaged_running(incident)
+    yield from missing_replicas(incident)
+    yield from left_out_resources(incident)
+    explained = {finding.resource for finding in found}
+    found += waiting(incident, [name for name in waiting_for if name not in explained])
+    found += [] if is_split else refused_by_scheduler(incident, _left_to_scheduler(incident, stopped, found))
+    found += [*left_by_moves(incident, {finding.resource for finding in found}), *banned_by_failures(incident)]
+    yield from (*found, *drbd_fence_constraints(incident, found))
+    if not is_split and not any(finding.resource for finding in found):
+        yield from _without_reason(incident, stopped)
+
+
+def _stopped(incident: Incident) -> list[str]:
+    """Return the resources that are known to be down without a failure that explains it, fence devices last."""
+    failed = {failure.resource for failure in failures(incident) if not failure.is_probe}
+    failed = {name for name in failed if needs_quorum(incident) or not is_held_by_setting(incident, name)}
+    names = [name for name in stopped_everywhere(incident) if name not in failed and is_down_now(incident, name)]
+    return sorted(names, key=lambda name: not serves(incident, name))
+
+
+def _left_to_scheduler(incident: Incident, stopped: list[str], found: list[Finding]) -> list[str]:
+    """Return the stopped resources that neither a failure nor one of the findings explains."""
+    if any(finding.severity == "error" for finding in found):
+        return []
+    return [
+        name
+        for name in obstacles(incident)
+        if (is_held_by_setting(incident, name) or (name in stopped and not failures(incident)))
+        and serves(incident, name)
+        and stopped_by_hand(incident, name) is None
+    ]
+
+
+def _reasons(incident: Incident, root: str, dependents: list[Dependency]) -> Iterator[Finding]:
+    """Yield why `root` does not run, with the resources that wait for it."""
+    setting = stopped_by_hand(incident, root)
+    if setting is not None:
+        waiting_for_it = [
+            dependency for dependency in dependents if stopped_by_hand(incident, dependency.dependent) is None
+        ]
+        names = [root, *(dependency.dependent for dependency in dependents if dependency not in waiting_for_it)]
+        yield _by_hand(incident, names, setting, waiting_for_it)
+        return
+    names = [root, *(dependency.dependent for dependency in dependents)]
+    yield from banned(incident, names)
+    yield from _banned_by_attribute(incident, names)
+
+
+def _by_hand(incident: Incident, names: list[str], setting: ByHand, dependents: list[Dependency]) -> Finding:
+    """Return the finding on a disabled resource: an error if others wait for it, or if nothing else runs."""
+    name = names[0]
+    evidence = setting.evidence + line_of(incident, name, "topped")
+    if dependents:
+        constraints = [dependency.constraint for dependency in dependents if dependency.constraint]
+        return not_started(
+            incident,
+            [dependency.dependent for dependency in dependents],
+            Phrase("{name}, which must run first, is stopped", name=name),
+            Phrase.joined(
+                [
+                    Phrase("{name} was stopped by hand: {why}.", name=name, why=setting.why),
+                    *(
+                        Phrase("{constraint} makes it wait.", constraint=constraint.id or constraint.text)
+                        for constraint in constraints
+                    ),
+                ]
+            ),
+            evidence + quotes(incident, [constraint.source for constraint in constraints]),
+            setting.remedy,
+        )
+    served = {base_name(instance.id) for instance in incident.resources if serves(incident, base_name(instance.id))}
+    if not setting.is_disabled or served <= set(stopped_everywhere(incident)):
+        cause = Phrase("Somebody set this. No operation failed.")
+        return not_started(incident, names, setting.why, cause, evidence, setting.remedy)
+    return Finding(
+        rule=RULE,
+        severity="notice",
+        confidence="certain",
+        title=Phrase.counted(
+            "{names} is stopped, because {why}",
+            "{names} are stopped, because {why}",
+            len(names),
+            names=named(names),
+            why=setting.why,
+        ),
+        cause=Phrase("An administrator stopped it. This is not a failure."),
+        resource=name,
+        evidence=evidence,
+        claim=Claim(resources=tuple(names)),
+        remedy=setting.remedy,
+        verify=(watch(incident),),
+    )
+
+
+def _banned_by_attribute(incident: Incident, names: list[str]) -> Iterator[Finding]:
+    """Yield that a location rule bans a resource from all nodes because of a node attribute, such as a lost ping target."""
+    ban = attribute_ban(incident, names[0])
+    if ban is None:
+        return
+    pings = ping_attributes(incident)
+    hosts = pings.get(ban.attribute)
+    constraint = ban.constraint.id or ban.constraint.text
+    values = listed(
+        Phrase("{value} on {node}", value=value or Phrase("not set"), node=node) for node, value in ban.values.items()
+    )
+    yield not_started(
+        incident,
+        names,
+        Phrase("no node reaches the ping target {hosts}", hosts=hosts or "").rstrip()
+        if ban.attribute in pings
+        else Phrase("the rule {constraint} bans it from every node", constraint=constraint),
+        Phrase(
+            "The location rule {constraint} asks for the node attribute {attribute}, which is {values}.",
+            constraint=constraint,
+            attribute=ban.attribute,
+            values=values,
+        )
+        + (
+            Phrase(" As all nodes lost it, the target itself is most likely down.")
+            if ban.attribute in pings and len(ban.values) > 1
+            else ""
+        ),
+        (*quotes(incident, [ban.constraint.source]), *line_of(incident, ban.attribute, ":")),
+        (Phrase("Bring the ping target back, or have several hosts pinged:"), watch_attributes(incident))
+        if ban.attribute in pings
+        else (Phrase("Check why the attribute has this value:"), watch_attributes(incident)),
+    )
+
+
+def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+    """Yield the stopped resources without a known reason: what the scheduler logs, or that nothing runs at all."""
+    refused = [finding for name in stopped for finding in _nowhere(incident, name)]
+    if refused or failures(incident) or warning_of_pcs(incident) or any(nodes_without_ping(incident)):
+        yield from refused if not failures(incident) else ()
+        return
+    if not stopped or not any(is_node_up(incident, node.name) for node in incident.nodes):
+        return
+    if unclean := [node.name for node in incident.nodes if "unclean" in (node.state or "").lower()]:
+        yield _waiting_for_fencing(incident, stopped, unclean)
+        return
+    is_everything = {base_name(instance.id) for instance in incident.resources} == set(stopped)
+    what = (
+        Phrase("Nothing runs: {resources} are stopped", resources=named(stopped))
+        if is_everything and len(stopped) > 1
+        else Phrase.counted("{resources} is stopped", "{resources} are stopped", len(stopped), resources=named(stopped))
+    )
+    unknown = Phrase(
+        "These files do not show why. Look for the reason in the configuration and the scheduler's scores."
+    )
+    cause, lines = shown_obstacle(incident, stopped[0]) or (unknown, ())
+    yield Finding(
+        rule=RULE,
+        severity="error" if is_everything else "warning",
+        confidence="likely",
+        title=Phrase("{what}, though no operation is listed as failed", what=what),
+        cause=cause,
+        resource=stopped[0],
+        claim=Claim(resources=tuple(stopped), depth=Depth.STATE),
+        evidence=(*line_of(incident, stopped[0], "topped"), *lines),
+        remedy=(
+            Phrase("See the configuration, and which score each node has:"),
+            *show_configuration(incident),
+            show_scores(incident),
+        ),
+        verify=(watch(incident),),
+    )
+
+
+def _waiting_for_fencing(incident: Incident, stopped: list[str], unclean: list[str]) -> Finding:
+    """Return the finding that nothing is started before nodes are fenced, which may still run it."""
+    return not_started(
+        incident,
+        stopped,
+        Phrase("{nodes} must be fenced first", nodes=listed(unclean)),
+        Phrase(
+            "The cluster does not know what still runs there, so it starts nothing that needs fencing. If this lasts, the fencing"
+            " fails, or no fence device is configured."
+        ),
+        line_of(incident, unclean[0], "UNCLEAN"),
+        (
+            Phrase("See which devices can fence the node, and what failed:"),
+            fence_devices_now(incident),
+            fencing_history(incident),
+        ),
+        confidence="likely",
+    )
+
+
+def _nowhere(incident: Incident, name: str) -> Iterator[Finding]:
+    """Yield a stopped resource for which the scheduler reports only that no node may run it."""
+    events = [
+        event for event in events_of(incident, "cannot-run") if event.resource and base_name(event.resource) == name
+    ]
+    if not events:
+        return
+    holders = {name, *(resource.id for resource in parents_of(incident, name))}
+    configured = next(configurations(incident), None)
+    naming = (
+        [constraint for constraint in configured.constraints if holders & set(constraint.resources)]
+        if configured
+        else []
+    )
+    yield Finding(
+        rule="start-refused",
+        severity="warning",
+        confidence="likely" if naming else "possible",
+        title=Phrase("{name} is not started: the cluster finds no node that may run it", name=name),
+        cause=Phrase(
+            "Nothing failed. These constraints name it: {constraints}.",
+            constraints=listed(constraint.id or constraint.text for constraint in naming),
+        )
+        if naming
+        else Phrase(
+            "Nothing failed. Utilization, or constraints of the resources that it depends on, may exclude every node."
+        ),
+        resource=name,
+        time=utc(events[-1].time_us),
+        evidence=quotes(incident, [events[-1], *(constraint.source for constraint in naming[:6])]),
+        remedy=(
+            Phrase("See which score each node has, and by which constraint. Then change that constraint:"),
+            show_scores(incident),
+            constraints_of(incident, name),
+        ),
+        verify=(watch(incident),),
+        references=("Pacemaker Explained: location constraints, rules, utilization",),
+    )
+
+
+RULES = (
+    Rule(
+        id="start-refused",
+        find=start_refused,
+        topic=Topic.HELD_BACK,
+        looks_at=(
+            "nodes in standby or maintenance, and maintenance-mode and stop-all-resources of the cluster",
+            "stopped resources without a failure: target-role and is-managed, also of their groups and clones",
+            "location constraints with -INFINITY and fail counts at the migration threshold, on every node",
+            "constraints that an earlier move or ban left behind: cli-ban, cli-prefer",
+            "constraints with which DRBD forbids a promotion: drbd-fence-by-handler",
+            "stopped resources on which it depends by an order or colocation constraint",
+            "node attributes in location rules, such as those of lost ping targets",
+            "a partition without quorum; a cluster that waits for all members after a start, or is stopped on all nodes",
+            "ticket constraints; clones without a promoted instance; nodes with red health",
+            "without a CIB: red health attributes, a locked resource, a revoked ticket, an opt-in cluster without locations",
+            "the newest CIB, evaluated as the scheduler does: capacity, symmetric-cluster, shutdown-lock, loops of orders",
+            "if none of these is found, the scheduler's message that a stopped resource cannot run anywhere",
+        ),
+        example="Node node02 (c260b6a9-d4fd-46d9-8aaf-5a6a073ddcdc): standby",
+    ),
+)

@@ -1,0 +1,186 @@
+"""Findings on nodes in standby, and on a cluster or nodes in maintenance mode.
+
+Sources: Pacemaker Explained, on standby, maintenance-mode and is-managed-default.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import cleanup, node_command, set_property, watch
+from ha_report.diagnosis.evidence.resources.spare_nodes import active_nodes
+from ha_report.diagnosis.evidence.resources.unwatched_services import DeadService, dead_services
+from ha_report.diagnosis.rules.held_back.start_refused import RULE, TRUE, in_maintenance, line_of, named
+from ha_report.incident.claim import Claim
+from ha_report.incident.configuration import Configuration
+from ha_report.incident.configuration_lookups import properties_of, property_source
+from ha_report.incident.event_lookups import distinct_events, events_of, quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.history.downtime import downtime
+from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.phrases import clock, listed
+from ha_report.times import utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_SOON = 30_000_000  # microseconds
+
+
+def nodes_in_standby(incident: Incident) -> Iterator[Finding]:
+    """Yield the nodes that are in standby in the last known state."""
+    for node in incident.nodes:
+        if not (node.state or "").startswith("standby"):
+            continue
+        events = [
+            event
+            for event in distinct_events(events_of(incident, "online-status"))
+            if event.node == node.name and event.value == "standby"
+        ]
+        since = events[0] if events else None
+        moved = [
+            gap
+            for gap in downtime(incident)
+            if since and since.time_us and abs(gap.begin_us - since.time_us) < _SOON and gap.end_us is not None
+        ]
+        by_failure = "on-fail" in (node.state or "")
+        went = Phrase(" {resources} moved away.", resources=listed(gap.resource for gap in moved)) if moved else ""
+        yield Finding(
+            rule=RULE,
+            severity="notice",
+            confidence="certain",
+            title=Phrase("{name} is in standby{at}: nothing may run there", name=node.name, at=_at(since)),
+            cause=Phrase(
+                "The cluster put it in standby when an operation with on-fail=standby failed there.{went}", went=went
+            )
+            if by_failure
+            else Phrase("An administrator put it in standby. This is not a failure.{went}", went=went),
+            node=node.name,
+            time=utc(since.time_us) if since else None,
+            evidence=(
+                *quotes(incident, events[:1]),
+                *line_of(incident, node.name, "tandby"),
+                *_attribute(incident, node.name),
+            ),
+            remedy=(
+                Phrase("When the cause of the failure is fixed, clean up, which also ends the standby:"),
+                *dict.fromkeys(
+                    cleanup(incident, failure.resource, node.name)
+                    for failure in failures(incident)
+                    if failure.node == node.name
+                ),
+            )
+            if by_failure
+            else (
+                Phrase(
+                    "There is no spare node until the standby of {node} ends. If it was not meant to last, end it:",
+                    node=node.name,
+                )
+                if len(active_nodes(incident)) == 1
+                else Phrase("End the standby when the node may run resources again:"),
+                *node_command(incident, "unstandby", node.name),
+            ),
+            verify=(watch(incident),),
+        )
+
+
+def _at(event: Event | None) -> str:
+    return Phrase(" since {time}", time=clock(event.time_us)) if event is not None and event.time_us is not None else ""
+
+
+def _attribute(incident: Incident, node: str) -> tuple[Evidence, ...]:
+    """Return the line of the configuration that puts the node in standby."""
+    for file in reversed(incident.facts):
+        if isinstance(file.facts, Configuration) and file.facts.nodes.get(node, {}).get("standby") in TRUE:
+            lines = incident.quotes.around(Source(file.file, 1), 0, 400)
+            return tuple(line for line in lines if "standby" in line.text)[:1]
+    return ()
+
+
+def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+    """Yield that the cluster or nodes are in maintenance mode: an error if resources are down because of it."""
+    nodes = [node.name for node in incident.nodes if (node.state or "").startswith("maintenance")]
+    whole = in_maintenance(incident)
+    managed_off = properties_of(incident).get("is-managed-default", "true").lower() in ("false", "off", "no")
+    if not nodes and not whole and not managed_off:
+        return
+    dead = list(dead_services(incident))
+    if dead:
+        yield _died_unwatched(incident, dead, set_property(incident, "maintenance-mode", "false") if whole else ())
+        return
+    source = property_source(incident, "maintenance-mode", "is-managed-default")
+    down = stopped if whole or managed_off else []
+    yield Finding(
+        rule=RULE,
+        severity="error" if down else "notice",
+        claim=Claim(resources=tuple(down)),
+        confidence="certain",
+        title=Phrase.counted(
+            "{resources} is down and is not started: the whole cluster is in maintenance",
+            "{resources} are down and are not started: the whole cluster is in maintenance",
+            len(down),
+            resources=named(down),
+        )
+        if down
+        else Phrase("The whole cluster is in maintenance: nothing is started, stopped or recovered there")
+        if whole or managed_off
+        else Phrase.counted(
+            "{nodes} is in maintenance: nothing is started, stopped or recovered there",
+            "{nodes} are in maintenance: nothing is started, stopped or recovered there",
+            len(nodes),
+            nodes=listed(nodes),
+        ),
+        cause=Phrase(
+            "In maintenance the cluster changes nothing, even if a resource fails. Nothing is monitored: the status"
+            " shows the last known state."
+        ),
+        resource=down[0] if down else None,
+        node=nodes[0] if nodes else None,
+        evidence=(
+            *quotes(incident, [source]),
+            *line_of(incident, nodes[0] if nodes else "", "aintenance"),
+            *line_of(incident, "Resource management is DISABLED"),
+        ),
+        remedy=(
+            Phrase("End the maintenance mode when the work is done. The cluster then recovers failed resources:"),
+            *(
+                set_property(incident, "maintenance-mode", "false")
+                if whole
+                else set_property(incident, "is-managed-default", "true")
+                if managed_off
+                else [command for node in nodes for command in node_command(incident, "unmaintenance", node)]
+            ),
+        ),
+        verify=(watch(incident),),
+    )
+
+
+def _died_unwatched(incident: Incident, dead: list[DeadService], end: tuple[str, ...]) -> Finding:
+    """Return the finding that services died unnoticed, as the cluster monitors nothing in maintenance mode."""
+    return Finding(
+        rule=RULE,
+        severity="error",
+        confidence="likely",
+        title=Phrase(
+            "{resources} is not running, though the status shows it as started: the cluster is in maintenance and"
+            " monitors nothing",
+            resources=listed(
+                Phrase("{resource} on {node}", resource=service.resource, node=service.node) for service in dead
+            ),
+        ),
+        cause=Phrase(
+            "The node's list of processes has no process of it. In maintenance the cluster does not start it again."
+        ),
+        resource=dead[0].resource,
+        node=dead[0].node,
+        evidence=(
+            *quotes(incident, [property_source(incident, "maintenance-mode", "is-managed-default")]),
+            *(line for service in dead for line in service.evidence),
+            *line_of(incident, dead[0].resource, "tarted"),
+        ),
+        remedy=(Phrase("End the maintenance, and the cluster starts it again:"), *end),
+        verify=(watch(incident),),
+    )

@@ -1,0 +1,127 @@
+"""Builds findings on resources that the cluster does not start although nothing failed, and has what these rules share."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import watch
+from ha_report.incident.claim import Claim
+from ha_report.incident.configuration_lookups import properties_of, property_source
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.history.downtime import downtime
+from ha_report.incident.model import Evidence, NodeState, Source
+from ha_report.incident.phrases import listed
+from ha_report.incident.resource_names import has_name
+from ha_report.times import utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from ha_report.incident.incident import Incident
+
+RULE = "start-refused"
+TRUE = ("true", "on", "yes", "1")
+_MOST_NAMED = 6
+
+
+def named(names: Sequence[str]) -> str:
+    """Return the names of resources for a title; of a long list the first names and the number of the others."""
+    if len(names) <= _MOST_NAMED:
+        return listed(names)
+    return Phrase(
+        "{items} and {count} more", items=Phrase.joined(names[:_MOST_NAMED], ", "), count=str(len(names) - _MOST_NAMED)
+    )
+
+
+def down_since(incident: Incident, names: Sequence[str]) -> int | None:
+    """Return when the first of the resources stopped; None if no log shows it."""
+    return min(
+        (gap.begin_us for gap in downtime(incident) if gap.end_us is None and gap.resource in names), default=None
+    )
+
+
+def not_started(
+    incident: Incident,
+    names: Sequence[str],
+    why: str,
+    cause: str,
+    evidence: tuple[Evidence, ...],
+    remedy: tuple[str, ...],
+    *,
+    node: str | None = None,
+    confidence: str = "certain",
+    lacks_quorum: bool = False,
+) -> Finding:
+    """Return the finding "vip and app are not started: ..."."""
+    return Finding(
+        rule=RULE,
+        severity="error",
+        confidence=confidence,
+        title=Phrase.counted(
+            "{resources} is not started: {why}",
+            "{resources} are not started: {why}",
+            len(names),
+            resources=named(names),
+            why=why,
+        ),
+        cause=cause,
+        resource=names[0],
+        claim=Claim(resources=tuple(names), includes_quorum=lacks_quorum),
+        node=node,
+        time=utc(down_since(incident, names)),
+        evidence=evidence,
+        remedy=remedy,
+        verify=(watch(incident),),
+    )
+
+
+def line_of(incident: Incident, name: str, *words: str) -> tuple[Evidence, ...]:
+    """Return the line of the last crm_mon that has all of `words`, and `name` whole: "db" is not in "db_backup"."""
+    of_node = any(node.name == name for node in incident.nodes)
+    for snapshot in reversed(incident.snapshots):
+        if snapshot.format != "cib":
+            lines = incident.quotes.around(Source(snapshot.file, 1), 0, 400)
+            found = next(
+                (
+                    line
+                    for line in lines
+                    if all(word in line.text for word in words)
+                    and (not name or has_name(line.text, name, of_node=of_node))
+                ),
+                None,
+            )
+            if found is not None:
+                return (found,)
+    return ()
+
+
+def in_maintenance(incident: Incident) -> bool:
+    """Say whether the whole cluster is in maintenance mode, by its properties or a status output."""
+    whole = properties_of(incident).get("maintenance-mode", "false").lower() in TRUE
+    return whole or bool(line_of(incident, "Resource management is DISABLED") and not stop_of_all(incident))
+
+
+def stop_of_all(incident: Incident) -> tuple[Evidence, ...]:
+    """Return the lines that show stop-all-resources=true.
+
+    crm_mon then has the same headline as in maintenance mode: `cluster_maint_mode_text()` in lib/pengine/pe_output.c.
+    """
+    is_set = properties_of(incident).get("stop-all-resources", "").lower() in TRUE
+    setting = quotes(incident, [property_source(incident, "stop-all-resources")] if is_set else [])
+    return (*setting, *line_of(incident, "will keep all resources stopped"))
+
+
+def state_of(node: NodeState) -> str:
+    """Return the state of a node as a sentence: "node02 is in standby"."""
+    state = node.state or ""
+    if state.startswith("standby"):
+        return Phrase("{node} is in standby", node=node.name)
+    if state == "maintenance":
+        return Phrase("{node} is in maintenance", node=node.name)
+    return (
+        Phrase("{node} is offline", node=node.name)
+        if state.lower() == "offline"
+        else Phrase("{node} is {state}", node=node.name, state=state)
+    )

@@ -1,0 +1,113 @@
+"""Resources that run and are not managed: the cluster does not stop them, nor what must stop after them.
+
+A node then waits with its shutdown for good: pacemaker.service stays "deactivating".  Sources: `order_actions()` and
+"unrunnable stop" in lib/pacemaker/pcmk_sched_actions.c; `pcmk_shutdown_worker()` of pacemakerd.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import manage, watch
+from ha_report.diagnosis.rules.held_back.start_refused import RULE, in_maintenance, line_of
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.configuration_lookups import parents_of
+from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.lines.whole_text import whole_text
+from ha_report.incident.model import RUNNING, Evidence, ResourceState
+from ha_report.incident.phrases import listed
+from ha_report.incident.resource_names import base_name
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_STOPPING = when_used(
+    r"deactivating \(stop|Still waiting for (?:subdaemon )?\S+ (?:\([^)]*\) )?to terminate|Stopping Cluster \(pacemaker\)|Stopping Pacemaker High Availability"
+    r"|(?:Waiting|waiting) for (?:the )?(?:cluster|pacemaker|shutdown)|unmanaged, unrunnable stop|\(disabled, unmanaged\)|\(unmanaged, disabled\)"
+)
+
+
+def unmanaged_running(incident: Incident) -> Iterator[Finding]:
+    """Yield the running resources that are not managed: an error if something there waits for their stop."""
+    if in_maintenance(incident):
+        return
+    members = {node.name for node in incident.nodes if (node.state or "").startswith("maintenance")}
+    shown = [state for state in incident.resources if _is_left_alone(state) and state.node not in members]
+    stopping = _stopping(incident) if shown else ()
+    if not shown or (len(shown) == len([state for state in incident.resources if state.runs]) and not stopping):
+        return
+    names = list(dict.fromkeys(base_name(state.id) for state in shown))
+    nodes = listed(dict.fromkeys(state.node or "" for state in shown))
+    with_them = _earlier_in_groups(incident, names)
+    yield Finding(
+        rule=RULE,
+        severity="error" if stopping else "warning",
+        confidence="likely",
+        title=Phrase(
+            "{nodes} cannot finish its stop: {resources} runs there and is not managed",
+            nodes=nodes,
+            resources=listed(names),
+        )
+        if stopping
+        else Phrase.counted(
+            "{resources} runs on {nodes} and is not managed: the cluster neither stops nor recovers it",
+            "{resources} run on {nodes} and are not managed: the cluster neither stops nor recovers them",
+            len(names),
+            resources=listed(names),
+            nodes=nodes,
+        ),
+        cause=Phrase.joined(
+            [
+                Phrase("The cluster does not stop a resource that is not managed (is-managed=false)."),
+                Phrase(
+                    "It also cannot stop what must stop after it{others}, so a shutdown of the node or of the cluster waits"
+                    " without end.",
+                    others=Phrase(", such as {names}", names=listed(with_them)) if with_them else "",
+                ),
+            ]
+        ),
+        resource=names[0],
+        node=shown[0].node,
+        evidence=(*line_of(incident, names[0], "unmanaged"), *stopping),
+        remedy=(
+            Phrase(
+                "Have the cluster manage it again. A stop that waits then goes on, and stops the service; a service that failed"
+                " meanwhile is recovered:"
+            ),
+            *(command for name in names for command in manage(incident, name)),
+            Phrase("To stop the cluster and let the services run, set maintenance mode for all of it before the stop."),
+        ),
+        verify=(Phrase("No resource may be shown as unmanaged:"), watch(incident)),
+    )
+
+
+def _is_left_alone(state: ResourceState) -> bool:
+    return state.managed is False and state.role in RUNNING and not (state.failed or state.blocked) and bool(state.node)
+
+
+def _earlier_in_groups(incident: Incident, names: list[str]) -> list[str]:
+    """Return the members before them in their groups, which stop after them, by the configuration or the status."""
+    holders = dict.fromkeys(state.parent for state in incident.resources if state.parent)
+    groups = [
+        *(parent.children for name in names for parent in parents_of(incident, name) if parent.kind == "group"),
+        *(tuple(base_name(state.id) for state in incident.resources if state.parent == holder) for holder in holders),
+    ]
+    earlier = [
+        member
+        for group in groups
+        for member in group[: max((group.index(name) for name in names if name in group), default=0)]
+    ]
+    return [name for name in dict.fromkeys(earlier) if name not in names]
+
+
+def _stopping(incident: Incident) -> tuple[Evidence, ...]:
+    """Return the proof that a node or resource is to be stopped and is not."""
+    ended = {event.writer for event in events_of(incident, "stack-stopped")}
+    begun = [event for event in events_of(incident, "stack-stopping") if event.writer not in ended]
+    if begun:
+        return quotes(incident, begun[-1:])
+    lines = (line for text in whole_text(incident).values() for line in text)
+    return tuple(line for line in lines if _STOPPING.search(line.text))[:2]

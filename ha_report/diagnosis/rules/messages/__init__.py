@@ -1,0 +1,1 @@
+"""Rules on messages that no failure accounts for."""

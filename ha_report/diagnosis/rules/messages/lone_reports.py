@@ -1,0 +1,155 @@
+"""Messages that report a problem, where nothing else is known and no recovery follows: what they mean.
+
+What each kind of message means is in `ha_report/knowledge/data/lone_reports.toml`.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import clear_bans
+from ha_report.diagnosis.advice.symptom_steps import lines_of
+from ha_report.diagnosis.evidence.lines.original_words import bare_message, with_clue
+from ha_report.diagnosis.evidence.lines.pasted_lines import is_unanswered, open_lines
+from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.symptom_match import sentence
+from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.history.overtaken import is_node_accounted_for, is_overtaken
+from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
+from ha_report.incident.lines.message_clarity import Clarity, clarity
+from ha_report.incident.lines.whole_text import whole_text
+from ha_report.incident.model import Event, Source
+from ha_report.incident.nodes.fencing import worked
+from ha_report.incident.phrases import listed
+from ha_report.knowledge.base import lone_reports
+from ha_report.knowledge.model import Symptom
+from ha_report.times import utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_QUOTED = 4
+_LEFTOVER = re.compile(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `crm_resource --move` and `--ban` give
+
+
+def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
+    """Say what the gravest message of a log means, if no other rule concludes anything and no recovery follows it."""
+    if not is_unanswered(incident, findings):
+        return
+    told = {finding.node for finding in findings if finding.node and finding.time}
+    for row in lone_reports():
+        if incident.snapshots and not row.beside_status:
+            continue
+        events = [
+            event
+            for event in events_of(incident, row.event or "")
+            if _is_meant(row, event) and _stands(incident, event)
+        ]
+        if row.severity != "error":  # a notice on what happened to the node knows more
+            events = [event for event in events if event.node not in told]
+        if events:
+            yield _finding(incident, row, events)
+            return
+
+
+def _stands(incident: Incident, event: Event) -> bool:
+    if is_of_set_up(event.time_us, end_of_set_up(incident)):
+        return False
+    source = Source(event.file, event.line)
+    return not (is_overtaken(incident, source, event.time_us, event.resource) or is_node_accounted_for(incident, event))
+
+
+def _is_meant(row: Symptom, event: Event) -> bool:
+    if row.values and event.value not in row.values:
+        return False
+    if row.of_itself and (event.node is None or event.node != event.writer or event.operation == "on"):
+        return False
+    return row.succeeded is None or worked(event) == row.succeeded
+
+
+def _finding(incident: Incident, row: Symptom, events: list[Event]) -> Finding:
+    event = events[0]
+    names = {
+        name: str(value)
+        for name, value in (
+            ("writer", event.writer),
+            ("node", event.node),
+            ("resource", event.resource),
+            ("operation", event.operation),
+            ("value", event.value),
+            ("reason", event.reason),
+            ("status", event.status),
+        )
+        if value
+    }
+    finding = Finding(
+        rule="lone-report",
+        severity=row.severity,
+        confidence="likely",
+        title=sentence(row.title, names),
+        cause=sentence(row.cause, names),
+        node=event.node,
+        resource=event.resource,
+        time=utc(event.time_us),
+        evidence=quotes(incident, events[:_QUOTED]),
+        remedy=tuple(lines_of(incident, row.remedy, names)),
+    )
+    if row.restates and event.reason and clarity(event.text) >= Clarity.REASON:
+        return finding._replace(title=with_clue(finding.title, bare_message(event.text)))
+    if row.restates:
+        return _with_clearest_line(incident, finding)
+    return _with_leftovers(incident, finding) if row.event == "cannot-run" else finding
+
+
+def _with_clearest_line(incident: Incident, finding: Finding) -> Finding:
+    """Return the finding with the other line of the text that names a reason most clearly, if there is one."""
+    lines = (line for line in open_lines(incident) if line.is_sure and line.line not in finding.evidence)
+    clue = next((line for line in lines if line.clarity >= Clarity.EVENT), None)
+    if clue is None:
+        return finding
+    title = with_clue(finding.title, bare_message(clue.message))
+    return finding._replace(title=title, evidence=(clue.line, *finding.evidence))
+
+
+def _with_leftovers(incident: Incident, finding: Finding) -> Finding:
+    """Return the finding with the constraints that a move or ban left behind, if the text has any of the resource."""
+    lines = [line for text in whole_text(incident).values() for line in text]
+    found = {match[0]: line for line in lines if (match := _LEFTOVER.search(line.text))}
+    left = {name: line for name, line in found.items() if _is_for(name, finding.resource or "")}
+    if not left or finding.resource is None:
+        return finding
+    return finding._replace(
+        cause=Phrase(
+            "A command that moved or banned it left a constraint behind: {names}. Such a constraint holds until it is removed.",
+            names=listed(left),
+        ),
+        evidence=(*finding.evidence, *left.values()),
+        remedy=(
+            Phrase("Remove what the move left behind. The cluster may then move the resource:"),
+            clear_bans(incident, finding.resource),
+            *finding.remedy,
+        ),
+    )
+
+
+def _is_for(constraint: str, resource: str) -> bool:
+    """Say whether an id such as "cli-ban-db-clone-on-red" is of a resource, or of its clone or group."""
+    return re.search(rf"[-_]{re.escape(resource)}(?:-|$)", constraint) is not None
+
+
+RULES = (
+    Rule(
+        id="lone-report",
+        find=lone_report,
+        looks_at=(
+            "messages of the cluster, the kernel and systemd that report a problem by themselves",
+            "later starts, promotions and transitions, nodes that came back, and a later status in which nothing is down",
+        ),
+        example="Nov 23 02:01:35 node01 pacemaker-controld[95]:  warning: Too many failures (10) to fence node02, giving up",
+        after_others=True,
+    ),
+)

@@ -1,0 +1,297 @@
+"""Finds links between nodes that went down, as corosync and Heartbeat report them.
+
+Sources: libknet/threads_heartbeat.c and host.c of kronosnet; exec/totemrrp.c of corosync; heartbeat.c.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import LINKS, networking
+from ha_report.diagnosis.build_finding import joined
+from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.evidence.lines.daemon_problems import daemon_problems
+from ha_report.diagnosis.evidence.machines.network_cards import card_fault
+from ha_report.diagnosis.rules.network.watched_interfaces import dead_interfaces
+from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.history.overtaken import is_overtaken
+from ha_report.incident.model import Event, Source
+from ha_report.incident.nodes.fencing import fencings
+from ha_report.incident.nodes.lost_nodes import departures
+from ha_report.incident.nodes.members_left import label_of, node_names
+from ha_report.incident.phrases import clock, listed
+from ha_report.times import SECOND, utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_CANNOT_FORM = "corosync-cannot-form"
+_NEAR = 20 * SECOND
+_LONGEST_TOKEN = 180 * SECOND  # until a node without links is lost
+_LINK = re.compile(r"host: (\d+) link: (\d+)")
+
+
+def links_down(incident: Incident) -> Iterator[Finding]:
+    """Yield links that went down without the loss of a node, and nodes to which there is no link left."""
+    isolated = list(_without_rings(incident))
+    yield from isolated
+    went = [departure.time_us for departure in departures(incident)]
+    pinged = [
+        event.time_us or 0
+        for event in events_of(incident, "attribute-changed")
+        if "ping" in (event.reason or "") and event.value == "0"
+    ]
+    pinged += [dead.begin_us for dead in dead_interfaces(incident)]
+    shut = [event.time_us or 0 for event in events_of(incident, "stack-stopping", "stack-stopped", "stack-started")]
+    down = [event for event in distinct_events(events_of(incident, "link-state"))
+            if (event.value or "") in ("down", "dead", *(() if isolated else ("FAULTY",)))
+            and not _is_explained(incident, event, [*pinged, *shut], went)]  # fmt: skip
+    if down:
+        yield _link_down(incident, down)
+        return
+    found = list(_last_links(incident, went))
+    yield from found or _lost_tokens(incident, went)
+
+
+def _is_explained(incident: Incident, down: Event, others: list[int], went: list[int]) -> bool:
+    """Say whether a link went down near one of the times of `others`, or of the nodes that `went`.
+
+    Without a time that is not known, so the link counts only if nothing else happened, and nothing was started after it.
+    """
+    at = down.time_us
+    if at is None:
+        is_over = is_overtaken(incident, Source(down.file, down.line), None)
+        return is_over or bool(others or went or events_of(incident, "node-left-unclean"))
+    return any(abs(at - time) <= 3 * _NEAR for time in others) or any(
+        -3 * _NEAR <= time - at <= _LONGEST_TOKEN for time in went
+    )
+
+
+def _without_rings(incident: Incident) -> Iterator[Finding]:
+    """Yield the nodes that cannot form a cluster while both rings of corosync 1 or 2 are FAULTY.
+
+    The general message on the cluster is quoted, so that it gets no finding of its own.
+    """
+    for problem in daemon_problems(incident):
+        faulty = _faulty_rings(incident, problem.node) if problem.symptom.id == _CANNOT_FORM else []
+        if len(faulty) < 2:  # noqa: PLR2004 - corosync has two rings at most
+            continue
+        yield Finding(
+            rule="network-link-lost",
+            severity="error",
+            confidence=OPEN_CAUSE,
+            title=Phrase(
+                "corosync on {node} cannot form a cluster: both rings are FAULTY, {interfaces}",
+                node=problem.node or Phrase("this node"),
+                interfaces=listed(event.node for event in faulty if event.node),
+            ),
+            cause=Phrase("The other nodes are down, or the networks of both rings are."),
+            node=problem.node,
+            time=utc(faulty[0].time_us),
+            evidence=quotes(incident, [*faulty, problem.events[0]]),
+            remedy=(
+                Phrase("See which nodes and links are up:"),
+                LINKS,
+                Phrase("Check the interface, its cable and the switch."),
+                networking.INTERFACES,
+            ),
+            verify=(LINKS,),
+        )
+
+
+def _faulty_rings(incident: Incident, node: str | None) -> list[Event]:
+    """Return for each ring that is FAULTY at the end of a node's log the line that reports it."""
+    faulty: dict[str | None, Event] = {}
+    for event in events_of(incident, "link-state", "stack-started"):
+        if event.writer != node:
+            continue
+        if event.kind == "stack-started":
+            faulty.clear()
+        elif event.value == "FAULTY":
+            faulty[event.reason] = event
+        elif event.value == "recovered":
+            faulty.pop(event.reason, None)
+    return list(faulty.values())
+
+
+def _lost_tokens(incident: Incident, went: list[int]) -> Iterator[Finding]:
+    """Yield that corosync lost contact with another node, if its log has no later line on the members."""
+    for event in distinct_events(events_of(incident, "token-lost")):
+        if event.time_us is None or "processor failed" not in event.text:
+            continue
+        if _has_later_line(incident, event) or any(abs(time - event.time_us) <= _LONGEST_TOKEN for time in went):
+            continue
+        yield _lost_token(incident, event)
+        return
+
+
+def _lost_token(incident: Incident, event: Event) -> Finding:
+    """Return the finding that corosync lost contact, with the fault of a network card and the fencing around it."""
+    at = event.time_us or 0
+    card = card_fault(incident, event.writer, at)
+    fenced = [fencing for fencing in fencings(incident) if fencing.done and 0 <= fencing.end_us - at <= _LONGEST_TOKEN]
+    title = Phrase("{node|This node} lost contact with another node at {time}", node=event.writer, time=clock(at))
+    nodes = list(dict.fromkeys(fencing.node for fencing in fenced))
+    if nodes == [event.writer]:
+        title = Phrase("{title}, and was fenced", title=title)
+    elif nodes:
+        title = Phrase.counted(
+            "{title}, and {nodes} was fenced",
+            "{title}, and {nodes} were fenced",
+            len(nodes),
+            title=title,
+            nodes=listed(nodes),
+        )
+    return Finding(
+        rule="network-link-lost",
+        severity="error",
+        confidence="likely",
+        title=Phrase("{title}: {why}", title=title, why=card.fault) if card else title,
+        cause=Phrase.joined(
+            [
+                *(
+                    Phrase("{node} was fenced at {time}, with success.", node=fencing.node, time=clock(fencing.end_us))
+                    for fencing in fenced
+                ),
+                Phrase("The fencing is what the cluster must do then, so repair the network.")
+                if fenced and card
+                else Phrase(
+                    "corosync received nothing from it any more. These files do not show which node it was, nor whether it"
+                    " came back."
+                ),
+            ]
+        ),
+        node=event.writer,
+        time=utc(event.time_us),
+        evidence=joined(
+            card.lines if card else (),
+            quotes(incident, [event, *(line for fencing in fenced for line in fencing.results[:1])]),
+        ),
+        remedy=(*(card.remedy if card else ()), Phrase("See which nodes and links are up:"), LINKS),
+        verify=(LINKS,),
+    )
+
+
+def _last_links(incident: Incident, went: list[int]) -> Iterator[Finding]:
+    """Yield that the last link to a node is down, if no line shows what happened to the node."""
+    for event in distinct_events(events_of(incident, "link-lost")):
+        if (
+            event.time_us is None
+            or not event.value
+            or any(abs(time - event.time_us) <= _LONGEST_TOKEN for time in went)
+        ):
+            continue
+        if _has_later_line(incident, event):  # a node that starts has no links at first
+            continue
+        peer = node_names(incident).get(event.value) or label_of(event.value)
+        yield Finding(
+            rule="network-link-lost",
+            severity="error",
+            confidence=OPEN_CAUSE,
+            title=Phrase(
+                "{node|This node} has no link to {peer} since {time}",
+                node=event.writer,
+                peer=peer,
+                time=clock(event.time_us),
+            ),
+            cause=Phrase(
+                "Without a link the two nodes cannot communicate. These files do not show whether {peer} is down or"
+                " only cut off.",
+                peer=peer,
+            ),
+            node=event.writer,
+            time=utc(event.time_us),
+            evidence=quotes(incident, [event]),
+            remedy=(
+                Phrase("Check whether {peer} is running, then check the network to it:", peer=peer),
+                LINKS,
+                networking.INTERFACES,
+            ),
+            verify=(LINKS,),
+        )
+
+
+def _has_later_line(incident: Incident, event: Event) -> bool:
+    """Say whether the log has a later line on members or links, or the start of the cluster just before."""
+    begin = (event.time_us or 0) - _NEAR
+    later = between(events_of(incident, "membership", "link-state", "stack-started"), begin, END_OF_TIME - 1)
+    return any(
+        other.writer == event.writer and (other.kind == "stack-started" or _is_later(other, event)) for other in later
+    )
+
+
+def _is_later(event: Event, than: Event) -> bool:
+    """Say whether a line is not earlier than another; within the same second of one file, the order of lines tells."""
+    if event.time_us == than.time_us and event.file == than.file:
+        return event.line > than.line
+    return (event.time_us or 0) >= (than.time_us or 0)
+
+
+def _link_down(incident: Incident, down: list[Event]) -> Finding:
+    links = listed(dict.fromkeys(name for event in down if (name := _link_name(incident, event))))
+    last = [event for event in events_of(incident, "link-lost") if (event.time_us or 0) >= (down[0].time_us or 0)]
+    card = card_fault(incident, down[0].writer, down[0].time_us)
+    return Finding(
+        rule="network-link-lost",
+        severity="warning",
+        confidence="certain",
+        title=_went_down(down) + (f": {links}" if links else ""),
+        cause=Phrase.joined(
+            [
+                *([Phrase("{node} lost it because {fault}.", node=down[0].writer, fault=card.fault)] if card else []),
+                Phrase("No other link to that node was left.")
+                if last
+                else Phrase("While one link is down, the cluster depends on the others."),
+                Phrase("It came back each time.") if len(down) > 1 and _came_back(incident, down) else "",
+            ]
+        ),
+        node=down[0].writer,
+        time=utc(down[0].time_us),
+        evidence=joined(card.lines if card else (), quotes(incident, [*down[:4], *last[:1]])),
+        remedy=card.remedy
+        if card
+        else (Phrase("Check the interface, its cable and the switch."), networking.INTERFACES),
+        verify=(LINKS,),
+    )
+
+
+def _went_down(down: list[Event]) -> Phrase:
+    if down[0].time_us is None:
+        return Phrase("A link of the cluster's network went down")
+    return Phrase.counted(
+        "A link of the cluster's network went down at {time}",
+        "A link of the cluster's network went down {count} times, first at {time}",
+        len(down),
+        time=clock(down[0].time_us),
+    )
+
+
+def _came_back(incident: Incident, down: list[Event]) -> bool:
+    """Say whether each of the links was reported as working after it went down."""
+    working = [event for event in events_of(incident, "link-state") if event.value in ("up", "recovered")]
+    last_up = {_link_of(event): event for event in working}
+    last_down = {_link_of(event): event for event in down}
+    return all(link in last_up and _is_later(last_up[link], event) for link, event in last_down.items())
+
+
+def _link_of(event: Event) -> tuple[str | None, str | None, str | None]:
+    """Return what tells links apart: the node that reports one, its peer or ring, and its number in knet."""
+    match = _LINK.search(event.text)
+    return event.writer, event.reason, match[2] if match else None
+
+
+def _link_name(incident: Incident, event: Event) -> str | None:
+    """Return the name of a link of knet, a ring of corosync 1 or 2, or a link of Heartbeat; None if the line has none."""
+    if event.value == "FAULTY":
+        return Phrase("ring {number} at {address}", number=event.reason, address=event.node)
+    if event.value == "dead":
+        return Phrase("{interface} to {peer}", interface=event.reason, peer=event.node)
+    match = _LINK.search(event.text)
+    if match is None:
+        return None
+    peer = node_names(incident).get(match[1]) or label_of(match[1])
+    return Phrase("link {number} from {node|this node} to {peer}", number=match[2], node=event.writer, peer=peer)

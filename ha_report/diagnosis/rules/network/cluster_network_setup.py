@@ -1,0 +1,144 @@
+"""What in the settings of the nodes keeps them apart: corosync.conf, their addresses, their firewalls.
+
+corosync logs nothing of these faults: it only receives no packets.  Source: corosync.conf(5).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import LINKS, cluster_daemons, networking
+from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.network.contradicting_snapshots import separated_nodes
+from ha_report.incident.configuration import MachineFacts, StackFacts
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.model import Source
+from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, ip_of, last_networks
+from ha_report.incident.phrases import listed
+from ha_report.numerals import whole_number
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+RULE = "cluster-network-setup"
+_PORT = 5405
+_DEFAULTS = {"mcastport": str(_PORT), "knet_transport": "udp"}  # the others depend on the version
+
+
+def cluster_network_setup(incident: Incident) -> Iterator[Finding]:
+    """Say why nodes cannot reach each other: corosync.conf differs, a node lacks its address, or a firewall blocks it.
+
+    The rule applies only while a node is offline in the last status.
+    """
+    if separated_nodes(incident) is None and not any(
+        "offline" in (node.state or "").lower() for node in incident.nodes
+    ):
+        return
+    configured = {file.path for file in incident.inputs if file.format == "corosync.conf"}
+    files = {
+        file.node: file.facts
+        for file in incident.facts
+        if file.file in configured and isinstance(file.facts, StackFacts)
+    }
+    yield from _differences(incident, {node: facts for node, facts in files.items() if node})
+    for network in last_networks(incident):
+        if (facts := files.get(network.node) or files.get(None)) is not None:
+            yield from _own_addresses(incident, network, facts)
+    yield from _firewalls(incident, list(files.values()))
+
+
+def _finding(incident: Incident, node: str | None, title: str, proof: list[Source], remedy: tuple[str, ...]) -> Finding:
+    return Finding(
+        rule=RULE,
+        severity="warning",
+        confidence="likely",
+        title=title,
+        cause=Phrase("This keeps the packets of corosync from reaching the other nodes."),
+        node=node,
+        evidence=quotes(incident, proof),
+        remedy=remedy,
+        verify=(Phrase("On each node, all links must be connected:"), LINKS),
+    )
+
+
+def _settings(facts: StackFacts) -> dict[str, tuple[str, Source]]:
+    """Return what must be alike in all files, with its lines; the nodes by their names."""
+    settings = {
+        name: (value, facts.sources.get(name, facts.source))
+        for name, value in (_DEFAULTS | facts.shared_settings).items()
+    }
+    for member in facts.nodes:
+        words = [*member.addresses, *([f"nodeid {member.id}"] if member.id else [])]
+        settings[f"node {member.name or member.id}"] = ", ".join(words), member.source
+    return settings
+
+
+def _differences(incident: Incident, files: Mapping[str, StackFacts]) -> Iterator[Finding]:
+    """Yield the first setting that is not the same on all nodes."""
+    settings = {node: _settings(facts) for node, facts in sorted(files.items())}
+    for name in dict.fromkeys(name for found in settings.values() for name in found):
+        values = {node: found.get(name, (Phrase("not set"), files[node].source)) for node, found in settings.items()}
+        if len({value for value, _ in values.values()}) > 1:
+            each = listed(Phrase("{value} on {node}", value=value, node=node) for node, (value, _) in values.items())
+            title = Phrase("corosync.conf differs between the nodes: {name} is {values}", name=name, values=each)
+            remedy = Phrase(
+                "Give all nodes the same file. Then restart the cluster where it changed. This interrupts what runs there."
+            )
+            yield _finding(incident, None, title, [source for _, source in values.values()], (remedy,))
+            return
+
+
+def _own_addresses(incident: Incident, network: NodeNetwork, facts: StackFacts) -> Iterator[Finding]:
+    """Yield the addresses that corosync.conf gives a node, and that it cannot use."""
+    down = {bare_name(nic.name): nic for nic in network.interfaces if nic.up is False or nic.carrier is False}
+    remedy = (
+        Phrase("Compare the addresses on {node}:", node=network.node),
+        cluster_daemons.ADDRESSES,
+        cluster_daemons.COROSYNC_ADDRESSES,
+    )
+    for member in facts.nodes:
+        for address in filter(ip_of, member.addresses) if member.name == network.node and network.addresses else ():
+            held, words = network.holds(address), {"node": network.node, "address": address}
+            if held is None and network.is_whole:
+                title = Phrase("{node} does not have the address {address}, which corosync.conf gives it", **words)
+                yield _finding(incident, network.node, title, [member.source], remedy)
+            elif held and (nic := down.get(bare_name(held.interface))) is not None:
+                title = Phrase("{nic} of {node}, with corosync's address {address}, is down", nic=nic.name, **words)
+                yield _finding(incident, network.node, title, [nic.source, member.source], remedy)
+
+
+def _firewalls(incident: Incident, files: list[StackFacts]) -> Iterator[Finding]:
+    """Yield the nodes with a rule against corosync's port, or against the address of a node."""
+    ports = {whole_number(facts.shared_settings.get("mcastport")) or _PORT for facts in files} or {_PORT}
+    addresses = {None, *(address for facts in files for member in facts.nodes for address in member.addresses)}
+    for file in incident.facts:
+        rules = file.facts.blocking_rules if isinstance(file.facts, MachineFacts) else ()
+        proof = [
+            rule.source
+            for rule in rules
+            if rule.address in addresses and (rule.ports is None or any(port in rule.ports for port in ports))
+        ]
+        if proof:
+            node = file.node or Phrase("the node")
+            title = Phrase("A rule of the firewall on {node} blocks the packets of corosync", node=node)
+            remove = Phrase("Remove that rule, also from the saved rules. See all of them on {node}:", node=node)
+            yield _finding(
+                incident, file.node, title, proof, (remove, networking.NFTABLES_RULES, networking.IPTABLES_RULES)
+            )
+
+
+RULES = (
+    Rule(
+        id=RULE,
+        find=cluster_network_setup,
+        looks_at=(
+            "transport, port, encryption and node list in corosync.conf of each node",
+            "whether each node has the addresses that corosync.conf gives it, on an interface that is up",
+            "rules of nftables and iptables that drop corosync's port or the address of a node",
+        ),
+        example="udp dport 5405 drop",
+    ),
+)

@@ -1,0 +1,365 @@
+"""Problems of the cluster's network: nodes that were cut off, links that went down, lost ping targets, frozen hosts.
+
+Sources: exec/totemsrp.c and totemknet.c of corosync, heartbeat.c, `crmd_ha_msg_filter()` of the controller,
+the ping agent.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import LINKS, QUORUM, networking, watch, watch_attributes
+from ha_report.diagnosis.build_finding import joined
+from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.evidence.machines.network_cards import card_fault
+from ha_report.diagnosis.evidence.machines.ping_targets import attribute_ban, nodes_without_ping
+from ha_report.diagnosis.evidence.machines.stalls import (
+    PAUSE_MS,
+    SECOND_MS,
+    WHY_STILL,
+    blind_observer,
+    look_at_stall,
+    milliseconds,
+    stall_of,
+)
+from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.held_back.start_refused import line_of
+from ha_report.diagnosis.rules.network.cluster_links import links_down
+from ha_report.diagnosis.rules.network.contradicting_snapshots import (
+    both_run_resources,
+    separate_clusters,
+    separated_nodes,
+)
+from ha_report.diagnosis.rules.network.split_brain import is_split, links_lost, paused, stood_still
+from ha_report.diagnosis.rules.network.watched_interfaces import watched_interfaces
+from ha_report.incident.claim import Claim, Topic
+from ha_report.incident.configuration_lookups import property_source, serves
+from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.history.downtime import downtime
+from ha_report.incident.history.last_state import stopped_everywhere
+from ha_report.incident.model import Event, Source
+from ha_report.incident.nodes.fencing import Fencing, fencings
+from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.incident.nodes.partitions import Partition, partitions
+from ha_report.incident.phrases import clock, listed
+from ha_report.times import SECOND, utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_NEAR = 20 * SECOND
+
+
+def network_link_lost(incident: Incident) -> Iterator[Finding]:
+    """Say that a node was cut off, lost a link or its ping target, or was frozen for some time.
+
+    The node itself keeps running: a partition without quorum stops its resources, or is fenced.
+    """
+    for partition in partitions(incident):
+        if not is_split(incident, partition):
+            yield _cut_off(incident, partition)
+    separated = separated_nodes(incident)
+    if separated is not None and not partitions(incident) and not both_run_resources(incident, separated):
+        yield separate_clusters(incident, separated, "network-link-lost")
+    yield from _unreachable(incident)
+    yield from watched_interfaces(incident)
+    yield from links_down(incident)
+    yield from _pauses(incident)
+
+
+def _cut_off(incident: Incident, partition: Partition) -> Finding:
+    fenced = [
+        fencing
+        for fencing in fencings(incident)
+        if fencing.done and partition.begin_us <= fencing.end_us and fencing.node in _nodes(partition)
+    ]
+    nodes = partition.cut_off or tuple(dict.fromkeys(fencing.node for fencing in fenced)) or _nodes(partition)
+    sides = len(nodes) < len(_nodes(partition))
+    quorum = set(nodes) & set(partition.without_quorum)
+    until = Phrase(" until {time}", time=clock(partition.end_us)) if partition.end_us is not None else ""
+    frozen = {event.writer: event for event in paused(incident, partition) if event.writer}
+    still = next(iter(frozen)) if len(frozen) == 1 else None
+    card = card_fault(incident, nodes[0], partition.begin_us) if len(nodes) == 1 else None
+    what = (
+        Phrase(
+            "{node} was frozen for {seconds} s, and lost contact with the others",
+            node=still,
+            seconds=f"{milliseconds(frozen[still]) / SECOND_MS:.1f}",
+        )
+        if still is not None
+        else Phrase.counted(
+            "{nodes} was cut off from the cluster's network",
+            "{nodes} were cut off from the cluster's network",
+            len(nodes),
+            nodes=listed(nodes),
+        )
+        if sides
+        else Phrase("{nodes} lost contact with each other", nodes=listed(nodes))
+        if nodes
+        else Phrase(
+            "This node and {nodes} kept running, but lost contact with each other",
+            nodes=listed(departure.node for departure in partition.departures),
+        )
+    )
+    return Finding(
+        rule="network-link-lost",
+        severity="error",
+        confidence="certain" if partition.cut_off else "likely",
+        title=Phrase("{what} from {time}{until}", what=what, time=clock(partition.begin_us), until=until)
+        + (Phrase(", and lost quorum") if quorum else "")
+        + _and_fenced(fenced)
+        + (Phrase(": {fault}", fault=card.fault) if card else ""),
+        cause=Phrase.joined(_cut_off_cause(incident, partition, nodes, fenced)),
+        node=nodes[0] if sides else None,
+        claim=Claim(nodes=tuple(nodes), includes_quorum=bool(quorum)),
+        time=utc(partition.begin_us),
+        evidence=joined(
+            card.lines if card else (), quotes(incident, _cut_off_sources(incident, partition, nodes, fenced))
+        ),
+        remedy=(
+            *(look_at_stall(still) if still is not None else ()),
+            *(card.remedy if card else ()),
+            Phrase(
+                "Look at the network between {nodes} and the others: cable, switch, VLAN, firewall; a second link"
+                " keeps the cluster together.",
+                nodes=listed(nodes),
+            )
+            if sides
+            else Phrase(
+                "Look at the network between the nodes: cable, switch, VLAN, firewall; a second link keeps the"
+                " cluster together."
+            ),
+            LINKS,
+            networking.INTERFACES,
+        ),
+        verify=(Phrase("All links must be connected, and no node lost:"), QUORUM),
+        references=("corosync.conf(5): interface, link_mode, token",),
+    )
+
+
+def _nodes(partition: Partition) -> tuple[str, ...]:
+    return tuple(name for side in partition.sides for name in side)
+
+
+def _and_fenced(fenced: list[Fencing]) -> str:
+    nodes = listed(fencing.node for fencing in fenced)
+    return (
+        Phrase.counted(", and {nodes} was fenced", ", and {nodes} were fenced", len(fenced), nodes=nodes)
+        if fenced
+        else ""
+    )
+
+
+def _cut_off_cause(
+    incident: Incident, partition: Partition, nodes: tuple[str, ...], fenced: list[Fencing]
+) -> Iterator[str]:
+    others = [name for name in _nodes(partition) if name not in nodes]
+    gaps = [
+        gap for gap in downtime(incident) if partition.begin_us <= gap.begin_us <= (partition.end_us or gap.begin_us)
+    ]
+    if others:
+        yield Phrase("{nodes} kept running but lost contact with {others}.", nodes=listed(nodes), others=listed(others))
+    if set(nodes) & set(partition.without_quorum) and gaps:
+        yield Phrase("Without quorum it stopped what it ran, at {time}.", time=clock(gaps[0].begin_us))
+    yield from [
+        Phrase("{node} was fenced at {time}.", node=fencing.node, time=clock(fencing.end_us)) for fencing in fenced
+    ]
+    yield from [WHY_STILL] if len(paused(incident, partition)) == 1 else stood_still(incident, partition)
+    if gaps:
+        yield Phrase("{resources} moved.", resources=listed(gap.resource for gap in gaps))
+
+
+def _cut_off_sources(
+    incident: Incident, partition: Partition, nodes: tuple[str, ...], fenced: list[Fencing]
+) -> Iterator[Source | Event | None]:
+    near = distinct_events(
+        between(events_of(incident, "quorum"), partition.begin_us - _NEAR, partition.begin_us + _NEAR)
+    )
+    yield from links_lost(incident, partition.begin_us)[:2]
+    yield from paused(incident, partition)[:1]
+    yield from [departure.reports[0] for departure in partition.departures][:3]
+    yield from [event for event in near if event.writer in nodes and event.value in ("lost", "non-primary")][:2]
+    yield from [event for fencing in fenced for event in fencing.results[:1]]
+    yield property_source(incident, "no-quorum-policy")
+
+
+def _unreachable(incident: Incident) -> Iterator[Finding]:
+    """Yield the nodes with a ping attribute that fell to 0, unless it keeps a resource down, which is another finding."""
+    banning = {ban.attribute for name in stopped_everywhere(incident) if (ban := attribute_ban(incident, name))}
+    changes = [
+        event for event in distinct_events(events_of(incident, "attribute-changed")) if "ping" in (event.reason or "")
+    ]
+    up: set[tuple[str | None, str | None]] = set()
+    lost: dict[tuple[str | None, str | None], Event] = {}
+    for event in changes:
+        place = event.node, event.reason
+        if event.value not in (None, "0"):
+            up.add(place)
+            lost.pop(place, None)
+        elif event.value == "0" and place not in lost and (place in up or _had_more(event, changes)):
+            up.discard(place)
+            lost[place] = event
+            if event.reason not in banning:
+                yield _lost_ping(incident, event)
+    if not changes:
+        yield from (
+            _shown_without_ping(incident, *lacking)
+            for lacking in nodes_without_ping(incident)
+            if lacking[0] not in banning
+        )
+
+
+def _shown_without_ping(incident: Incident, name: str, nodes: list[str], others: list[str]) -> Finding:
+    """Return the finding that a status output shows the ping attribute of `nodes` at 0."""
+    stopped = [resource for resource in stopped_everywhere(incident) if serves(incident, resource)]
+    return Finding(
+        rule="network-link-lost",
+        severity="error" if stopped else "warning",
+        confidence="likely",
+        title=Phrase.counted(
+            "{nodes} does not reach its ping target: {name} is 0",
+            "{nodes} do not reach their ping target: {name} is 0",
+            len(nodes),
+            nodes=listed(nodes),
+            name=name,
+        )
+        + (Phrase("; {resources} is stopped", resources=listed(stopped)) if stopped else ""),
+        cause=Phrase(
+            "The network of {nodes} is down or cut off: {others} reaches the target.",
+            nodes=listed(nodes),
+            others=listed(others),
+        )
+        if others
+        else Phrase("No node reaches it, so the target itself is most likely down."),
+        node=nodes[0],
+        evidence=line_of(incident, name, ": 0"),
+        claim=Claim(resources=tuple(stopped), nodes=tuple(nodes)),
+        remedy=(
+            Phrase("Check the network of {nodes}, and the hosts that are pinged.", nodes=listed(nodes)),
+            networking.INTERFACES,
+        ),
+        verify=(Phrase("The attribute must be above 0 on every node:"), watch_attributes(incident)),
+    )
+
+
+def _had_more(event: Event, changes: list[Event]) -> bool:
+    """Say whether the attribute was above 0 before, by the change itself or by that of another node."""
+    return (" -> 0" in event.text and "(unset)" not in event.text and "(null)" not in event.text) or any(
+        other.reason == event.reason and other.node != event.node and other.value not in (None, "0") for other in changes
+    ) or "Sent update" in event.text  # fmt: skip
+
+
+def _lost_ping(incident: Incident, lost_ping: Event) -> Finding:
+    time_us = lost_ping.time_us or 0
+    links = [event for event in links_lost(incident, time_us) if lost_ping.node in (event.writer, event.node)]
+    gaps = [gap for gap in downtime(incident) if time_us <= gap.begin_us <= time_us + 3 * _NEAR]
+    moved = list(dict.fromkeys(gap.resource for gap in gaps if gap.end_us is not None))
+    stopped = list(dict.fromkeys(gap.resource for gap in gaps if gap.end_us is None))
+    moved += [event.resource for event in distinct_events(between(events_of(incident, "action-planned"), time_us, time_us + _NEAR))
+              if event.operation == "Move" and event.resource and "#" not in event.resource and event.resource not in (*moved, *stopped)]  # fmt: skip
+    link = (
+        Phrase(
+            " Its link {reasons} went down at the same time.",
+            reasons=listed(event.reason or "" for event in links),
+        )
+        if links
+        else ""
+    )
+    return Finding(
+        rule="network-link-lost",
+        severity="error" if moved or stopped else "warning",
+        confidence="certain" if links else "likely",
+        claim=Claim(resources=(*moved, *stopped)),
+        title=Phrase(
+            "{node} lost its connection to the ping target at {time}: {reason} fell to 0",
+            node=lost_ping.node,
+            time=clock(lost_ping.time_us),
+            reason=lost_ping.reason,
+        )
+        + (Phrase(", so {moved} moved", moved=listed(moved)) if moved else "")
+        + (Phrase(", so {stopped} stopped", stopped=listed(stopped)) if stopped else ""),
+        cause=Phrase(
+            "The ping resource on {node} reaches none of its hosts any more, and a location rule keeps resources"
+            " away from there.{link}",
+            node=lost_ping.node,
+            link=link,
+        ),
+        node=lost_ping.node,
+        time=utc(lost_ping.time_us),
+        evidence=quotes(incident, [lost_ping, *links[:2], *(gaps[0].ended_by for _ in gaps[:1])]),
+        remedy=(
+            Phrase(
+                "Look at the network of {node}: interface, cable, switch, and the hosts that are pinged.",
+                node=lost_ping.node,
+            ),
+            networking.INTERFACES,
+            watch_attributes(incident),
+        ),
+        verify=(Phrase("The attribute must be above 0 on every node:"), watch_attributes(incident)),
+        references=("ocf:pacemaker:ping; Pacemaker Explained: moving resources due to connectivity changes",),
+    )
+
+
+def _pauses(incident: Incident) -> Iterator[Finding]:
+    """Yield the hosts that were frozen for a second or more, which looks like a lost network to the cluster."""
+    reported = distinct_events(events_of(incident, "process-paused", "cpu-stuck"))
+    long = [event for event in reported if milliseconds(event) >= PAUSE_MS]
+    known = {writer for departure in departures(incident) if (writer := _explained_by_stall(incident, departure))}
+    for node in dict.fromkeys(event.writer for event in long if event.writer not in known):
+        events = [event for event in long if event.writer == node]
+        yield Finding(
+            rule="network-link-lost",
+            severity="warning",
+            confidence=OPEN_CAUSE,
+            title=Phrase.counted(
+                "{node} was frozen for {seconds} s at {time}",
+                "{node} was frozen {count} times, for up to {seconds} s, first at {time}",
+                len(events),
+                node=node or Phrase("The host"),
+                seconds=f"{max(map(milliseconds, events)) / SECOND_MS:.1f}",
+                time=clock(events[0].time_us),
+            ),
+            cause=Phrase(
+                "The cluster's own process did not run in the meantime. The host was overloaded, or its virtual"
+                " machine was paused or migrated. To the other nodes, this looks like a lost network."
+            ),
+            node=node,
+            time=utc(events[0].time_us),
+            evidence=quotes(incident, events[:4]),
+            remedy=(
+                Phrase(
+                    "Give the host more CPU time and memory, take no snapshots of the running machine, or set a longer token"
+                    " in corosync.conf."
+                ),
+            ),
+            verify=(watch(incident),),
+            references=("corosync.conf(5): token",),
+        )
+
+
+def _explained_by_stall(incident: Incident, departure: Departure) -> str | None:
+    """Return the node whose stall is part of the finding on a departure."""
+    stall = blind_observer(incident, departure) or stall_of(incident, departure.node, departure.time_us)
+    return stall.node if stall is not None else None
+
+
+RULES = (
+    Rule(
+        id="network-link-lost",
+        find=network_link_lost,
+        topic=Topic.NETWORK,
+        looks_at=(
+            "a node that was cut off: it and the others reported each other lost, and it lost quorum or was fenced",
+            "links of corosync or Heartbeat that went down",
+            "a ping attribute that fell to 0",
+            "an interface that ethmonitor reports as failed",
+            "pauses of a process or a virtual machine",
+        ),
+        example="Nov 23 02:09:06.623 node03 pacemaker-controld  [95] (quorum_notification_cb) \twarning: Quorum lost |"
+        " membership=13 members=1",
+        repeats=True,
+    ),
+)

@@ -1,0 +1,220 @@
+"""Split brain: parts of the cluster that ran as separate clusters at the same time.
+
+Sources: exec/totemsrp.c and totemknet.c of corosync, heartbeat.c, `crmd_ha_msg_filter()` of the controller.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import require_quorum, show_links, turn_on_fencing
+from ha_report.diagnosis.evidence.machines.ipaddr2_starts import ADDRESS_AGENTS
+from ha_report.diagnosis.evidence.machines.lasting_split import join_sides
+from ha_report.diagnosis.evidence.machines.stalls import PAUSE_MS, SECOND_MS, milliseconds
+from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.held_back.inactive_cluster import stopped_on_all_nodes
+from ha_report.diagnosis.rules.network.contradicting_snapshots import (
+    both_run_resources,
+    separate_clusters,
+    separated_nodes,
+)
+from ha_report.incident.claim import Claim, Topic
+from ha_report.incident.configuration_lookups import agent_of, agent_type, property_source
+from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.history.stays import doubles_during
+from ha_report.incident.model import Event, Source
+from ha_report.incident.nodes.fence_devices import fencing_is_off
+from ha_report.incident.nodes.fencing import fencings
+from ha_report.incident.nodes.partitions import Partition, partitions, stops_without_quorum
+from ha_report.incident.phrases import clock, listed
+from ha_report.times import SECOND, utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_NEAR = 20 * SECOND
+
+
+def is_split(incident: Incident, partition: Partition) -> bool:
+    """Say whether both parts kept running resources: something ran twice, or neither quorum nor fencing stopped a part."""
+    if doubles_during(incident, partition) or partition.active_twice_events:
+        return not (partition.without_quorum and stops_without_quorum(incident))
+    fenced = {fencing.node for fencing in fencings(incident) if fencing.done and fencing.begin_us >= partition.begin_us}
+    return (
+        not partition.without_quorum
+        and not fenced
+        and any(event.kind == "second-dc" for departure in partition.departures for event in departure.proof)
+    )
+
+
+def split_brain(incident: Incident) -> Iterator[Finding]:
+    """Say that parts of the cluster ran separately, each with its own DC, and which resources ran twice for how long."""
+    for partition in partitions(incident):
+        if is_split(incident, partition):
+            yield _split(incident, partition)
+    separated = separated_nodes(incident)
+    if separated is not None and not partitions(incident) and both_run_resources(incident, separated):
+        yield separate_clusters(incident, separated, "split-brain")
+
+
+def _double_resources(incident: Incident, partition: Partition) -> tuple[list[str], float | None]:
+    """Return the resources that ran twice, addresses first, and the longest time in seconds.
+
+    None: something still runs twice at the end of the files.
+    """
+    names = sorted(
+        dict.fromkeys(pair[0].resource for pair in doubles_during(incident, partition)),
+        key=lambda name: (agent_type(agent_of(incident, name)) not in ADDRESS_AGENTS, name),
+    )
+    ends = [
+        [end for stay in pair if (end := stay.end_us or partition.end_us) is not None]
+        for pair in doubles_during(incident, partition)
+    ]
+    if any(not known for known in ends):
+        return names, None
+    spans = [
+        min(known) - max(stay.begin_us for stay in pair)
+        for known, pair in zip(ends, doubles_during(incident, partition), strict=True)
+        if known
+    ]
+    return names, max([0, *spans]) / SECOND
+
+
+def _split_title(partition: Partition, names: list[str], seconds: float | None) -> Phrase:
+    """Return the title, in the present tense if the files do not show an end."""
+    words = {
+        "sides": listed(listed(side) for side in partition.sides),
+        "time": clock(partition.begin_us),
+        "names": listed(names),
+    }
+    if partition.end_us is None and names and seconds is None:
+        return Phrase("Split brain: {sides} run as separate clusters since {time}, and both run {names}", **words)
+    until = Phrase(" to {time}", time=clock(partition.end_us)) if partition.end_us is not None else ""
+    ran = (
+        Phrase(", and both ran {names} for {seconds} s", names=listed(names), seconds=f"{seconds:.0f}")
+        if names and seconds
+        else Phrase(", and both ran {names}", names=listed(names))
+        if names
+        else ""
+    )
+    return Phrase(
+        "Split brain: {sides} ran as separate clusters from {time}{until}{ran}", until=until, ran=ran, **words
+    )
+
+
+def _split(incident: Incident, partition: Partition) -> Finding:
+    names, seconds = _double_resources(incident, partition)
+    return Finding(
+        rule="split-brain",
+        severity="warning" if partition.end_us is not None and any(stopped_on_all_nodes(incident)) else "error",
+        confidence="certain" if doubles_during(incident, partition) or partition.active_twice_events else "likely",
+        title=_split_title(partition, names, seconds),
+        cause=Phrase.joined(_split_cause(incident, partition)),
+        resource=names[0] if names else None,
+        claim=Claim(resources=tuple(names), includes_quorum=not stops_without_quorum(incident)),
+        time=utc(partition.begin_us),
+        evidence=quotes(incident, _split_sources(incident, partition)),
+        remedy=(
+            *(join_sides(incident, partition, names) if partition.end_us is None else ()),
+            Phrase("Repair the network of the cluster, and give it a second link.")
+            if partition.end_us is not None
+            else Phrase("Give the cluster a second link."),
+            *(turn_on_fencing(incident) if fencing_is_off(incident) else ()),
+            *(() if stops_without_quorum(incident) else require_quorum(incident)),
+            Phrase("Then check the data of {names} for writes on both sides.", names=listed(names))
+            if names
+            else Phrase("Check data for writes on both sides."),
+        ),
+        verify=(
+            Phrase("On each node, all links must be connected:"),
+            show_links(incident),
+        ),
+        references=("Clusters from Scratch: fencing; corosync votequorum(5): two_node",),
+    )
+
+
+def _split_cause(incident: Incident, partition: Partition) -> Iterator[str]:
+    down = links_lost(incident, partition.begin_us)
+    yield Phrase("The nodes lost contact with each other, but none of them was down: each kept writing its log.")
+    if down:
+        yield Phrase("Links went down first, at {time}.", time=clock(down[0].time_us))
+    yield from stood_still(incident, partition)
+    if fencing_is_off(incident):
+        yield Phrase("Fencing is off, so neither part made sure that the other was down.")
+    if not stops_without_quorum(incident):
+        yield Phrase("Because of no-quorum-policy=ignore, each partition kept running resources without quorum.")
+    if partition.end_us is not None and doubles_during(incident, partition):
+        yield Phrase(
+            "When the nodes were connected again, resources that ran twice were stopped and started on one node."
+        )
+
+
+def paused(incident: Incident, partition: Partition) -> list[Event]:
+    """Return the pauses of hosts near the begin of the partition, one for each host."""
+    near = between(
+        events_of(incident, "process-paused"),
+        partition.begin_us - _NEAR,
+        (partition.end_us or partition.begin_us) + _NEAR,
+    )
+    return list({event.writer: event for event in near if milliseconds(event) >= PAUSE_MS}.values())
+
+
+def stood_still(incident: Incident, partition: Partition) -> Iterator[str]:
+    """Yield a sentence for each host of `paused`."""
+    for event in paused(incident, partition):
+        yield Phrase(
+            "{writer} had been frozen for {seconds} s.",
+            writer=event.writer,
+            seconds=f"{milliseconds(event) / SECOND_MS:.1f}",
+        )
+
+
+def _split_sources(incident: Incident, partition: Partition) -> Iterator[Source | Event | None]:
+    yield from links_lost(incident, partition.begin_us)[:2]
+    yield from [departure.reports[0] for departure in partition.departures][:3]
+    yield from distinct_events(
+        [
+            event
+            for departure in partition.departures
+            for event in departure.proof
+            if event.kind in ("second-dc", "node-returned")
+        ]
+    )[:2]
+    yield from paused(incident, partition)[:1]
+    yield from partition.active_twice_events[:2]
+    yield from [stay.source for pair in doubles_during(incident, partition)[:1] for stay in pair]
+    yield property_source(incident, "fencing-enabled", "stonith-enabled")
+    yield property_source(incident, "no-quorum-policy")
+
+
+def links_lost(incident: Incident, time_us: int) -> list[Event]:
+    """Return the links that went down just before `time_us`."""
+    near = between(events_of(incident, "link-state", "nic-link", "link-lost"), time_us - _NEAR, time_us + SECOND)
+    return [
+        event
+        for event in distinct_events(near)
+        if (event.value or "").lower() in ("down", "dead", "faulty", "lost", "unavailable")
+        and event.kind != "link-lost"
+    ]
+
+
+RULES = (
+    Rule(
+        id="split-brain",
+        find=split_brain,
+        topic=Topic.SPLIT,
+        looks_at=(
+            "nodes that reported each other lost at the same time, while both kept logging",
+            '"Another DC detected", "returning after partition"',
+            'resources that ran on both sides at once; "active on 2 nodes" after the partition',
+            "outputs of crm_mon on two nodes that show each other offline at the same time; packets that corosync refused",
+            "stonith-enabled and no-quorum-policy",
+        ),
+        example="Nov 23 02:04:40.047 node01 pacemaker-controld  [95] (crmd_ha_msg_filter) \twarning: Another DC detected: node02"
+        " (op=noop)",
+        repeats=True,
+    ),
+)

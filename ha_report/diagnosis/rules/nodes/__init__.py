@@ -1,0 +1,1 @@
+"""Rules on nodes that are lost, shut down, hung or out of space."""

@@ -1,0 +1,82 @@
+"""Full file systems to which the cluster writes, by the output of df(1) in a bundle."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import PurePosixPath
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import system, watch
+from ha_report.diagnosis.evidence.lines.daemon_problems import daemon_problems
+from ha_report.diagnosis.rule import Rule
+from ha_report.incident.configuration import FileSystem, MachineFacts
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Finding
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_FULL_PERCENT = 100
+_OUT_OF_SPACE = "No space left on device"
+_WRITTEN_BY_CLUSTER = (
+    "/var/lib/pacemaker/cib", "/var/lib/pacemaker/pengine", "/var/lib/corosync", "/var/lib/heartbeat/crm", "/var/lib/pengine",
+    "/var/log/pacemaker", "/var/log/cluster", "/var/log/corosync", "/var/run", "/var/tmp", "/run", "/tmp", "/dev/shm",  # noqa: S108 - only named
+)  # fmt: skip
+
+
+def disk_full(incident: Incident) -> Iterator[Finding]:
+    """Say that a file system to which the cluster writes is full, if no daemon reports it."""
+    reported = {
+        event.writer for problem in daemon_problems(incident) for event in problem.events if _OUT_OF_SPACE in event.text
+    }
+    for file in incident.facts:
+        if isinstance(file.facts, MachineFacts):
+            for disk in file.facts.file_systems:
+                if (
+                    disk.used_percent >= _FULL_PERCENT
+                    and _is_written_by_cluster(disk.mount)
+                    and file.node not in reported
+                ):
+                    yield _disk_finding(incident, file.node, disk)
+
+
+def _is_written_by_cluster(mount: str) -> bool:
+    """Say whether one of the cluster's directories is at or below a mount point."""
+    return any(PurePosixPath(directory).is_relative_to(mount) for directory in _WRITTEN_BY_CLUSTER)
+
+
+def _disk_finding(incident: Incident, node: str | None, disk: FileSystem) -> Finding:
+    what = Phrase("has no inodes left") if disk.of_inodes else Phrase("is full")
+    return Finding(
+        rule="disk-full",
+        severity="error",
+        confidence="certain",
+        title=Phrase(
+            "The file system {mount} {state} on {node}", mount=disk.mount, state=what, node=node or Phrase("a node")
+        ),
+        cause=Phrase(
+            "Pacemaker keeps its configuration and its logs in /var. After a failed write it no longer saves changes of the"
+            " configuration on that node, and they are lost when all nodes restart."
+        ),
+        node=node,
+        evidence=quotes(incident, [disk.source]),
+        remedy=(
+            Phrase("See what takes the space. Never delete anything below /var/lib/pacemaker/cib:"),
+            system.LARGEST_FILES,
+            Phrase(
+                "When there is room again, restart Pacemaker on that node in a quiet hour; until then it saves nothing."
+            ),
+        ),
+        verify=(Phrase("It must show less than 100 %:"), system.FREE_SPACE, watch(incident)),
+    )
+
+
+RULES = (
+    Rule(
+        id="disk-full",
+        find=disk_full,
+        looks_at=("the output of df in a bundle", '"No space left on device" in the logs of that node'),
+        example="/dev/sda3        20G   20G     0 100% /var",
+    ),
+)

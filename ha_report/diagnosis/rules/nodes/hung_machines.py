@@ -1,0 +1,268 @@
+"""Nodes that hang or have a broken kernel: their resources time out together, or the kernel reports a bug of its own.
+
+Sources in Linux: kernel/hung_task.c, `die()` of each architecture, lib/bug.c, net/sunrpc/clnt.c; and `child_timeout_callback()` of
+Pacemaker, for processes that survive SIGKILL.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.diagnosis.advice import cluster_daemons, node_command, reset_hung_node, system, watch
+from ha_report.diagnosis.build_finding import joined
+from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.symptom_search import symptom_of_failure
+from ha_report.incident.claim import Claim
+from ha_report.incident.event_lookups import between, events_of, quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.nodes.fencing import fencings
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import failures, result_lines
+from ha_report.incident.phrases import clock, listed
+from ha_report.times import SECOND, utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_TOGETHER = 120 * SECOND  # between timeouts that have one reason
+_SIGNS = ("disk-error", "server-silent", "process-unkillable", "task-blocked", "oom-kill", "cpu-stuck")
+_BEFORE, _AFTER = 300 * SECOND, 600 * SECOND  # the kernel reports a blocked process after two minutes
+_SEVERAL = 2
+_MOST_NAMED = 5
+_TRACE = 70  # lines of a kernel's report after its first
+_JUST_BEFORE = 600 * SECOND
+_FUNCTION = re.compile(r"(?<!\? )(?<![\w.])(?P<function>[A-Za-z_][\w.]*)\+0x[0-9a-f]+/0x[0-9a-f]+ \[(?P<module>\w+)\]")
+_PLACE = re.compile(r"\b(?:RIP|EIP|pc)\b.*?(?P<function>[A-Za-z_][\w.]*)\+0x[0-9a-f]+/0x[0-9a-f]+")
+_PROCESS = re.compile(r"\b[Cc]omm: (?P<name>\S+)")
+
+
+class Frame(NamedTuple):
+    """Where in the kernel a process is: the first function of a module in a trace."""
+
+    function: str
+    module: str | None
+    line: Evidence
+
+
+def node_hung(incident: Incident) -> Iterator[Finding]:
+    """Say that a node hangs as a whole: several resources timed out there together, and the machine itself reports trouble.
+
+    The resources are not the cause then, and longer timeouts would not help.
+    """
+    for node, group in _timed_out_together(incident):
+        first_us, last_us = group[0].time_us or 0, group[-1].time_us or 0
+        signs = [
+            event
+            for event in between(events_of(incident, *_SIGNS), first_us - _BEFORE, last_us + _AFTER)
+            if event.writer == node
+        ]
+        unkillable = {event.resource for event in signs if event.kind == "process-unkillable"}
+        if len(unkillable) >= _SEVERAL or any(event.kind != "process-unkillable" for event in signs):
+            yield _hung(incident, node, group, signs)
+
+
+def _timed_out_together(incident: Incident) -> Iterator[tuple[str, list[Failure]]]:
+    """Yield the timeouts of at least two resources on a node within two minutes, without those whose reason is known."""
+    of_nodes: dict[str, list[Failure]] = defaultdict(list)
+    for failure in failures(incident):
+        if failure.timed_out and failure.node and failure.time_us is not None and not _is_explained(incident, failure):
+            of_nodes[failure.node].append(failure)
+    for node, found in of_nodes.items():
+        groups: list[list[Failure]] = []
+        for failure in sorted(found, key=_time):
+            if groups and _time(failure) - _time(groups[-1][-1]) <= _TOGETHER:
+                groups[-1].append(failure)
+            else:
+                groups.append([failure])
+        yield from ((node, group) for group in groups if len({failure.resource for failure in group}) >= _SEVERAL)
+
+
+def _time(failure: Failure) -> int:
+    return failure.time_us or 0
+
+
+def _is_explained(incident: Incident, failure: Failure) -> bool:
+    found = symptom_of_failure(incident, failure)
+    return found is not None and not found.symptom.restates
+
+
+def _hung(incident: Incident, node: str, group: list[Failure], signs: list[Event]) -> Finding:
+    names = list(dict.fromkeys(failure.resource for failure in group))
+    frame = _waits_in(incident, signs)
+    shown = {event.kind: event for event in reversed(signs)}
+    return Finding(
+        rule="node-hung",
+        claim=Claim(resources=tuple(names)),
+        severity="error",
+        confidence="certain",
+        title=Phrase(
+            "{node} hangs as a whole since {time}: {resources} timed out there together",
+            node=node,
+            time=clock(group[0].time_us),
+            resources=listed(names),
+        ),
+        cause=Phrase.joined([*_reasons(signs, frame), Phrase("So the resources themselves are not the cause.")]),
+        node=node,
+        time=utc(group[0].time_us),
+        evidence=joined(
+            (line for failure in group[:_MOST_NAMED] for line in result_lines(incident, failure)[:1]),
+            quotes(incident, shown.values()),
+            (frame.line,) if frame else (),
+            quotes(incident, signs),
+        ),
+        remedy=(
+            *(
+                Phrase(
+                    "First see whether the NFS server {server} runs, and whether {node} reaches it. When it answers again, most processes go on.",
+                    server=server,
+                    node=node,
+                )
+                for server in dict.fromkeys(event.value for event in signs if event.kind == "server-silent")
+            ),
+            *reset_hung_node(incident, node),
+            Phrase("Then find out why {node} hung. See whether its disks and their paths answer:", node=node),
+            system.DISK_PATHS.on(node),
+            system.DISK_LOAD.on(node),
+            cluster_daemons.LAST_BOOT_LOG.on(node),
+            *(
+                Phrase(
+                    "The processes wait for the kernel's module {module}. If the disks are well, install a newer kernel.",
+                    module=frame.module,
+                )
+                for _ in [frame]
+                if frame
+            ),
+        ),
+        verify=(Phrase("The node must be online, and all resources must run:"), watch(incident)),
+    )
+
+
+def _reasons(signs: list[Event], frame: Frame | None) -> Iterator[Phrase]:
+    """Yield what the machine reports, the likeliest cause first."""
+    values = {kind: list(dict.fromkeys(event.value or "" for event in signs if event.kind == kind)) for kind in _SIGNS}
+    if values["disk-error"]:
+        yield Phrase("Its kernel reports errors of a disk.")
+    if values["server-silent"]:
+        yield Phrase("The NFS server {server} does not answer.", server=listed(values["server-silent"]))
+    if values["oom-kill"]:
+        yield Phrase("It ran out of memory.")
+    if values["cpu-stuck"]:
+        yield Phrase("Its kernel reports processors that are stuck.")
+    blocked = list(dict.fromkeys(event.reason or "" for event in signs if event.kind == "task-blocked"))
+    if blocked:
+        yield Phrase(
+            "Its kernel reports processes that wait for minutes: {names}.", names=listed(blocked[:_MOST_NAMED])
+        )
+    if frame is not None:
+        yield Phrase("They wait in {function} of the module {module}.", function=frame.function, module=frame.module)
+    if values["process-unkillable"]:
+        yield Phrase("Agents could not even be killed: such processes wait for the kernel, mostly for a disk.")
+
+
+def _waits_in(incident: Incident, signs: list[Event]) -> Frame | None:
+    """Return the first function of a module in the traces of blocked processes."""
+    for event in [event for event in signs if event.kind == "task-blocked"][:_MOST_NAMED]:
+        frame = _frame(incident.quotes.around(Source(event.file, event.line), 0, _TRACE))
+        if frame is not None:
+            return frame
+    return None
+
+
+def _frame(lines: list[Evidence]) -> Frame | None:
+    found = ((line, _FUNCTION.search(line.text)) for line in lines)
+    return next((Frame(match["function"], match["module"], line) for line, match in found if match), None)
+
+
+def kernel_bug(incident: Incident) -> Iterator[Finding]:
+    """Say that the kernel of a node hit a bug of its own, in which module and which process.
+
+    Whatever uses that module may hang until the node restarts.
+    """
+    nodes = set()
+    for event in events_of(incident, "kernel-bug"):
+        if event.writer not in nodes:
+            nodes.add(event.writer)
+            yield _bug(incident, event)
+
+
+def _bug(incident: Incident, event: Event) -> Finding:
+    lines = incident.quotes.around(Source(event.file, event.line), 0, _TRACE)
+    place = next((match for line in lines if (match := _PLACE.search(line.text))), None)
+    process = next((match["name"] for line in lines if (match := _PROCESS.search(line.text))), None)
+    frame = _frame(lines)
+    node = event.writer or Phrase("the node")
+    part = Phrase("its module {module}", module=frame.module) if frame else Phrase("its own code")
+    fenced = [
+        fencing
+        for fencing in fencings(incident)
+        if fencing.done and event.time_us is not None and 0 <= event.time_us - fencing.end_us <= _JUST_BEFORE
+    ]
+    function = frame.function if frame else place["function"] if place else None
+    return Finding(
+        rule="kernel-bug",
+        severity="error",
+        confidence="certain",
+        title=Phrase(
+            "The kernel of {node} hit a bug in {part} at {time}", node=node, part=part, time=clock(event.time_us)
+        )
+        + (Phrase(", in the process {process}", process=process) if process else ""),
+        cause=Phrase.joined(
+            [
+                Phrase("This is a fault of the kernel or a driver, not of the cluster or the service."),
+                *([Phrase("It happened in the function {function}.", function=function)] if function else []),
+                Phrase(
+                    "What uses the same part of the kernel on {node} may hang until the machine restarts.", node=node
+                ),
+                *(
+                    Phrase(
+                        "{node} had been fenced just before, at {time}.", node=fencing.node, time=clock(fencing.end_us)
+                    )
+                    for fencing in fenced
+                ),
+            ]
+        ),
+        node=event.writer,
+        time=utc(event.time_us),
+        evidence=joined(quotes(incident, [event]), (frame.line,) if frame else (), _named(lines)),
+        remedy=(
+            Phrase(
+                "Restart {node} in a quiet hour. First move its resources away. This interrupts them for a moment:",
+                node=node,
+            ),
+            *(node_command(incident, "standby", event.writer) if event.writer else ()),
+            Phrase("If a file system was involved, unmount it on all nodes and check it before it is used again."),
+            Phrase(
+                "Install the newest kernel of the distribution, and report the bug to it with these lines. This kernel runs now:"
+            ),
+            system.RUNNING_KERNEL.on(event.writer) if event.writer else system.RUNNING_KERNEL,
+        ),
+        verify=(watch(incident),),
+    )
+
+
+def _named(lines: list[Evidence]) -> list[Evidence]:
+    return [line for line in lines if _PROCESS.search(line.text)][:1]
+
+
+RULES = (
+    Rule(
+        id="node-hung",
+        find=node_hung,
+        looks_at=(
+            "operations of several resources that timed out on a node within two minutes",
+            "agents that could not be killed; processes or processors that the kernel reports as stuck; errors of disks, a silent NFS server, a lack of memory",
+        ),
+        example="Jul 09 11:45:15 node01 lrmd[2089]:     crit: r_db_monitor_60000 process (PID 2254) will not die!",
+    ),
+    Rule(
+        id="kernel-bug",
+        find=kernel_bug,
+        looks_at=("the kernel's report of a bug of its own (BUG, Oops), with the module and the process in it",),
+        example="Jul 15 08:35:03 node02 kernel: [62041.157204] invalid opcode: 0000 [#1] SMP",
+    ),
+)

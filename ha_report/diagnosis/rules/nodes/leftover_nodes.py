@@ -1,0 +1,128 @@
+"""Old entries of nodes: of members under another id, and of nodes that corosync.conf does not have.
+
+Sources: `pe_create_node()` of the scheduler; `attrd_peer_remove()` of the attribute manager; nodeid in corosync.conf(5).
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from itertools import islice
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import cluster_daemons, remove_node_entry, watch
+from ha_report.diagnosis.rule import Rule
+from ha_report.incident.claim import Depth, Topic
+from ha_report.incident.configuration_lookups import node_list
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.nodes.fence_devices import fencing_is_off
+from ha_report.incident.nodes.leftover_nodes import LeftoverNode, leftover_nodes
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_LONGEST_STATUS = 400  # lines of a status in which the entry is searched
+_WORD = re.compile(r"[\w.-]+")
+
+
+def node_listed_twice(incident: Incident) -> Iterator[Finding]:
+    """Say that a node is listed twice: it is a member, and an old entry with another id is left over."""
+    for node in leftover_nodes(incident):
+        yield Finding(
+            rule="node-listed-twice",
+            severity="warning",
+            confidence="likely",
+            title=Phrase(
+                "{name} is listed twice: it is a member, and an old entry with the id {id} is left over",
+                name=node.name,
+                id=node.id,
+            )
+            if node.id
+            else Phrase("{name} is listed twice: it is a member, and an old entry is left over", name=node.name),
+            cause=Phrase.joined(_cause(incident, node)),
+            node=node.name,
+            evidence=node.lines,
+            remedy=tuple(_remedy(incident, node)),
+            verify=(Phrase("{name} must be listed once:", name=node.name), watch(incident)),
+            references=("corosync.conf(5): nodeid",),
+        )
+
+
+def node_left_over(incident: Incident) -> Iterator[Finding]:
+    """Say that the cluster lists a node that corosync.conf does not have, so that it stays offline for ever."""
+    ids = {name: number for snapshot in incident.snapshots for name, number in snapshot.node_ids.items()}
+    for name, source in incident.strangers.items():
+        shown = (
+            line for line in incident.quotes.around(source, 0, _LONGEST_STATUS) if name in _WORD.findall(line.text)
+        )
+        yield Finding(
+            rule="node-left-over",
+            severity="notice",
+            confidence="certain",
+            title=Phrase(
+                "{name} is listed as offline, but is no node of this cluster: corosync.conf lacks it", name=name
+            ),
+            cause=Phrase(
+                "The entry is left over from an earlier configuration, such as the sample that Debian installs."
+            ),
+            node=name,
+            evidence=(*islice(shown, 1), *quotes(incident, (member.source for member in node_list(incident)[:3]))),
+            remedy=(
+                *(
+                    ()
+                    if name in ids
+                    else (Phrase("Look up the id of {name}:", name=name), cluster_daemons.CLUSTER_NODES)
+                ),
+                Phrase("If {name} is not meant to join again, remove its entry:", name=name),
+                *remove_node_entry(incident, ids.get(name)),
+            ),
+            verify=(watch(incident),),
+        )
+
+
+def _cause(incident: Incident, node: LeftoverNode) -> Iterator[str]:
+    yield Phrase(
+        "The node got another id, most likely when nodeid was set or changed in corosync.conf. Without that, corosync makes the id"
+        " of the node's address. Nothing is wrong with {name} itself.",
+        name=node.name,
+    )
+    if "unclean" in node.state.lower() and not fencing_is_off(incident):
+        yield Phrase(
+            "But the cluster wants to fence the old entry, and that can hit the running {name}.", name=node.name
+        )
+
+
+def _remedy(incident: Incident, node: LeftoverNode) -> Iterator[str]:
+    yield Phrase("See both entries with their ids. The old one is lost, and its id is not in corosync.conf:")
+    yield cluster_daemons.CLUSTER_NODES
+    yield Phrase(
+        "Remove the old entry by its id. By the name, crm_node --remove would also remove the attributes of the running node:"
+    )
+    yield from remove_node_entry(incident, node.id)
+    yield Phrase("If it comes back, a daemon still remembers it, until the cluster is restarted on that node.")
+
+
+RULES = (
+    Rule(
+        id="node-listed-twice",
+        find=node_listed_twice,
+        looks_at=(
+            "a status that lists a name as online and as offline",
+            "crm_node -l with a member and a lost node of the same name",
+        ),
+        example="Node node01 (169082895): UNCLEAN (offline)",
+    ),
+    Rule(
+        id="node-left-over",
+        find=node_left_over,
+        topic=Topic.RISK,
+        depth=Depth.ADVICE,
+        looks_at=(
+            "a node that a status lists as offline",
+            "the names, addresses and ids in the node list of corosync.conf",
+        ),
+        example="OFFLINE: [ node1 ]",
+    ),
+)

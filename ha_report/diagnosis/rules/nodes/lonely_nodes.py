@@ -1,0 +1,109 @@
+"""Finds nodes that lost all others at once and the quorum with them: most likely the node itself was cut off."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.diagnosis.advice import LINKS, QUORUM, networking
+from ha_report.incident.claim import Claim
+from ha_report.incident.event_lookups import between, events_of, quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.incident.nodes.members_left import name_of
+from ha_report.incident.phrases import clock, listed
+from ha_report.times import SECOND, utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.model import Event
+
+_SOON = 20 * SECOND
+_MEMBERS = re.compile(r"\bmembers=(\d+)|Members\[(\d+)\]")
+_LINK = 60 * SECOND  # between the fault of an interface and the loss of the others: the token and consensus timeouts
+
+
+class Lonely(NamedTuple):
+    """A node that lost several others at once."""
+
+    node: str
+    lost: tuple[Departure, ...]
+    quorum: Event  # its report that it has no quorum
+
+
+def lonely_nodes(incident: Incident) -> list[Lonely]:
+    """Return the nodes that lost two or more others in one moment, and the quorum; no other node reports these losses."""
+    groups: dict[tuple[str | None, int], list[Departure]] = defaultdict(list)
+    for departure in departures(incident):
+        writers = {event.writer for event in departure.reports}
+        if departure.kind in ("lost", "left") and len(writers) == 1:
+            groups[next(iter(writers)), departure.time_us // SECOND].append(departure)
+    return [
+        Lonely(node, tuple(lost), quorum)
+        for (node, _), lost in groups.items()
+        if node is not None and len(lost) > 1 and (quorum := _without_quorum(incident, node, lost[0].time_us))
+    ]
+
+
+def _without_quorum(incident: Incident, node: str, time_us: int) -> Event | None:
+    near = between(events_of(incident, "quorum"), time_us - _SOON, time_us + _SOON)
+    last = next((event for event in reversed(near) if event.writer == node), None)
+    return last if last is not None and last.value in ("lost", "non-primary") else None
+
+
+def _is_alone(incident: Incident, lonely: Lonely) -> bool:
+    """Say whether no other member is left with the node, as far as the number of members is known."""
+    at = lonely.lost[0].time_us
+    near = between(events_of(incident, "quorum", "membership"), at - _SOON, at + _SOON)
+    counts = [
+        found[1] or found[2] for event in near if event.writer == lonely.node and (found := _MEMBERS.search(event.text))
+    ]
+    return not counts or counts[-1] == "1"
+
+
+def cut_off(incident: Incident, lonely: Lonely) -> Finding:
+    """Return the finding that a node lost all others: a fault of its own network explains that better than many crashes."""
+    first = lonely.lost[0]
+    near = between(events_of(incident, "nic-link"), first.time_us - _LINK, first.time_us + SECOND)
+    faults = [
+        event for event in near if event.writer == lonely.node and event.value not in ("up", "Up", "Gained", "gained")
+    ]
+    why = (
+        Phrase("its network interface {name} failed", name=faults[0].reason)
+        if faults
+        else Phrase("most likely it was cut off itself")
+        if _is_alone(incident, lonely)
+        else Phrase("the network between the parts of the cluster failed, or these nodes went down together")
+    )
+    return Finding(
+        rule="node-lost",
+        severity="error",
+        confidence="certain" if faults else "likely",
+        title=Phrase(
+            "{node} lost contact with {others} at {time}, and has no quorum: {why}",
+            node=lonely.node,
+            others=listed(departure.node for departure in lonely.lost),
+            time=clock(first.time_us),
+            why=why,
+        ),
+        cause=Phrase(
+            "It lost them in the same moment. Without quorum {node} starts nothing, and by default stops its resources. The"
+            " other nodes may be healthy and see each other.",
+            node=lonely.node,
+        ),
+        node=name_of(lonely.node),
+        claim=Claim(includes_quorum=True),
+        time=utc(first.time_us),
+        evidence=quotes(
+            incident,
+            [*faults[:1], *first.proof[:2], *(departure.reports[0] for departure in lonely.lost[:2]), lonely.quorum],
+        ),
+        remedy=(
+            Phrase("Look at the network of {node}: interface, driver, cable, switch port:", node=lonely.node),
+            networking.INTERFACES.on(lonely.node),
+            LINKS.on(lonely.node),
+        ),
+        verify=(Phrase("All nodes must be listed as members:"), QUORUM),
+    )

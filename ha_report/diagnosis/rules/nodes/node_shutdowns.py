@@ -1,0 +1,105 @@
+"""Nodes on which the cluster was shut down cleanly."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import (
+    is_1_0,
+    start_cluster,
+    watch,
+)
+from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
+from ha_report.diagnosis.rule import Rule
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.history.downtime import downtime
+from ha_report.incident.history.model import Membership
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.stays import placement
+from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.incident.phrases import clock, listed
+from ha_report.times import SECOND, utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_SOON = 120 * SECOND
+
+
+def node_shutdown(incident: Incident) -> Iterator[Finding]:
+    """Say that the cluster was shut down cleanly on a node; its resources moved to other nodes before."""
+    for departure in departures(incident):
+        if departure.kind == "shutdown":
+            yield _shut(incident, departure)
+
+
+def _time_of_shutdown(incident: Incident, departure: Departure) -> int | None:
+    """Return when the history has a node shut down: its own log can show that before the others notice."""
+    before = [
+        period
+        for period in history_of(incident).nodes.get(departure.node, ())
+        if (period.begin_us or 0) <= departure.time_us
+    ]
+    return before[-1].begin_us if before and before[-1].state == Membership.SHUT_DOWN else departure.time_us
+
+
+def _shut(incident: Incident, departure: Departure) -> Finding:
+    events = [event for event in departure.proof if event.kind in ("stack-stopping", "stack-stopped")]
+    back = Phrase(" It was back at {time}.", time=clock(departure.back_us)) if departure.back_us is not None else ""
+    program = "Heartbeat" if is_1_0(incident) or is_heartbeat(incident) else Phrase("Pacemaker and corosync")
+    ran_there = {
+        stay.resource
+        for stay in placement(incident)
+        if stay.node == departure.node
+        and stay.begin_us < departure.time_us
+        and stay.end_us is not None
+        and abs(stay.end_us - departure.time_us) <= _SOON
+    }
+    moved = [
+        gap
+        for gap in downtime(incident)
+        if gap.resource in ran_there and abs(gap.begin_us - departure.time_us) <= _SOON and gap.end_us
+    ]
+    went = Phrase(" {resources} moved.", resources=listed(gap.resource for gap in moved)) if moved else ""
+    return Finding(
+        rule="node-shutdown",
+        severity="notice",
+        confidence="certain" if events else "likely",
+        title=Phrase(
+            "{node} was shut down cleanly at {time}",
+            node=departure.node,
+            time=clock(_time_of_shutdown(incident, departure)),
+        ),
+        cause=Phrase(
+            "An administrator, or the system's shutdown, stopped {program} on it.{went}{back}",
+            program=program,
+            went=went,
+            back=back,
+        ),
+        node=departure.node,
+        time=utc(departure.proof[0].time_us),
+        evidence=quotes(incident, [*departure.proof[:4], departure.reports[0]]),
+        remedy=(
+            Phrase("Nothing failed. To have {node} in the cluster again, start it there:", node=departure.node),
+            start_cluster(incident).on(departure.node),
+        ),
+        verify=(watch(incident),),
+    )
+
+
+RULES = (
+    Rule(
+        id="node-shutdown",
+        find=node_shutdown,
+        looks_at=(
+            'a request for a shutdown: the attribute shutdown, a shutdown request, "Shutting down Pacemaker"',
+            "the node's own log, which reports the stop",
+            "that Heartbeat reports a node dead after a shutdown, too",
+        ),
+        example="Nov 23 02:05:03.567 node02 pacemakerd          [85] (pcmk_shutdown_worker) \tnotice: Shutting down Pacemaker",
+        repeats=True,
+    ),
+)

@@ -1,0 +1,325 @@
+"""Nodes that left the cluster without a shutdown: lost or fenced.
+
+Sources: `crm_update_peer_state()` and `peer_update_callback()` of the controller, exec/totemsrp.c of corosync,
+heartbeat.c of Heartbeat.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import boot_history, journal, look_for_node, watch
+from ha_report.diagnosis.advice.symptom_steps import lines_of
+from ha_report.diagnosis.build_finding import joined
+from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.evidence.fencing.fate_of_lost_nodes import how_it_was_fenced, moves_from
+from ha_report.diagnosis.evidence.fencing.fenced_for_failure import fenced_for
+from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import system_lines
+from ha_report.diagnosis.evidence.machines.network_cards import card_fault
+from ha_report.diagnosis.evidence.machines.stalls import (
+    blind_cause,
+    blind_observer,
+    blind_title,
+    look_at_stall,
+    stall_of,
+)
+from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.network.contradicting_snapshots import separated_nodes
+from ha_report.diagnosis.rules.nodes.lonely_nodes import cut_off, lonely_nodes
+from ha_report.diagnosis.rules.nodes.offline_nodes import offline_nodes
+from ha_report.diagnosis.symptom_match import FoundSymptom, sentence, symptom_in_messages
+from ha_report.diagnosis.symptom_search import cause_of, names_of
+from ha_report.incident.claim import Claim, Depth, Topic
+from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, quotes, written_by
+from ha_report.incident.finding import Finding
+from ha_report.incident.history.last_state import is_node_up
+from ha_report.incident.model import Event, Source
+from ha_report.incident.nodes.daemon_deaths import causing_death
+from ha_report.incident.nodes.fence_devices import fencing_is_off
+from ha_report.incident.nodes.fencing import Fencing, fencings
+from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.incident.nodes.members_left import name_of
+from ha_report.incident.nodes.partitions import seen_only_by_cut_off
+from ha_report.incident.operations.failures import failures, result_lines
+from ha_report.incident.phrases import clock
+from ha_report.times import SECOND, utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_SOON = 120 * SECOND
+_CLOCKS = 2 * SECOND  # difference between the clocks of nodes, and because of whole seconds
+_SBD = re.compile(r"\bsbd(?:\[\d+\])?: .*(?:Latency: |is outdated|Majority of devices lost)")
+
+
+def node_lost(incident: Incident) -> Iterator[Finding]:
+    """Say that a node was lost without a shutdown: it crashed, froze, lost power or its network.
+
+    Its own log just ends, and corosync on the other nodes reports that no leave message came.  If a daemon on the node
+    had just died, the loss is part of that finding (daemon-died).
+    """
+    lonely = [found for found in lonely_nodes(incident) if not seen_only_by_cut_off(incident, found.lost[0])]
+    yield from (cut_off(incident, found) for found in lonely)
+    of_lonely = {departure for found in lonely for departure in found.lost}
+    for departure in departures(incident):
+        if departure in of_lonely or seen_only_by_cut_off(incident, departure):
+            continue
+        if causing_death(incident, departure) is not None:
+            continue
+        if departure.kind in ("lost", "left"):
+            yield _lost(incident, departure)
+        elif departure.kind == "fenced" and not _had_failure(incident, departure):
+            yield _fenced(incident, departure)
+    if separated_nodes(incident) is None:
+        yield from offline_nodes(incident)
+
+
+def _lost(incident: Incident, departure: Departure) -> Finding:
+    fence = next(
+        (
+            fencing
+            for fencing in fencings(incident)
+            if fencing.node == departure.node and fencing.begin_us >= departure.time_us - _SOON
+        ),
+        None,
+    )
+    last = last_line(incident, departure)
+    remote = [
+        failure for failure in failures(incident) if failure.resource == departure.node and failure.is_remote_connection
+    ]
+    sure = any(event.kind in ("node-left-unclean", "remote-node-lost") for event in departure.proof) or last is not None
+    corosync = _without_corosync(incident, departure)
+    blind = blind_observer(incident, departure) if last is None or (fence is not None and fence.done) else None
+    frozen = stall_of(incident, departure.node, departure.time_us)
+    sources: list[Source | Event] = [
+        *(stall.event for stall in (blind, frozen) if stall),
+        *([corosync] if corosync else []),
+        *departure.proof[:2],
+        departure.reports[0],
+        *([last] if last else []),
+        *(fence.results[:1] if fence else []),
+    ]
+    lines = [line for failure in remote for line in result_lines(incident, failure)]
+    reset = system_lines(incident, departure.node, departure.time_us, _SBD)[:3]
+    found_symptom = symptom_in_messages("sbd", [line.text for line in reset])
+    names = names_of(incident, found_symptom, None, departure.node) if found_symptom else {}
+    card = None if found_symptom or frozen else card_fault(incident, departure.node, departure.time_us)
+    fault = (
+        sentence(found_symptom.symptom.title, names)
+        if found_symptom
+        else Phrase("it was frozen {length}", length=frozen.length)
+        if frozen
+        else card.fault
+        if card
+        else None
+    )
+    moved, moves = moves_from(incident, departure)
+    return Finding(
+        rule="node-lost",
+        severity="notice"
+        if departure.kind == "left"
+        else "warning"
+        if fence is not None and not fence.done
+        else "error",
+        confidence=_confidence(found_symptom, is_known=bool(fault or blind)) if sure else "likely",
+        title=blind_title(departure, blind, fence) if blind and not fault else _lost_title(incident, departure, fault),
+        cause=Phrase.joined(
+            [
+                *(cause_of(found_symptom, names, reset) if found_symptom else ()),
+                *(blind_cause(departure, blind) if blind else ()),
+                *_lost_cause(incident, departure, fence, last),
+                *moved,
+            ]
+        ),
+        resource=departure.node if remote else None,
+        node=name_of(departure.node),
+        time=utc(departure.time_us),
+        evidence=joined(lines, quotes(incident, sources), reset, card.lines if card else (), quotes(incident, moves)),
+        remedy=(
+            *(
+                look_for_node(
+                    incident,
+                    departure.node,
+                    departure.reports[0].writer,
+                    fenced=fence is not None and fence.done,
+                )
+                if is_node_up(incident, departure.node) is not True
+                else ()
+            ),
+            *(look_at_stall(blind.node) if blind else ()),
+            Phrase(
+                "Find out what happened to {node} just before {time}: power, hardware, kernel, hypervisor, network:",
+                node=departure.node,
+                time=clock(departure.time_us),
+            ),
+            boot_history(incident).on(departure.node),
+            journal(incident, departure.time_us).on(departure.node),
+            *(card.remedy if card else ()),
+            *(lines_of(incident, found_symptom.symptom.remedy, names) if found_symptom else ()),
+        ),
+        verify=(Phrase("The node must be online again, and fencing must work before the next time:"), watch(incident)),
+        references=('corosync: "Failed to receive the leave message" means that the node did not say that it leaves',),
+        symptom=found_symptom.symptom.id if found_symptom else None,
+        claim=Claim(
+            depth=Depth.CAUSE if fault or blind or corosync or departure.kind == "left" else Depth.FAILURE,
+            includes_quorum=_lost_quorum(incident, departure) is not None,
+        ),
+    )
+
+
+def _confidence(found_symptom: FoundSymptom | None, *, is_known: bool) -> str:
+    """Return the confidence in the reason for a proved loss."""
+    is_proved = is_known and (found_symptom is None or found_symptom.proof == "certain")
+    return "certain" if is_proved else OPEN_CAUSE
+
+
+def _lost_title(incident: Incident, departure: Departure, fault: str | None) -> Phrase:
+    """Return the title: which node was lost, when, and why, as far as it is known."""
+    words = {"node": departure.node, "time": clock(departure.time_us)}
+    alone = _lost_quorum(incident, departure)
+    if fault is None and _without_corosync(incident, departure):
+        return Phrase("{node} was lost at {time}: corosync ended on it, while the machine was up", **words)
+    if fault is None and departure.kind == "left":
+        return Phrase("{node} left the cluster at {time}", **words)
+    if fault is None and alone is not None:
+        return Phrase("{writer} lost contact with {node} at {time}, and has no quorum", writer=alone.writer, **words)
+    if fault is None and not (departure.proof or last_line(incident, departure) or departure.back_us):
+        return Phrase("{node} was lost at {time}", **words)
+    return Phrase(
+        "{node} was lost at {time} without a shutdown: {fault}",
+        fault=fault or Phrase("it crashed, froze, or lost power or its network"),
+        **words,
+    )
+
+
+def _without_corosync(incident: Incident, departure: Departure) -> Event | None:
+    """Return the line in which the node's own Pacemaker reports, just before the loss, that corosync has ended."""
+    near = between(events_of(incident, "connection-lost"), departure.time_us - _SOON, departure.time_us + _CLOCKS)
+    return next((event for event in near if event.writer == departure.node and "cluster layer" in event.text), None)
+
+
+def _lost_quorum(incident: Incident, departure: Departure) -> Event | None:
+    """Return the line that the node which reported the loss has no quorum since, if the lost node was not fenced."""
+    writers = {event.writer for event in departure.reports}
+    near = between(events_of(incident, "quorum"), departure.time_us - _SOON, departure.time_us + _SOON)
+    last = next((event for event in reversed(near) if event.writer in writers), None)
+    fenced = any(fencing.node == departure.node and fencing.done for fencing in fencings(incident))
+    return last if last is not None and last.value in ("lost", "non-primary") and not fenced else None
+
+
+def _had_failure(incident: Incident, departure: Departure) -> bool:
+    """Say whether the node was fenced for an operation that failed on it, so that the fencing is part of that finding."""
+    return any(
+        failure.node == departure.node
+        and failure.time_us is not None
+        and departure.time_us - _SOON <= failure.time_us <= departure.time_us
+        and fenced_for(incident, failure) is not None
+        for failure in failures(incident)
+    )
+
+
+def _fenced(incident: Incident, departure: Departure) -> Finding:
+    """Return the finding that a node was fenced while it was a member, with the cluster's reason."""
+    reason = next(
+        (event.reason for event in departure.proof if event.kind == "fencing-scheduled" and event.reason), None
+    )
+    by_hand = "termination was requested" in (reason or "")
+    requested = departure.proof[0].time_us or departure.time_us
+    done = next(
+        (fencing for fencing in fencings(incident) if fencing.node == departure.node and fencing.end_us >= requested),
+        None,
+    )
+    return Finding(
+        rule="node-lost",
+        severity="notice" if by_hand else "error",
+        confidence="certain" if reason else "likely",
+        title=Phrase("{node} was fenced at {time}", node=departure.node, time=clock(departure.time_us))
+        + (
+            Phrase(", as an administrator had requested")
+            if by_hand
+            else Phrase(": {reason}", reason=reason)
+            if reason
+            else Phrase(" while it was a member of the cluster")
+        ),
+        cause=Phrase("The request came from stonith_admin: an administrator or a script ran it, or pcs stonith fence.")
+        if not reason and any("stonith_admin" in event.text for event in departure.proof)
+        else Phrase("The cluster asked for it at {time}", time=clock(departure.proof[0].time_us))
+        + (Phrase(": {reason}.", reason=reason) if reason else "."),
+        node=departure.node,
+        time=utc(departure.time_us),
+        evidence=quotes(incident, [*departure.proof[:2], departure.reports[0], *(done.results[:1] if done else [])]),
+        remedy=(
+            Phrase("If this was intended, there is nothing to do.")
+            if by_hand
+            else Phrase("Fix the problem that the cluster reports on {node}.", node=departure.node),
+        ),
+        verify=(watch(incident),),
+    )
+
+
+def last_line(incident: Incident, departure: Departure) -> Event | None:
+    """Return the last line of the node's own log before its loss; None if the log continues."""
+    events = written_by(incident, departure.node)
+    before = between(events, 0, departure.time_us)
+    began = written_by(incident, departure.node, ("stack-started",))
+    booted = min(
+        (event.time_us or 0 for event in between(began, departure.time_us, END_OF_TIME - 1)), default=END_OF_TIME
+    )
+    after = between(events, departure.time_us + _CLOCKS, min(departure.time_us + _SOON, booted) - 1)
+    return before[-1] if before and not after else None
+
+
+def _lost_cause(incident: Incident, departure: Departure, fence: Fencing | None, last: Event | None) -> Iterator[str]:
+    links = [event for event in departure.proof if event.kind == "link-lost"]
+    if links:
+        yield Phrase(
+            "The last link of {writer} to it went down at {time}.",
+            writer=links[-1].writer,
+            time=clock(links[-1].time_us),
+        )
+    if _lost_quorum(incident, departure) is not None:
+        yield Phrase(
+            "Without quorum it starts nothing, and by default stops its resources. These files do not show whether"
+            " {node} is still running.",
+            node=departure.node,
+        )
+    elif not (departure.proof or last or fence or departure.back_us):
+        yield Phrase("These files do not tell whether it was shut down, crashed or lost its network.")
+    if any(event.kind == "node-left-unclean" for event in departure.proof):
+        yield Phrase("It did not send the leave message that a node sends when it shuts down.")
+    corosync = _without_corosync(incident, departure)
+    if corosync is not None:
+        yield Phrase(
+            "Pacemaker on {node} lost its connection to corosync at {time}.",
+            node=departure.node,
+            time=clock(corosync.time_us),
+        )
+    elif last is not None:
+        yield Phrase("Its own log ends at {time}.", time=clock(last.time_us))
+    if fence is not None or fencing_is_off(incident) or _lost_quorum(incident, departure) is None:
+        yield from how_it_was_fenced(incident, departure, fence)
+    if departure.back_us is not None:
+        yield Phrase("It was back at {time}.", time=clock(departure.back_us))
+
+
+RULES = (
+    Rule(
+        id="node-lost",
+        topic=Topic.LOST_NODE,
+        until_node_returns=True,
+        find=node_lost,
+        looks_at=(
+            "a node that the others report lost or dead, without a request for a shutdown before",
+            '"Failed to receive the leave message" of corosync, 2.3.5 and later',
+            "the node's own log, which just ends; if it continues, the node was cut off (network-link-lost, split-brain)",
+            "the cluster's lost connection to a Pacemaker Remote node",
+            "whether the node was fenced before or after that",
+            "a status output that shows a node as offline, UNCLEAN or pending",
+        ),
+        example="Nov 23 02:04:10 [66] node01 corosync notice  [TOTEM ] Failed to receive the leave message. failed: 2",
+        repeats=True,
+    ),
+)

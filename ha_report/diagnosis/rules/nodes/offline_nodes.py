@@ -1,0 +1,245 @@
+"""Findings on nodes that are offline at the end without a known departure, with the reason if the files show it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import (
+    LINKS,
+    QUORUM,
+    cluster_daemons,
+    confirm_off,
+    fence_devices_now,
+    fencing_history,
+    watch,
+)
+from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.evidence.fencing.missing_fence_device import unclean_nodes, warning_of_pcs
+from ha_report.diagnosis.evidence.lines.daemon_problems import daemon_problems
+from ha_report.diagnosis.rules.held_back.start_refused import line_of
+from ha_report.incident.claim import Claim, Depth
+from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.history.last_state import is_node_up
+from ha_report.incident.model import Event, Evidence, NodeState, Snapshot, Source
+from ha_report.incident.nodes.fence_devices import failed_devices, waiting_resources
+from ha_report.incident.nodes.fencing import fencings
+from ha_report.incident.nodes.lost_nodes import departures
+from ha_report.incident.nodes.members_left import other_names
+from ha_report.incident.phrases import clock, listed
+from ha_report.incident.resource_names import has_name
+from ha_report.times import utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_GONE = ("lost", "dead")
+
+
+def offline_nodes(incident: Incident) -> Iterator[Finding]:
+    """Yield the offline nodes that no departure, fencing or problem of a daemon explains."""
+    explained: set[str | None] = {departure.node for departure in departures(incident)}
+    explained |= {fencing.node for fencing in fencings(incident)}
+    explained |= {problem.node for problem in daemon_problems(incident) if problem.restarted is None}
+    explained |= {node.name for node in incident.nodes if other_names(incident, node.name)}
+    if _has_no_member(incident):
+        if not daemon_problems(incident):
+            yield _not_formed(incident)
+        return
+    if warning_of_pcs(incident):
+        explained |= {node.name for node in unclean_nodes(incident)}
+    for node in incident.nodes:
+        state = (node.state or "").lower()
+        is_offline = "offline" in state or "unclean" in state
+        if (
+            is_offline
+            and "guest" not in node.roles
+            and node.name not in explained
+            and not is_node_up(incident, node.name)
+        ):
+            yield _offline(incident, node)
+        elif state == "pending" and node.name not in explained:
+            yield _pending(incident, node)
+
+
+def _has_no_member(incident: Incident) -> bool:
+    """Say whether the last status output shows all nodes UNCLEAN: the daemons run, but no cluster has formed."""
+    shown = [snapshot for snapshot in incident.snapshots if snapshot.nodes and snapshot.format != "cib"]
+    if not shown or (len(shown[-1].nodes) == 1 and not line_of(incident, "Current DC: NONE")):
+        return False  # one node alone is mostly what somebody picked from the list
+    return all("unclean" in (node.state or "").lower() for node in shown[-1].nodes)
+
+
+def _pending(incident: Incident, node: NodeState) -> Finding:
+    """Return the finding that a node is a member of corosync only (`determine_online_status()` of the scheduler)."""
+    return Finding(
+        rule="node-lost",
+        severity="warning",
+        confidence=OPEN_CAUSE,
+        title=Phrase(
+            "{name} is pending: corosync runs there, but Pacemaker has not joined the cluster", name=node.name
+        ),
+        cause=Phrase(
+            "It runs no resources in this state. For some seconds after a start, this is normal. If it lasts, Pacemaker is not"
+            " started there, or knows the node by another name, or its large packets do not get through."
+        ),
+        node=node.name,
+        evidence=line_of(incident, node.name, "pending"),
+        remedy=(
+            Phrase("On {name}, see whether Pacemaker runs, and what it logs:", name=node.name),
+            cluster_daemons.CLUSTER_SERVICES,
+            cluster_daemons.CLUSTER_LOG,
+        ),
+        verify=(watch(incident),),
+    )
+
+
+def _not_formed(incident: Incident) -> Finding:
+    nodes = [node.name for node in incident.nodes]
+    return Finding(
+        rule="node-lost",
+        severity="error",
+        confidence="likely",
+        title=Phrase(
+            "No cluster has formed: {nodes} are all UNCLEAN (offline), and there is no DC", nodes=listed(nodes)
+        ),
+        cause=Phrase(
+            "Pacemaker runs on the node that reported this status, but the node has joined no cluster. The messages of"
+            " corosync and of the controller show why."
+        ),
+        evidence=_line_with(incident, incident.snapshots[-1], nodes[0]),
+        claim=Claim(nodes=tuple(nodes)),
+        remedy=(Phrase("Check whether corosync runs on each node, and has quorum:"), QUORUM, LINKS),
+        verify=(watch(incident),),
+    )
+
+
+def _offline(incident: Incident, node: NodeState) -> Finding:
+    stopped = next(
+        (event for event in reversed(events_of(incident, "stack-stopped")) if event.writer == node.name), None
+    )
+    lost = [event for event in events_of(incident, "node-state") if event.node == node.name and event.value in _GONE]
+    silent = events_of(incident, "node-left-unclean") if lost else []
+    snapshot = next(
+        (
+            snapshot
+            for snapshot in reversed(incident.snapshots)
+            if any(shown.name == node.name for shown in snapshot.nodes)
+        ),
+        None,
+    )
+    shown = snapshot is not None and not (stopped or lost)
+    if shown and "unclean" in (node.state or "").lower():
+        return _unclean(incident, node, snapshot)
+    title, cause = _words(node, stopped, lost, silent)
+    return Finding(
+        rule="node-lost",
+        severity="error" if silent or (stopped and stopped.reason) else "notice" if stopped else "warning",
+        confidence="certain"
+        if stopped and not stopped.reason
+        else OPEN_CAUSE
+        if stopped or silent
+        else "likely"
+        if lost
+        else "possible",
+        title=title,
+        cause=cause,
+        claim=Claim(depth=Depth.CAUSE if stopped else Depth.FAILURE if silent else Depth.STATE),
+        node=node.name,
+        time=utc(snapshot.time_us) if shown and snapshot else utc(stopped.time_us) if stopped else None,
+        evidence=quotes(incident, [stopped, *silent[:1], *lost[:1]]) or _line_with(incident, snapshot, node.name),
+        remedy=(
+            Phrase("See the state of {name} itself, and collect its logs.", name=node.name),
+            fencing_history(incident),
+        ),
+        verify=(watch(incident),),
+    )
+
+
+def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot | None) -> Finding:
+    """Return the finding that a status shows a node that must be fenced, and was not."""
+    waiting = waiting_resources(incident, node.name)
+    devices = failed_devices(incident)
+    fault = (
+        Phrase("the fence devices {devices} failed", devices=listed(devices))
+        if len(devices) > 1
+        else Phrase("the fence device {device} failed", device=devices[0])
+        if devices
+        else Phrase("the cluster does not know whether it still runs resources")
+    )
+    is_member = "online" in (node.state or "")
+    return Finding(
+        rule="node-lost",
+        severity="error",
+        confidence="certain" if devices and not is_member else OPEN_CAUSE,
+        title=Phrase("{name} is {state} and not fenced yet: {fault}", name=node.name, state=node.state, fault=fault),
+        cause=Phrase.joined(
+            [
+                Phrase(
+                    "The node is in contact, but the cluster wants to fence it: something failed there that only this makes safe,"
+                    " or an administrator asked for it."
+                )
+                if is_member
+                else Phrase("The cluster lost contact with it."),
+                Phrase(
+                    "{resources} cannot be recovered until {name} is fenced or comes back.",
+                    resources=listed(waiting),
+                    name=node.name,
+                )
+                if waiting
+                else Phrase(
+                    "What ran there is not started elsewhere until {name} is fenced or comes back.", name=node.name
+                ),
+            ]
+        ),
+        node=node.name,
+        time=utc(snapshot.time_us) if snapshot else None,
+        evidence=_line_with(incident, snapshot, node.name),
+        remedy=(
+            Phrase("See whether fencing was tried, and why it failed:"),
+            fencing_history(incident),
+            fence_devices_now(incident),
+            Phrase("See the state of {name} itself, and collect its logs.", name=node.name),
+            *(() if is_member else confirm_off(incident, node.name)),
+        ),
+        verify=(watch(incident),),
+    )
+
+
+def _words(node: NodeState, stopped: Event | None, lost: list[Event], silent: list[Event]) -> tuple[str, str]:
+    """Return title and cause for an offline node."""
+    if stopped is not None and stopped.reason:
+        return (
+            Phrase(
+                "corosync ended on {name} at {time} with exit status {status}",
+                name=node.name,
+                time=clock(stopped.time_us),
+                status=stopped.reason,
+            ),
+            Phrase("It ended because of an error. The log lines before that show which one."),
+        )
+    if stopped is not None:
+        return (
+            Phrase("The cluster was stopped on {name} at {time}", name=node.name, time=clock(stopped.time_us)),
+            Phrase("Its own log reports the end of the cluster's daemons."),
+        )
+    if silent:
+        return (
+            Phrase("{name} was lost: it crashed, froze, or lost power or its network", name=node.name),
+            Phrase("It did not send the leave message that a node sends when it shuts down."),
+        )
+    return (
+        Phrase("{name} was lost", name=node.name) if lost else Phrase("{name} is offline", name=node.name),
+        Phrase("These files do not show why. Look for the reason in the logs of {name} itself.", name=node.name),
+    )
+
+
+def _line_with(incident: Incident, snapshot: Snapshot | None, name: str) -> tuple[Evidence, ...]:
+    """Return the line of a snapshot that shows a node offline."""
+    lines = incident.quotes.around(Source(snapshot.file, 1), 0, 200) if snapshot else []
+    states = ("ffline", "OFFLINE", "UNCLEAN", 'online="false"')
+    return tuple(
+        line for line in lines if has_name(line.text, name, of_node=True) and any(word in line.text for word in states)
+    )[:1]

@@ -1,0 +1,83 @@
+"""Failed connections to remote and guest nodes, where no log shows the loss of the node.
+
+Sources: daemons/controld/controld_remote_ra.c of Pacemaker; Pacemaker Remote: the connection is a resource with the node's name.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import CLEAN_UP, cluster_daemons, watch
+from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
+from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.evidence.lines.daemon_problems import daemon_problems
+from ha_report.diagnosis.evidence.lines.original_words import original_words
+from ha_report.diagnosis.rule import Rule
+from ha_report.incident.claim import Claim
+from ha_report.incident.nodes.lost_nodes import departures
+from ha_report.incident.phrases import listed
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.finding import Finding
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.operations.failure import Failure
+
+
+def remote_connection_failed(incident: Incident) -> Iterator[Finding]:
+    """Say that the cluster cannot connect to a remote or guest node, or lost the connection, and what failed with it."""
+    lost = {departure.node for departure in departures(incident)}
+    for group in related_failures(incident, lambda failure: failure.is_remote_connection, whole=True):
+        if group[0].resource not in lost:
+            yield finding_from(incident, group, _why(incident, group))
+
+
+def _why(incident: Incident, group: list[Failure]) -> Conclusion:
+    first, node = group[0], group[0].resource
+    inside = [state.id for state in incident.resources if state.node == node and state.failed]
+    logged = [problem.events[0] for problem in daemon_problems(incident) if problem.symptom.id.startswith("remote-")]
+    return Conclusion(
+        rule="remote-connection-failed",
+        confidence="likely" if logged else OPEN_CAUSE,
+        title=Phrase("The cluster cannot connect to the remote node {node}", node=node)
+        if first.operation == "start"
+        else Phrase("The cluster lost its connection to the remote node {node}", node=node),
+        cause=Phrase.joined(
+            [
+                Phrase(
+                    "pacemaker-remoted does not run there, the machine is down, TCP port 3121 is blocked, or the keys in"
+                    " /etc/pacemaker/authkey differ."
+                ),
+                *original_words(logged[0].text if logged else first.reason or ""),
+                Phrase("What ran there counts as failed, too: {resources}.", resources=listed(inside))
+                if inside
+                else "",
+            ]
+        ),
+        remedy=(
+            Phrase(
+                "See on {node} whether the service runs and listens, and compare its key with that of the cluster:",
+                node=node,
+            ),
+            cluster_daemons.REMOTE_SERVICE,
+            cluster_daemons.REMOTE_PORT,
+            cluster_daemons.REMOTE_KEY,
+            CLEAN_UP,
+            *cleanups(incident, group),
+        ),
+        verify=(watch(incident),),
+        claim=Claim(resources=tuple(inside)),
+    )
+
+
+RULES = (
+    Rule(
+        id="remote-connection-failed",
+        find=remote_connection_failed,
+        looks_at=(
+            "a failed operation of the agent ocf:pacemaker:remote, or of a resource that has the name of a node",
+        ),
+        example="  * guest01_monitor_30000 on node01 'error' (1): call=7, status='Error', exitreason='Lost connection to remote executor'",
+    ),
+)

@@ -1,0 +1,1 @@
+"""Rules on failed operations of resources."""

@@ -1,0 +1,235 @@
+"""Failed resource scripts of Heartbeat without Pacemaker (haresources)."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from itertools import takewhile
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.diagnosis.advice import cluster_daemons, system
+from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.symptom_match import sentence, symptom_in_messages
+from ha_report.diagnosis.symptom_search import cause_of
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.lines.message_clarity import clarity, clearest_message
+from ha_report.incident.model import Source
+from ha_report.incident.operations.haresources import FailedScript, failed_scripts
+from ha_report.incident.phrases import clock
+from ha_report.times import utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_QUOTED = 4
+# Messages of `check_binary()` in ocf-shellfuncs, and of shells.
+_MISSING = re.compile(r"couldn't find command: (?P<agent>\S+)|(?P<shell>[\w./-]+): (?:command )?not found")
+_LOGGED = re.compile(r"\d\d:\d\d:\d\d|\b(?:info|INFO|debug): ")
+_NO_SCRIPT = "Cannot locate resource script"
+_PACKAGES = {
+    "fuser": "psmisc",
+    "ifconfig": "net-tools",
+    "route": "net-tools",
+    "arp": "net-tools",
+    "ip": "iproute",
+    "arping": "iputils",
+    "drbdadm": "drbd-utils",
+    "drbdsetup": "drbd-utils",
+    "killall": "psmisc",
+}
+_KINDS = {"Filesystem": "The file system {target}", "IPaddr": "The address {target}", "IPaddr2": "The address {target}"}
+
+
+class _Reason(NamedTuple):
+    """Why a script failed, in the words of a finding."""
+
+    title: str
+    cause: str
+    remedy: tuple[str, ...]
+    confidence: str = "certain"
+
+
+def haresources_failed(incident: Incident) -> Iterator[Finding]:
+    """Say that a resource of Heartbeat could not be started or stopped, with the reason that its script reports."""
+    for failed in failed_scripts(incident):
+        yield _finding(incident, failed)
+
+
+def _finding(incident: Incident, failed: FailedScript) -> Finding:
+    node = failed.node or Phrase("this node")
+    gave_up = any(event.kind == "resources-given-up" for event in failed.results)
+    went_on = any(event.kind == "resource-script-not-compliant" for event in failed.results)
+    reason = _reason(incident, failed, node)
+    return Finding(
+        rule="haresources-failed",
+        severity="error",
+        confidence=reason.confidence,
+        title=reason.title,
+        cause=Phrase.joined(
+            [
+                reason.cause,
+                Phrase("heartbeat then gave up the resources of this group on {node}.", node=node) if gave_up else "",
+            ]
+        ),
+        node=failed.node,
+        time=utc(failed.first.time_us),
+        evidence=quotes(incident, [*failed.complaints[:_QUOTED], *failed.results[:_QUOTED]]),
+        remedy=(
+            *reason.remedy,
+            *(() if went_on else (_restart(node),)),
+        ),
+        verify=(Phrase("The log must show no new errors:"), cluster_daemons.HEARTBEAT_LOG),
+    )
+
+
+def _restart(node: str) -> Phrase:
+    return Phrase(
+        "Then have heartbeat start the resources again: restart it on {node}. This interrupts what runs there.",
+        node=node,
+    )
+
+
+def _reason(incident: Incident, failed: FailedScript, node: str) -> _Reason:
+    """Return why a script failed."""
+    what = _what(failed)
+    if missing := next(filter(None, (_MISSING.search(event.text) for event in failed.complaints)), None):
+        return _missing_program(what, node, (missing["agent"] or missing["shell"]).rpartition("/")[2])
+    if any(_NO_SCRIPT in event.text for event in failed.results):
+        return _Reason(
+            Phrase("The resource script {script} is not installed on {node}", script=failed.name, node=node),
+            Phrase("haresources names it, but neither /etc/ha.d/resource.d nor /etc/init.d has a script of that name."),
+            (
+                Phrase("Compare the names with the scripts on {node}:", node=node),
+                cluster_daemons.HEARTBEAT_RESOURCES,
+                cluster_daemons.HEARTBEAT_SCRIPTS,
+                Phrase("Install the package that has the script, or correct its name in haresources on all nodes."),
+            ),
+        )
+    if any(event.kind == "resource-script-not-compliant" for event in failed.results):
+        return _stopped_already(failed, node)
+    return _by_symptom(failed, node) or _other(incident, failed, node)
+
+
+def _by_symptom(failed: FailedScript, node: str) -> _Reason | None:
+    """Return the known meaning of a script's errors: most scripts run the OCF agent of the same name."""
+    found = symptom_in_messages(failed.name, [event.text for event in failed.complaints])
+    if found is None or found.symptom.restates:
+        return None
+    names = {"node": node, "nodes": node, "resource": failed.name, **found.groups}
+    title = Phrase(
+        "{what} failed on {node}: {reason}", what=_what(failed), node=node, reason=sentence(found.symptom.title, names)
+    )
+    return _Reason(title, Phrase.joined(cause_of(found, names)), _read_log(node), found.proof)
+
+
+def _read_log(node: str) -> tuple[str, ...]:
+    return Phrase(
+        "Read the errors in the log of {node}, and correct what they name:", node=node
+    ), cluster_daemons.HEARTBEAT_LOG
+
+
+def _printed(incident: Incident, failed: FailedScript) -> list[str]:
+    """Return what a script printed: ha-debug has it, without time and level, right above the result."""
+    above = incident.quotes.around(Source(failed.first.file, failed.first.line), _QUOTED, -1)
+    lines = takewhile(lambda line: not _LOGGED.search(line.text), reversed(above))
+    return [line.text.strip() for line in lines if clarity(line.text) or "usage" in line.text.lower()][::-1]
+
+
+def _stopped_already(failed: FailedScript, node: str) -> _Reason:
+    """Return that a script answered the stop of a stopped service with an error, which LSB forbids."""
+    return _Reason(
+        Phrase(
+            "The script {script} on {node} returned an error when it was asked to stop, though {script} was stopped already",
+            script=failed.name,
+            node=node,
+        ),
+        Phrase(
+            "A stop must return 0 also when nothing runs, as LSB demands of such scripts. heartbeat then found {script} stopped, and went on."
+            " After a stop that really fails it reboots the machine.",
+            script=failed.name,
+        ),
+        (
+            Phrase(
+                "Correct the script so that a stop returns 0 when nothing runs. Test it only while {script} is stopped on {node}, as it would interrupt"
+                " the service. This must print 0:",
+                node=node,
+                script=failed.name,
+            ),
+            cluster_daemons.HEARTBEAT_SCRIPT_STOP.given(file=_path(failed)),
+        ),
+    )
+
+
+def _path(failed: FailedScript) -> str:
+    """Return the path of the script as the log names it."""
+    paths = (event.value for event in failed.results if (event.value or "").startswith("/"))
+    return next(paths, None) or f"/etc/ha.d/resource.d/{failed.name}"
+
+
+def _missing_program(what: str, node: str, program: str) -> _Reason:
+    package = _PACKAGES.get(program)
+    named = Phrase("the package {package}", package=package) if package else Phrase("the package that has it")
+    return _Reason(
+        Phrase(
+            "{what} failed on {node}: the program {program} is not installed there",
+            what=what,
+            node=node,
+            program=program,
+        ),
+        Phrase("The resource script needs {program}.", program=program),
+        (
+            Phrase("Look for the program on {node}:", node=node),
+            system.PROGRAM.given(program=program),
+            Phrase("Install {package}, on all nodes.", package=named),
+        ),
+    )
+
+
+def _other(incident: Incident, failed: FailedScript, node: str) -> _Reason:
+    what = _what(failed)
+    words = clearest_message([*(event.text for event in failed.complaints), *_printed(incident, failed)])
+    code = next((event.rc for event in failed.results if event.rc is not None), None)
+    reason = words or (
+        Phrase("its script returned code {code}", code=code) if code is not None else Phrase("its script failed")
+    )
+    if failed.operation in ("start", "stop"):
+        reason = Phrase("{reason} at its {operation}", reason=reason, operation=failed.operation)
+    return _Reason(
+        Phrase("{what} failed on {node}: {reason}", what=what, node=node, reason=reason)
+        if failed.first.time_us is None
+        else Phrase(
+            "{what} failed on {node} at {time}: {reason}",
+            what=what,
+            node=node,
+            time=clock(failed.first.time_us),
+            reason=reason,
+        ),
+        Phrase("The resource script {script} reports it.", script=failed.name),
+        _read_log(node),
+        OPEN_CAUSE,
+    )
+
+
+def _what(failed: FailedScript) -> str:
+    """Return the resource in words: "The address 172.30.105.201"."""
+    if failed.target and failed.name in _KINDS:
+        return Phrase(_KINDS[failed.name], target=failed.target)
+    if failed.target:
+        return Phrase("{script} for {target}", script=failed.name, target=failed.target)
+    return Phrase("The resource {script}", script=failed.name)
+
+
+RULES = (
+    Rule(
+        id="haresources-failed",
+        find=haresources_failed,
+        looks_at=(
+            "resource scripts of Heartbeat that returned an error or are missing",
+            "the errors of their agents just before",
+        ),
+        example="ResourceManager(default)[57922]:\t2018/02/28_03:12:44 ERROR: Return code 5 from /etc/ha.d/resource.d/Filesystem",
+    ),
+)

@@ -1,0 +1,304 @@
+"""Services and addresses that a recurring monitor found stopped although the cluster had not stopped them.
+
+Sources: OCF resource agent API (7, not running); messages of the kernel's OOM killer, systemd and NetworkManager.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import CLEAN_UP, journal, networking, watch
+from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures, where
+from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import names_service, system_lines, words_of
+from ha_report.diagnosis.evidence.machines.ipaddr2_starts import is_address, other_stopped, sharing
+from ha_report.diagnosis.evidence.machines.lost_interfaces import is_gone, missing_nic, start_without_nic
+from ha_report.diagnosis.evidence.resources.promoted_instance import steps_for_data
+from ha_report.diagnosis.investigation.leads import lead_of
+from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.symptom_search import findings_by_cause
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.event_lookups import between, results_of
+from ha_report.incident.finding import Finding
+from ha_report.incident.lines.message_clarity import Clarity, clarity
+from ha_report.incident.model import Event, Evidence, OcfRc, Source
+from ha_report.incident.nodes.node_network import canonical_form
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failure_wording import reported_reason
+from ha_report.incident.phrases import clock, listed
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_KILLED = when_used(
+    r"Out of memory: Kill|oom-kill|Killed process \d+|Main process exited|segfault at|systemd\[1\]: Stopp(?:ed|ing) (?!.*(?:[Ss]ession|[Ss]lice|User))"
+    r"|core dumped|Failed with result"
+)
+_OUT_OF_MEMORY = when_used(r"Out of memory|oom-kill")
+_NETWORK = when_used(
+    r"NetworkManager.*(?:deactivat|disconnect|removed|reapply|unmanaged)|dhclient|avahi-daemon.*Withdrawing address"
+    r"|kernel: .*(?:link is (?:not ready|down)|Link is Down)|(?:network|networking)\.service|ifdown|ntpd.*Deleting interface"
+    r"|systemd-networkd.*(?:Lost carrier|Removing)"
+)
+
+_OF_PROCESS = when_used(r"(?i)\bpid|\bprocess|\bdaemon|\bservice")
+_REPLICATION_SERVER = when_used(r"ERS(?:_|-)?\d\d(?!\d)|(?:^|[_-])ERS(?:[_-]|$)")
+
+
+def address_removed(incident: Incident) -> Iterator[Finding]:
+    """Say that an administrator or a program outside the cluster removed an address.
+
+    The recurring monitor answers 7 (not running), and the cluster had not stopped the resource before.
+    """
+    for failures in related_failures(incident, lambda failure: is_gone(failure) and _is_address(incident, failure)):
+        if not _was_stopped(incident, failures[0]) and start_without_nic(incident, failures[0]) is None:
+            yield finding_from(incident, failures, _address(incident, failures))
+
+
+def service_died(incident: Incident) -> Iterator[Finding]:
+    """Say that a service that the cluster had started is no longer running: it was killed, crashed, or stopped by hand."""
+    for failures in related_failures(incident, lambda failure: is_gone(failure) and not _is_address(incident, failure)):
+        if (
+            not failures[0].is_remote_connection
+            and not failures[0].is_fence_device
+            and not _was_stopped(incident, failures[0])
+        ):
+            yield from findings_by_cause(incident, failures, lambda part: _service(incident, part))
+
+
+def _is_address(incident: Incident, failure: Failure) -> bool:
+    """Say whether a resource is an address; its name proves nothing if its agent speaks of a process, or of an error."""
+    reason = reported_reason(incident, failure) or ""
+    has_other_reason = failure.agent_type is None and clarity(reason) >= Clarity.TROUBLE and "findif" not in reason
+    return is_address(failure) and not (_OF_PROCESS.search(reason) or has_other_reason)
+
+
+def _ended_by_itself(failure: Failure) -> Iterator[Phrase]:
+    """Yield that an enqueue replication server of SAP may have ended as it should: with ENSA1 it does so after each failover.
+
+    Source: heartbeat/SAPInstance of resource-agents, and SAP's standalone enqueue server 1; instances are named ERS and a number.
+    """
+    if _REPLICATION_SERVER.search(failure.resource):
+        yield Phrase(
+            "With the old enqueue server of SAP (ENSA1) this is normal after a failover: the replication server ends itself once the ASCS has come to"
+            " its node and taken over the locks. Then a clean-up is all that is needed."
+        )
+
+
+def _operations(incident: Incident, failure: Failure) -> Iterator[Event]:
+    """Yield the results of this resource on that node before the failure, the latest first.
+
+    Syslog has whole seconds, so lines of the same second as the failure may have come later.
+    """
+    if failure.time_us is not None:
+        second = failure.time_us - failure.time_us % SECOND
+        before = between(results_of(incident, failure.resource), 0, failure.time_us - 1)
+        yield from (event for event in reversed(before) if event.node == failure.node and event.time_us != second)
+
+
+def _was_stopped(incident: Incident, failure: Failure) -> bool:
+    """Say whether the cluster's last action on the resource there was a successful stop."""
+    operations = ("start", "stop", "promote", "migrate_from")
+    last = next((event for event in _operations(incident, failure) if event.operation in operations), None)
+    return last is not None and last.operation == "stop" and last.rc == OcfRc.OK
+
+
+def _last_good(incident: Incident, failure: Failure) -> Event | None:
+    """Return the last line before the failure that shows it running."""
+    ran = ("start", "monitor", "promote")
+    return next(
+        (event for event in _operations(incident, failure) if event.rc == OcfRc.OK and event.operation in ran), None
+    )
+
+
+def _address(incident: Incident, failures: list[Failure]) -> Conclusion:
+    first = failures[0]
+    address = (parameters_of(incident, first.resource) or {}).get("ip")
+    last, lines = _last_good(incident, first), system_lines(incident, first.node, first.time_us, _NETWORK)[:3]
+    stopped = other_stopped(incident, first)
+    shared = any(resource.id == first.resource for several in sharing(incident).values() for resource in several)
+    node = listed(failure.node or Phrase("its node") for failure in failures)
+    cause = [
+        Phrase(
+            "The cluster had started it and did not stop it{since}. An administrator or another program on {node}"
+            " removed it.",
+            since=_since(last),
+            node=node,
+        )
+    ]
+    canonical = canonical_form(address)
+    if canonical:
+        cause.append(
+            Phrase(
+                "Or the address is still there, but the agent does not find it: resource-agents before 4.4.0 search"
+                " for {address} as configured, while the kernel shows {canonical}.",
+                address=address,
+                canonical=canonical,
+            )
+        )
+    pings = first.agent_type == "IPv6addr" or (first.agent_type is None and "v6" in first.resource.lower())
+    if pings:  # monitor_addr6() in heartbeat/IPv6addr.c
+        cause.append(
+            Phrase(
+                "Or the address is still there: the agent IPv6addr pings it, and gives up when no answer comes at once."
+            )
+        )
+    nic = missing_nic(incident, first)
+    if nic:
+        cause.append(Phrase("{node} has no interface {nic} any more.", node=node, nic=nic))
+    if stopped:
+        cause.append(
+            Phrase(
+                "Just before, the cluster stopped {other} there. This address may have been removed together with that"
+                " one.",
+                other=stopped.resource,
+            )
+        )
+    cause += [Phrase("The log has at that time: {line}.", line=words_of(lines[0]))] if lines else []
+    return Conclusion(
+        rule="address-removed-outside",
+        confidence="certain" if last is not None and not (canonical or stopped or shared or nic or pings) else "likely",
+        title=Phrase(
+            "{resource} failed its monitor{where}: {address} was gone, and the cluster had not removed it",
+            resource=first.resource,
+            where=where(failures),
+            address=Phrase("the address {address}", address=address) if address else Phrase("its address"),
+        ),
+        cause=Phrase.joined(cause),
+        sources=(*(event for event in (last, stopped) if event), *(Source(line.file, line.line) for line in lines)),
+        remedy=(
+            (
+                Phrase(
+                    "Find out what removes addresses on {node}: an administrator (ip addr del, ifdown),"
+                    " NetworkManager, DHCP, or a restart of the network. If another address of the interface was"
+                    " removed first, keep its secondary addresses:",
+                    node=node,
+                )
+            ),
+            networking.KEEP_SECONDARIES,
+            *_clear(incident, failures),
+        ),
+        verify=(
+            Phrase("On the node that runs {resource} this must show the address:", resource=first.resource),
+            networking.ADDRESS_HELD.given(ip=address or "ADDRESS"),
+        ),
+        references=("IPaddr2: monitor answers 7 when the address is on no interface",),
+    )
+
+
+def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
+    first = failures[0]
+    last, near = _last_good(incident, first), system_lines(incident, first.node, first.time_us, _KILLED)
+    of_service = [line for line in near if names_service(first, line.text)]
+    lines = (of_service or [line for line in near if _OUT_OF_MEMORY.search(line.text)])[:3]
+    reason = reported_reason(incident, first)
+    how = _how(lines)
+    return Conclusion(
+        rule="service-died",
+        confidence="likely" if how is None or not of_service else OPEN_CAUSE if how == _CRASHED else "certain",
+        title=Phrase(
+            "{resource} failed its monitor{where}: it was no longer running",
+            resource=first.resource,
+            where=where(failures),
+        )
+        + (Phrase(", {how}", how=how) if how else ""),
+        cause=Phrase.joined(
+            [
+                Phrase("The cluster had started it and did not stop it{since}.", since=_since(last)),
+                Phrase("The agent's message: {said}.", said=reason) if reason else "",
+                Phrase("The log has at that time: {line}.", line=words_of(lines[0]))
+                if lines
+                else ""
+                if lead_of(incident, first)
+                else Phrase("The service's own log should show why it ended."),
+                *(_ended_by_itself(first) if not lines else ()),
+            ]
+        ),
+        sources=(
+            *([last] if last else []),
+            *(Source(line.file, line.line) for line in lines),
+        ),
+        remedy=(
+            *(_who_stopped if how == _STOPPED else _why_ended)(incident, failures),
+            *steps_for_data(incident, first),
+            *_clear(incident, failures),
+        ),
+        verify=(watch(incident),),
+        references=("OCF resource agent API: 7, OCF_NOT_RUNNING",),
+    )
+
+
+def _why_ended(incident: Incident, failures: list[Failure]) -> Iterator[str]:
+    first = failures[0]
+    yield Phrase(
+        "Read the service's own log on {node} around {time}, and the kernel's:",
+        node=listed(failure.node or Phrase("its node") for failure in failures),
+        time=clock(first.time_us),
+    )
+    yield journal(incident, first.time_us, words=("oom", "segfault", first.resource))
+
+
+def _who_stopped(incident: Incident, failures: list[Failure]) -> Iterator[str]:
+    first = failures[0]
+    yield Phrase(
+        "Find out who asked systemd to stop it on {node} before {time}: an administrator, a package upgrade or a"
+        " configuration tool:",
+        node=listed(failure.node or Phrase("its node") for failure in failures),
+        time=clock(first.time_us),
+    )
+    yield journal(incident, first.time_us, words=("sudo", "session", "systemctl", "reloading", "stopping"))
+
+
+def _clear(incident: Incident, failures: list[Failure]) -> tuple[str, ...]:
+    """Return the clean-up on each node on which it failed."""
+    return (
+        CLEAN_UP,
+        *cleanups(incident, failures),
+    )
+
+
+_STOPPED = Phrase("stopped by systemd")
+_CRASHED = Phrase("it crashed")
+
+
+def _how(lines: list[Evidence]) -> str | None:
+    text = " ".join(line.text for line in lines)
+    if _OUT_OF_MEMORY.search(text):
+        return Phrase("killed by the kernel because memory ran out")
+    if "segfault" in text or "core dumped" in text:
+        return _CRASHED
+    return _STOPPED if re.search(r"systemd\[1\]: Stopp", text) else None
+
+
+def _since(last: Event | None) -> str:
+    return Phrase(" after {time}, when it still ran", time=clock(last.time_us)) if last is not None else ""
+
+
+RULES = (
+    Rule(
+        id="address-removed-outside",
+        find=address_removed,
+        looks_at=(
+            "a recurring monitor of an address that answered 7 (not running)",
+            "that the cluster started it there and did not stop it before",
+            "lines of the kernel, NetworkManager, DHCP or the network service in the same half minute",
+        ),
+        example="Nov 23 02:02:17.047 node01 pacemaker-controld  [94] (log_executor_event) \tnotice: Result of monitor operation"
+        " for r_ip on node01: not running | CIB update 25, graph action unconfirmed; call=11 key=r_ip_monitor_5000 rc=7",
+    ),
+    Rule(
+        id="service-died",
+        find=service_died,
+        looks_at=(
+            "a recurring monitor that answered 7 (not running), of anything but an address",
+            "that the cluster started it there and did not stop it before",
+            "lines of the OOM killer, of systemd, or of a crash in the same half minute",
+        ),
+        example="Nov 23 02:01:35 node01 crmd[912]:  notice: Result of monitor operation for r_db on node01: 7 (not running)",
+    ),
+)

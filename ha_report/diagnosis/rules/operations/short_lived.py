@@ -1,0 +1,161 @@
+"""Services that end soon after each start, so that the cluster starts them again and again."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.diagnosis.advice import CLEAN_UP, agent_log, watch
+from ha_report.diagnosis.build_finding import Conclusion, cleanups, joined
+from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.evidence.machines.ipaddr2_starts import is_address
+from ha_report.diagnosis.investigation.conclusions import with_lead
+from ha_report.diagnosis.investigation.leads import lead_of
+from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.symptom_search import symptom_of_failure
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.configuration_lookups import failure_timeout_of
+from ha_report.incident.event_lookups import quotes, results_of
+from ha_report.incident.finding import Finding
+from ha_report.incident.model import Event, OcfRc
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failure_wording import reported_reason
+from ha_report.incident.operations.failures import failures, result_lines
+from ha_report.incident.phrases import clock, listed
+from ha_report.times import SECOND, microseconds, utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_SOON = 120 * SECOND  # after a start; a service that ran longer was really up
+_LEAST = 2  # short runs on one node
+_QUOTED = 4  # starts
+_ENDED = when_used(r"[Nn]o such process|not running|no longer|isn't running|is dead|not active|exited|terminated")
+
+
+class ShortRun(NamedTuple):
+    """A successful start, and the monitor that failed soon after it."""
+
+    start: Event
+    end_us: int
+    failure: Failure
+
+    @property
+    def seconds(self) -> int:
+        """Return the longest time that the service can have run."""
+        return max(round((self.end_us - (self.start.time_us or 0)) / SECOND), 1)
+
+
+def ends_after_start(incident: Incident) -> Iterator[Finding]:
+    """Say that a service ends within two minutes after each start.
+
+    The starts succeed, so the reason is not in the cluster or the agent's parameters, but in the service's own log.
+    """
+    by_resource: dict[str, list[Failure]] = defaultdict(list)
+    for failure in failures(incident):
+        if _has_ended(incident, failure):
+            by_resource[failure.resource].append(failure)
+    for resource, found in by_resource.items():
+        runs = sorted(_short_runs(incident, resource, found), key=lambda run: run.end_us)
+        if max(Counter(run.start.node for run in runs).values(), default=0) >= _LEAST:
+            yield _finding(incident, resource, runs)
+
+
+def _has_ended(incident: Incident, failure: Failure) -> bool:
+    """Say whether a recurring monitor found the service stopped for an unknown reason."""
+    if failure.operation != "monitor" or failure.is_probe or failure.timed_out or is_address(failure):
+        return False
+    if failure.is_fence_device or failure.is_remote_connection or symptom_of_failure(incident, failure) is not None:
+        return False
+    return failure.rc == OcfRc.NOT_RUNNING or _ENDED.search(reported_reason(incident, failure) or "") is not None
+
+
+def _short_runs(incident: Incident, resource: str, found: list[Failure]) -> Iterator[ShortRun]:
+    """Yield the short runs, each start once."""
+    starts = [event for event in results_of(incident, resource) if event.operation == "start" and event.rc == OcfRc.OK]
+    used: set[tuple[str | None, int | None]] = set()
+    for failure in found:
+        for operation in failure.operations:
+            end_us = None if operation.time is None else microseconds(operation.time)
+            start = _last_start(starts, failure.node, end_us)
+            if start is not None and end_us is not None and (start.node, start.time_us) not in used:
+                used.add((start.node, start.time_us))
+                yield ShortRun(start, end_us, failure)
+
+
+def _last_start(starts: list[Event], node: str | None, end_us: int | None) -> Event | None:
+    if end_us is None:
+        return None
+    near = [event for event in starts if event.node == node and 0 <= end_us - (event.time_us or 0) <= _SOON]
+    return near[-1] if near else None
+
+
+def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding:
+    first, last = runs[0], runs[-1]
+    failures = list(dict.fromkeys(run.failure for run in runs))
+    nodes = listed(run.start.node for run in runs if run.start.node)
+    expiry = failure_timeout_of(incident, resource)
+    forgiven = Phrase("failure-timeout ({time}) clears each failure, so the cluster never stops trying.", time=expiry)
+    read_log = (
+        Phrase("Read the log of the service itself on {nodes}, and what the agent logged:", nodes=nodes),
+        agent_log(incident, resource),
+    )
+    has_lead = lead_of(incident, failures[0]) is not None
+    why = Conclusion(
+        rule="ends-after-start",
+        confidence=OPEN_CAUSE,
+        title=Phrase(
+            "{resource} ends within {seconds} s of each start: {count} times on {nodes}",
+            resource=resource,
+            seconds=max(run.seconds for run in runs),
+            count=len(runs),
+            nodes=nodes,
+        ),
+        cause=Phrase.joined(
+            [
+                Phrase(
+                    "From {begin} to {end}, each start worked, but the next monitor no longer found the service.",
+                    begin=clock(first.end_us),
+                    end=clock(last.end_us),
+                ),
+                ""
+                if has_lead
+                else Phrase("Look for the reason in the service's own log, or in what it prints when it starts."),
+                *([forgiven] if expiry else []),
+            ]
+        ),
+        remedy=(*(() if has_lead else read_log), CLEAN_UP, *cleanups(incident, failures)),
+    )
+    why = with_lead(incident, failures, why)
+    return Finding(
+        rule=why.rule,
+        severity=why.severity,
+        confidence=why.confidence,
+        title=why.title,
+        cause=why.cause,
+        resource=resource,
+        node=first.start.node,
+        time=utc(first.end_us),
+        evidence=joined(
+            *(result_lines(incident, failure) for failure in failures),
+            quotes(incident, [*why.sources, *(run.start for run in runs[:_QUOTED])]),
+        ),
+        remedy=why.remedy,
+        verify=(Phrase("It must still run two minutes after its start:"), watch(incident)),
+    )
+
+
+RULES = (
+    Rule(
+        id="ends-after-start",
+        find=ends_after_start,
+        looks_at=(
+            "successful starts after which a recurring monitor found the service stopped within two minutes, at least twice",
+            "that no known message of the agent explains it",
+        ),
+        example="Nov 23 02:02:17.047 node01 pacemaker-controld  [94] (log_executor_event) \tnotice: Result of monitor operation"
+        " for r_app on node01: not running | CIB update 25, graph action unconfirmed; call=11 key=r_app_monitor_5000 rc=7",
+    ),
+)

@@ -1,0 +1,109 @@
+"""Failures that are over but still listed in the status.
+
+Sources: Pacemaker Explained, failure-timeout and "Cleaning up" of crm_resource(8).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import CLEAN_UP, cleanup, forget_failures, watch
+from ha_report.diagnosis.evidence.resources.stale_failures import StaleFailure, stale_failures
+from ha_report.diagnosis.rule import Rule
+from ha_report.incident.claim import Topic
+from ha_report.incident.configuration_lookups import failure_timeout_of
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.model import FailCount
+from ha_report.incident.phrases import date_and_clock
+from ha_report.times import utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+
+def failure_still_listed(incident: Incident) -> Iterator[Finding]:
+    """Say that crm_mon still lists a failure although the resource has been running again for long.
+
+    The status keeps the last failure of an operation until a clean-up, or until failure-timeout has passed.
+    """
+    seen: set[tuple[str, str | None]] = set()
+    for stale in stale_failures(incident):
+        if (key := (stale.failure.resource, stale.failure.node)) not in seen:
+            seen.add(key)
+            yield _finding(incident, stale)
+
+
+def _finding(incident: Incident, stale: StaleFailure) -> Finding:
+    failure = stale.failure
+    return Finding(
+        rule="failure-still-listed",
+        severity="notice",
+        confidence="certain" if stale.since is not None else "likely",
+        title=Phrase(
+            "{resource} runs on {node}, but its failed {operation} of {time} is still listed",
+            resource=failure.resource,
+            node=failure.node,
+            operation=failure.operation,
+            time=date_and_clock(stale.shown_us),
+        ),
+        cause=Phrase.joined(_cause(incident, stale)),
+        resource=failure.first.resource,
+        node=failure.node,
+        time=utc(stale.shown_us),
+        evidence=quotes(incident, [stale.shown, stale.since]),
+        remedy=tuple(_remedy(incident, stale)),
+        verify=(Phrase("The list of failed actions must be empty:"), watch(incident)),
+        references=("Pacemaker Explained: failure-timeout",),
+    )
+
+
+def _cause(incident: Incident, stale: StaleFailure) -> Iterator[str]:
+    if stale.since is not None:
+        yield Phrase("It was started again at {time} and runs.", time=date_and_clock(stale.since.time_us))
+    else:
+        yield Phrase("It is shown running where it failed, so it was started again since.")
+    yield Phrase(
+        "The cluster keeps the last failure of an operation in its status until a clean-up, or until failure-timeout"
+        " has passed. The entry does not describe the current state."
+    )
+    count = _count(incident, stale)
+    if count is not None:
+        yield Phrase(
+            "Its fail count of {value} still counts towards migration-threshold {threshold}.",
+            value=count.value,
+            threshold=count.threshold,
+        )
+
+
+def _count(incident: Incident, stale: StaleFailure) -> FailCount | None:
+    key = (stale.failure.resource, stale.failure.node)
+    return next(
+        (count for count in incident.fail_counts if (count.resource, count.node) == key and count.threshold), None
+    )
+
+
+def _remedy(incident: Incident, stale: StaleFailure) -> Iterator[str]:
+    failure = stale.failure
+    yield CLEAN_UP
+    yield cleanup(incident, failure.resource, failure.node)
+    if failure_timeout_of(incident, failure.resource) is None:
+        yield Phrase("Have failures expire by themselves:")
+        yield from forget_failures(incident, failure.resource)
+
+
+RULES = (
+    Rule(
+        id="failure-still-listed",
+        find=failure_still_listed,
+        topic=Topic.OLD_RECORD,
+        looks_at=(
+            "failures in the last crm_mon that are at least ten minutes old",
+            "that it shows the resource running on the same node, neither failed nor blocked",
+            "the successful start since then",
+        ),
+        example="  * r_app 5s-interval monitor on node01 returned 'not running' at Mon Nov 23 14:10:24 2026",
+    ),
+)

@@ -1,0 +1,228 @@
+"""Operations that reached their timeout.
+
+Sources: lrmd of cluster-glue, daemons/execd and lib/services of Pacemaker: a timed out agent gets SIGTERM, then SIGKILL.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import CLEAN_UP, look_closer, set_timeout, watch, watch_operations
+from ha_report.diagnosis.build_finding import Conclusion, cleanups, related_failures, where
+from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import system_lines
+from ha_report.diagnosis.evidence.resources.simultaneous_failures import failed_alike
+from ha_report.diagnosis.investigation.leads import has_given_up, lead_of
+from ha_report.diagnosis.investigation.progress import last_progress
+from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.operations.failed_stops import blocked_or_fenced
+from ha_report.diagnosis.symptom_search import findings_by_cause
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cache import per_incident
+from ha_report.incident.claim import Claim, Depth
+from ha_report.incident.configuration_lookups import resource_of
+from ha_report.incident.event_lookups import between, events_of, results_of
+from ha_report.incident.finding import Finding
+from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.operations.agent_log import last_lines, words_in
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failure_wording import attempted, reported_reason
+from ha_report.incident.operations.failures import sources_of
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_LONGEST = 3_600_000_000  # microseconds in which the executor's own line on the timeout is searched
+_LOAD = when_used(r"throttle_\w+: .*(?:High|Extreme)|blocked for more than \d+ seconds|soft lockup|rcu.*stall|OP_STAYED_TOO_LONG", re.IGNORECASE)  # fmt: skip
+_TIMEOUT = when_used(r"(?:timeout=|after |within )(\d{1,12})(ms|s|m)?\b")
+_RAN = when_used(r"exec(?:-time)?=(\d{1,12})ms|execution time (\d{1,12})ms")
+_SHORTEST_ADVISED_S = 60
+_LOAD_BEFORE = 60 * SECOND  # the controller looks at the load twice a minute
+_UNIT_MS = {"ms": 1, "s": 1000, "m": 60_000, None: 1000}
+
+
+def operation_timeout(incident: Incident) -> Iterator[Finding]:
+    """Say that an operation did not end within its timeout.
+
+    Either the agent hung, or the host was slow, or the timeout is too short.  The agent's last messages, and other lines of
+    the same half minute, can show which.
+    """
+    for failures in related_failures(
+        incident, lambda failure: failure.timed_out and not failure.is_fence_device and not failure.is_remote_connection
+    ):
+        yield from findings_by_cause(incident, failures, lambda part: _why(incident, part))
+
+
+def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
+    first = failures[0]
+    limit, source = _limit(incident, first)
+    after_limit = Phrase(" after {seconds}", seconds=_seconds(limit)) if limit else ""
+    reason = reported_reason(incident, first)
+    in_vain = has_given_up(incident, first)
+    slow = [] if in_vain else _stalls(incident, failures)
+    busy = [] if in_vain else _busy(incident, first, limit)
+    progress = None if in_vain else last_progress(incident, first)
+    after = blocked_or_fenced(incident, first) if first.operation == "stop" else None
+    load = (Phrase("The host was under load at that time."),) if slow or busy else ()
+    outcome = (after.sentence,) if after else ()
+    logged = (
+        []
+        if reason
+        else [line for place in sources_of(first)[:1] for line in last_lines(incident, first.resource, place)]
+    )
+    clue = lead_of(incident, first)
+    last = () if (busy or clue) and not (reason or logged) else _last_message(reason, logged)
+    working = Phrase("The service was still at work: {words}.", words=progress.words) if progress else ""
+    longer = max(2 * _longest_s(incident, failures, limit), _SHORTEST_ADVISED_S)
+    more_time = set_timeout(incident, first.resource, first.operation, _interval_s(incident, first), longer)
+    return Conclusion(
+        rule="operation-timeout",
+        confidence=OPEN_CAUSE,
+        title=Phrase(
+            "{resource} {attempted}{where}: the {operation} timed out{after}",
+            resource=first.resource,
+            attempted=attempted(first),
+            where=where(failures),
+            operation=first.operation,
+            after=after_limit,
+        ),
+        cause=Phrase.joined([*last, working, *load, *failed_alike(incident, first), *outcome]),
+        outcome=outcome,
+        claim=Claim(depth=Depth.CAUSE if reason or logged or clue or busy else Depth.FAILURE),
+        sources=(
+            *_executor_lines(incident, first),
+            *((source,) if source else ()),
+            *(Source(line.file, line.line) for line in logged[-2:]),
+            *((progress.source,) if progress else ()),
+            *(after.sources if after else ()),
+        ),
+        circumstances=(*(Source(line.file, line.line) for line in slow), *busy[:2]),
+        remedy=(
+            *look_closer(incident, first.resource, first.node, first.time_us),
+            *(() if in_vain else more_time),
+            CLEAN_UP,
+            *cleanups(incident, failures),
+        ),
+        verify=(watch(incident),)
+        if in_vain
+        else (
+            Phrase("The time that it takes (exec-time) must stay well below the timeout:"),
+            watch_operations(incident),
+        ),
+        references=("Pacemaker Explained: operation timeouts; the default is 20 s",),
+    )
+
+
+def _stalls(incident: Incident, failures: list[Failure]) -> list[Evidence]:
+    return [line for failure in failures for line in system_lines(incident, failure.node, failure.time_us, _LOAD)][:2]
+
+
+def _busy(incident: Incident, failure: Failure, limit_ms: int | None) -> list[Event]:
+    """Return where the controller reports a high load on the node while the operation ran, or just before."""
+    if failure.time_us is None:
+        return []
+    begin = failure.time_us - (limit_ms or 0) * 1000 - _LOAD_BEFORE
+    return [
+        event
+        for event in between(events_of(incident, "load-high"), begin, failure.time_us)
+        if event.writer == failure.node
+    ]
+
+
+def _last_message(error: str | None, logged: list[Evidence]) -> Iterator[Phrase]:
+    """Yield the agent's last messages before the timeout."""
+    if error:
+        yield Phrase("The agent's last error: {message}.", message=error)
+    elif logged:
+        messages = Phrase.joined([words_in(line).rstrip(".") for line in logged[-2:]], "; ")
+        yield Phrase("The agent's last messages: {messages}.", messages=messages)
+    else:
+        yield Phrase("No line in these files shows what the agent waited for.")
+
+
+def _limit(incident: Incident, failure: Failure) -> tuple[int | None, Source | None]:
+    """Return the timeout in milliseconds by the configuration or the log, and the line that configures it."""
+    resource = resource_of(incident, failure.resource)
+    operations = (
+        [operation for operation in resource.operations if operation.name == failure.operation] if resource else []
+    )
+    fitting = [
+        operation for operation in operations if operation.interval_ms == failure.first.interval_ms
+    ] or operations
+    if fitting and fitting[0].timeout_ms is not None:
+        return fitting[0].timeout_ms, fitting[0].source
+    texts = [failure.reason or "", *(event.text for event in _executor_lines(incident, failure))]
+    texts += [incident.quotes.evidence(Source(*source)).text for source in failure.first.sources[:4]]
+    found = next((match for text in texts if (match := _TIMEOUT.search(text))), None)
+    return (int(found[1]) * _UNIT_MS[found[2]] if found else None), None
+
+
+def _longest_s(incident: Incident, failures: list[Failure], limit_ms: int | None) -> int:
+    """Return the longest timeout or duration of the operation in seconds, so that the advised timeout is not shorter."""
+    places = [Source(*source) for failure in failures for run in failure.operations[:3] for source in run.sources[:4]]
+    # crm_mon of Pacemaker 1.1 has the duration on the next line.
+    texts = [line.text for place in places for line in incident.quotes.around(place, 0, 1)]
+    found = [match for text in texts if (match := _RAN.search(text))]
+    return max([limit_ms or 20_000, *(int(match[1] or match[2]) for match in found)]) // 1000
+
+
+def _interval_s(incident: Incident, failure: Failure) -> int | None:
+    """Return the interval of the operation by its result or the executor's line; None if neither has it."""
+    lines = _executor_lines(incident, failure)
+    known = [
+        value for value in (failure.first.interval_ms, *(event.interval_ms for event in lines)) if value is not None
+    ]
+    if known:
+        return known[0] // 1000
+    return None if failure.operation == "monitor" else 0
+
+
+def _executor_lines(incident: Incident, failure: Failure) -> list[Event]:
+    """Return the executor's own line on the timeout."""
+    if failure.time_us is None:
+        return []
+    near = between(events_of(incident, "agent-timeout"), failure.time_us - 5_000_000, failure.time_us + _LONGEST)
+    writers = {failure.node, *_writers_of_result(incident, failure)}
+    lines = [event for event in near if event.writer in writers and event.resource == failure.first.resource][:2]
+    # Pacemaker 1.1 logs two lines, of which the second has the timeout.
+    return sorted(lines, key=lambda event: _TIMEOUT.search(event.text) is None)[:1]
+
+
+def _writers_of_result(incident: Incident, failure: Failure) -> Iterator[str | None]:
+    """Yield the host that logged the result: the node itself, which can have another name in the cluster."""
+    writers = _writers_by_line(incident, failure.resource)
+    return (writers[source] for source in failure.sources if source in writers)
+
+
+@per_incident
+def _writers_by_line(incident: Incident, resource: str) -> dict[Source, str | None]:
+    results = (event for event in results_of(incident, resource) if event.text.lstrip().startswith("Result of"))
+    return {Source(event.file, event.line): event.writer for event in results}
+
+
+def _seconds(milliseconds: int) -> str:
+    return (
+        Phrase("{count} s", count=milliseconds // 1000)
+        if milliseconds % 1000 == 0
+        else Phrase("{milliseconds} ms", milliseconds=milliseconds)
+    )
+
+
+RULES = (
+    Rule(
+        id="operation-timeout",
+        find=operation_timeout,
+        looks_at=(
+            "an operation with the status Timed Out (rc -2 in Pacemaker 1.0)",
+            "its timeout, by the configuration or the log",
+            "the agent's last messages",
+            "unless the service had given up, signs of load in the same half minute: throttling, blocked tasks, lockups",
+        ),
+        example="Nov 23 02:03:45.735 node01 pacemaker-controld  [95] (log_executor_event) \terror: Result of start operation for"
+        " r_delay on node01: Timed Out after 5s (Resource agent did not complete within 5s)",
+    ),
+)

@@ -1,0 +1,145 @@
+"""DRBD devices that are no longer replicated, because a node gave up the connection.
+
+Sources: the DRBD User's Guide, "Connection states" and "Manual split brain recovery".
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import CLEAN_UP, storage, turn_on_fencing, watch
+from ha_report.diagnosis.advice.command_type import Command
+from ha_report.diagnosis.build_finding import cleanups, joined
+from ha_report.diagnosis.evidence.resources.drbd_devices import GIVEN_UP, drbd_connections, failures_by_split
+from ha_report.diagnosis.rule import Rule
+from ha_report.incident.configuration import DrbdConnection
+from ha_report.incident.configuration_lookups import agent_type, configurations
+from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.model import OcfRc
+from ha_report.incident.nodes.fence_devices import fencing_is_off
+from ha_report.incident.operations.failures import sources_of
+from ha_report.incident.phrases import listed
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_BEHIND = ("Outdated", "Inconsistent")
+_Side = tuple[str | None, DrbdConnection]
+
+
+def drbd_disconnected(incident: Incident) -> Iterator[Finding]:
+    """Say that a node gave up the connection of a DRBD device, most likely after a split brain, and whose data is current."""
+    sides: dict[str, list[_Side]] = {}
+    for node, connection in drbd_connections(incident):
+        sides.setdefault(connection.device, []).append((node, connection))
+    for device, both in sides.items():
+        if any(connection.state == GIVEN_UP for _, connection in both):
+            yield _finding(incident, device, both)
+
+
+def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
+    resource = _resource(incident, device)
+    # DRBD 9 shows no connections in /proc/drbd.
+    show_state = storage.DRBD_STATUS.given(drbd_resource=resource) if resource == device else storage.DRBD_STATE
+    failed = failures_by_split(incident)
+    detected = events_of(incident, "drbd-split-brain")[-1:]
+    name = failed[0].resource if failed else None
+    current = [side for side in sides if side[1].disk == "UpToDate"]
+    behind = [side for side in sides if side[1].disk in _BEHIND]
+    return Finding(
+        rule="drbd-disconnected",
+        severity="error",
+        confidence="certain" if detected else "likely",
+        title=Phrase("{device} is not replicated: DRBD had a split brain and gave up the connection", device=device)
+        if detected
+        else Phrase(
+            "{device} is not replicated: DRBD gave up the connection, most likely after a split brain", device=device
+        ),
+        cause=Phrase.joined(
+            _cause(current, behind, seems_missing=any(failure.rc == OcfRc.NOT_INSTALLED for failure in failed))
+        ),
+        resource=name,
+        evidence=joined(
+            quotes(incident, [connection.source for _, connection in sides]),
+            quotes(incident, detected),
+            quotes(incident, [sources_of(failure)[0] for failure in failed]),
+        ),
+        remedy=(
+            *_reconnect(resource, show_state, current, behind),
+            *((CLEAN_UP, *cleanups(incident, failed)) if failed else ()),
+            *(turn_on_fencing(incident) if fencing_is_off(incident) else ()),
+        ),
+        verify=(Phrase("Both nodes must be connected, and both disks UpToDate:"), show_state, watch(incident)),
+        references=("DRBD User's Guide: manual split brain recovery",),
+    )
+
+
+def _cause(current: list[_Side], behind: list[_Side], *, seems_missing: bool) -> Iterator[str]:
+    yield Phrase("A node that is StandAlone does not connect again by itself, so the data of the nodes differs.")
+    if current and behind:
+        yield Phrase(
+            "The current data (UpToDate) is on {current}, and older data ({disk}) is on {behind}.",
+            current=_names(current),
+            behind=_names(behind),
+            disk=behind[0][1].disk,
+        )
+    if seems_missing:
+        yield Phrase('The agent\'s answer "not installed" does not mean that DRBD is missing: it is loaded.')
+
+
+def _names(sides: list[_Side]) -> str:
+    return listed(
+        node or Phrase("the node of {file}", file=f"{connection.source.file}:{connection.source.line}")
+        for node, connection in sides
+    )
+
+
+def _resource(incident: Incident, device: str) -> str | None:
+    """Return the name of the DRBD resource; None if it is not sure, since commands with a wrong name discard good data."""
+    if not device.removeprefix("drbd").isdigit():
+        return device
+    devices = {connection.device for _, connection in drbd_connections(incident)}
+    parameters = [
+        resource.parameters.get("drbd_resource")
+        for resource in {
+            resource.id: resource for file in configurations(incident) for resource in file.resources
+        }.values()
+        if agent_type(resource.agent) == "drbd"
+    ]
+    return parameters[0] if len(devices) == len(parameters) == 1 else None
+
+
+def _reconnect(resource: str | None, show_state: Command, current: list[_Side], behind: list[_Side]) -> Iterator[str]:
+    """Yield how to connect the nodes again; the side with older data gives its changes up."""
+    yield Phrase("Promote neither node by force. Compare both nodes, and make a backup of the current data:")
+    yield show_state
+    if current and behind:
+        yield Phrase(
+            "On {behind}, whose data is older, give up what only that node has. It must be Secondary there. Its changes are lost for good:",
+            behind=_names(behind),
+        )
+    else:
+        yield Phrase(
+            "Decide which node has the data to keep. On the other node, which must be Secondary, give up its changes. They are lost for good:"
+        )
+    if not (current and behind) or any(connection.state != GIVEN_UP for _, connection in behind):
+        yield storage.DISCONNECT_DRBD.given(drbd_resource=resource)
+    yield storage.DISCARD_DRBD_CHANGES.given(drbd_resource=resource)
+    yield Phrase("On the node whose data you keep, connect again if it is StandAlone, too:")
+    yield storage.CONNECT_DRBD.given(drbd_resource=resource)
+
+
+RULES = (
+    Rule(
+        id="drbd-disconnected",
+        find=drbd_disconnected,
+        looks_at=(
+            "the connections in /proc/drbd or drbdadm status: one is StandAlone, not only waiting for the other node",
+            "the state of each disk, which shows whose data is current",
+        ),
+        example=" 0: cs:StandAlone ro:Secondary/Unknown ds:Outdated/DUnknown   r-----",
+    ),
+)

@@ -1,0 +1,147 @@
+"""SAP HANA databases with a broken system replication, by their node attributes.
+
+Sources: SAPHana/SAPHana and man/SAPHanaSR.7 of SUSE/SAPHanaSR: hana_SID_sync_state is PRIM, SOK or SFAIL; the second field of
+hana_SID_roles is P (primary), S (secondary) or N (no replication).
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.diagnosis.advice import sap, watch_attributes
+from ha_report.diagnosis.build_finding import Conclusion, failure_title, finding_from, related_failures
+from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.held_back.start_refused import line_of
+from ha_report.incident.finding import Finding
+from ha_report.incident.model import Evidence
+from ha_report.incident.phrases import listed
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.operations.failure import Failure
+
+_ATTRIBUTE = re.compile(r"hana_(?P<sid>\w+)_(?P<name>sync_state|roles)")
+_AGENTS = ("SAPHana", "SAPHanaController")
+_NO_REPLICATION = "N"
+
+
+class Replication(NamedTuple):
+    """The state of a database's replication, from the node attributes."""
+
+    sid: str
+    not_in_sync: list[str]  # nodes with the sync state SFAIL
+    alone: list[str]  # nodes with a database without replication
+
+
+def hana_replication(incident: Incident) -> Iterator[Finding]:
+    """Say that the databases of SAP HANA are not in sync, and which failures of their resource follow from that.
+
+    The agent starts or promotes a database only if the replication shows which one has the latest data.
+    """
+    for replication in _replications(incident):
+        if not replication.not_in_sync and not replication.alone:
+            continue
+        failed = list(related_failures(incident, _is_of_hana, whole=True))
+        for failures in failed:
+            finding = finding_from(incident, failures, _why(incident, failures, replication))
+            yield finding._replace(evidence=(*finding.evidence, *_lines(incident, replication)))
+        if not failed:
+            yield _without_failure(incident, replication)
+
+
+def _replications(incident: Incident) -> Iterator[Replication]:
+    values: dict[str, dict[str, dict[str, str]]] = {}
+    for node, attributes in incident.attributes.items():
+        for name, value in attributes.items():
+            if match := _ATTRIBUTE.fullmatch(name):
+                values.setdefault(match["sid"], {}).setdefault(match["name"], {})[node] = value.strip()
+    for sid, found in values.items():
+        modes = {node: roles.split(":")[1:2] for node, roles in found.get("roles", {}).items()}
+        failed = [node for node, state in found.get("sync_state", {}).items() if state == "SFAIL"]
+        yield Replication(sid, failed, [node for node, mode in modes.items() if mode == [_NO_REPLICATION]])
+
+
+def _is_of_hana(failure: Failure) -> bool:
+    """Say whether the resource is a HANA database: by its agent, or if that is not known, by its name."""
+    if failure.agent is not None:
+        return failure.agent_type in _AGENTS
+    return "saphana" in failure.resource.lower() and "topology" not in failure.resource.lower()
+
+
+def _state(replication: Replication) -> str:
+    if replication.alone:
+        return Phrase(
+            "HANA takes part in no system replication on {nodes} (role N, standalone)", nodes=listed(replication.alone)
+        )
+    return Phrase(
+        "HANA's system replication is broken: {nodes} is not in sync (SFAIL)", nodes=listed(replication.not_in_sync)
+    )
+
+
+def _cause() -> str:
+    return Phrase(
+        "The agent starts and promotes a database only while the replication tells which one has the latest data."
+    )
+
+
+def _remedy(replication: Replication) -> tuple[str, ...]:
+    show = sap.HANA_REPLICATION.filled({"sid": replication.sid})
+    return (
+        Phrase("See the state of the replication on each node:"),
+        *([show] if show else []),
+        Phrase(
+            "First decide which database has the latest data. Register the other one as its secondary, as SAP's guide"
+            " describes. Then clean up the resource."
+        ),
+    )
+
+
+def _why(incident: Incident, failures: list[Failure], replication: Replication) -> Conclusion:
+    return Conclusion(
+        rule="hana-replication",
+        confidence="likely",
+        title=failure_title(failures, _state(replication)),
+        cause=_cause(),
+        remedy=_remedy(replication),
+        verify=(Phrase("The sync state must be PRIM on one node and SOK on the other:"), watch_attributes(incident)),
+        references=("SAPHanaSR(7), SAPHanaSR-showAttr(8)",),
+    )
+
+
+def _without_failure(incident: Incident, replication: Replication) -> Finding:
+    return Finding(
+        rule="hana-replication",
+        severity="warning",
+        confidence="certain",
+        title=_state(replication),
+        cause=Phrase("While that lasts, the cluster does not take over to the other database."),
+        node=(replication.alone or replication.not_in_sync)[0],
+        evidence=_lines(incident, replication),
+        remedy=_remedy(replication),
+        verify=(Phrase("The sync state must be PRIM on one node and SOK on the other:"), watch_attributes(incident)),
+        references=("SAPHanaSR(7), SAPHanaSR-showAttr(8)",),
+    )
+
+
+def _lines(incident: Incident, replication: Replication) -> tuple[Evidence, ...]:
+    found = (
+        *line_of(incident, "SFAIL"),
+        *(line_of(incident, f"hana_{replication.sid}_roles", ":N:") if replication.alone else ()),
+    )
+    return tuple(dict.fromkeys(found))
+
+
+RULES = (
+    Rule(
+        id="hana-replication",
+        find=hana_replication,
+        looks_at=(
+            "node attributes hana_SID_sync_state and hana_SID_roles, of crm_mon -A or SAPHanaSR-showAttr",
+            "failed operations of the database's resource",
+        ),
+        example="    + hana_ha1_sync_state              : SFAIL",
+    ),
+)

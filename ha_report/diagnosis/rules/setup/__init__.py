@@ -1,0 +1,1 @@
+"""Rules on what may happen, and on what the files lack."""

@@ -1,0 +1,166 @@
+"""Gaps in the data: logs that are missing or end too early, damaged files, and lines that were dropped."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import system
+from ha_report.diagnosis.rule import Rule
+from ha_report.incident.claim import Depth, Topic
+from ha_report.incident.event_lookups import distinct_events, events_of, quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.model import NOT_IN_BUNDLE, Event, InputFile
+from ha_report.incident.nodes.members_left import other_names
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.phrases import clock, listed, plural
+from ha_report.numerals import whole_number
+from ha_report.times import SECOND, utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+
+def _logs(incident: Incident) -> dict[str, list[InputFile]]:
+    """Return the logs of each node that have cluster messages."""
+    found: dict[str, list[InputFile]] = defaultdict(list)
+    for file in incident.inputs:
+        if file.node and file.events and file.last_time_us is not None and file.is_log:
+            found[file.node].append(file)
+    return found
+
+
+def log_gap(incident: Incident) -> Iterator[Finding]:
+    """Say for which nodes there is no log, or none from the time of the failure."""
+    yield from _absent_files(incident)
+    logs = _logs(incident)
+    if not logs:
+        return
+    writers = {event.writer for event in incident.event_rows} | logs.keys()  # a central log has the lines of several
+    missing = [
+        node.name
+        for node in incident.nodes
+        if "guest" not in node.roles and writers.isdisjoint({node.name, *other_names(incident, node.name)})
+    ]
+    if missing:
+        yield _gap(
+            Phrase("No log of {missing} was read", missing=listed(missing)),
+            Phrase("What happened on {missing} is known only from the logs of other nodes.", missing=listed(missing)),
+            missing[0],
+            (
+                Phrase(
+                    "Collect the logs of {missing} too, and report on all of them together.", missing=listed(missing)
+                ),
+            ),
+        )
+    for failure in failures(incident):
+        files = logs.get(failure.node or "")
+        if files and failure.time_us is not None and not _covers(files, failure.time_us):
+            yield _gap(
+                Phrase(
+                    "The logs of {node} do not reach {time}, when {resource} failed",
+                    node=failure.node,
+                    time=clock(failure.time_us),
+                    resource=failure.resource,
+                ),
+                Phrase("They were cut or rotated, so the lines that show the reason are missing."),
+                failure.node,
+                (Phrase("Give the rotated logs, too (such as pacemaker.log-*.gz)."),),
+            )
+            break
+    cut = [file for file in incident.inputs if (file.skipped or "").startswith("not read to its end")]
+    if cut:
+        yield _gap(
+            Phrase(
+                "{count} could not be read to the end: {paths}",
+                count=plural(len(cut), "file"),
+                paths=listed(file.path for file in cut[:3]),
+            ),
+            f"{cut[0].skipped}.",
+            cut[0].node,
+            (Phrase("Get an undamaged copy."),),
+        )
+
+
+def _absent_files(incident: Incident) -> Iterator[Finding]:
+    absent = [file.path for file in incident.inputs if file.skipped == NOT_IN_BUNDLE]
+    if absent:
+        yield _gap(
+            Phrase("The bundle lacks {count} that its manifest lists", count=plural(len(absent), "file")),
+            Phrase("They were collected, but are not among these files: {paths}.", paths=listed(absent)),
+            None,
+            (Phrase("Get the bundle as it was collected."),),
+        )
+
+
+def _covers(files: list[InputFile], time_us: int) -> bool:
+    return any(
+        (file.first_time_us or 0) - 5 * SECOND <= time_us <= (file.last_time_us or 0) + 5 * SECOND for file in files
+    )
+
+
+def _gap(title: str, cause: str, node: str | None, remedy: tuple[str, ...]) -> Finding:
+    return Finding(
+        rule="log-gap", severity="notice", confidence="certain", title=title, cause=cause, node=node, remedy=remedy
+    )
+
+
+def rate_limited(incident: Incident) -> Iterator[Finding]:
+    """Say that the logging service dropped lines, so that a missing message proves nothing."""
+    by_node: dict[str | None, list[Event]] = defaultdict(list)
+    for event in distinct_events(events_of(incident, "log-lost")):
+        by_node[event.writer].append(event)
+    for node, events in by_node.items():
+        lost = sum(whole_number(event.value) or 0 for event in events)
+        yield Finding(
+            rule="rate-limited",
+            severity="notice",
+            confidence="certain",
+            title=Phrase(
+                "{lost} lines of {node} were dropped by its logging service, first at {time}",
+                lost=lost or Phrase("Some"),
+                node=node or Phrase("a node"),
+                time=clock(events[0].time_us),
+            ),
+            cause=Phrase(
+                "The logging service limits the number of lines in a given time. Lines about a failure may be missing."
+                " The detail log (pacemaker.log) is not limited."
+            ),
+            node=node,
+            time=utc(events[0].time_us),
+            evidence=quotes(incident, events[:4]),
+            remedy=(
+                Phrase(
+                    "Lift the limit: RateLimitIntervalSec=0 in journald.conf, or imuxsock's"
+                    ' SysSock.RateLimit.Interval="0" in rsyslog.conf.'
+                ),
+            ),
+            verify=(system.DROPPED_LINES,),
+        )
+
+
+RULES = (
+    Rule(
+        id="log-gap",
+        find=log_gap,
+        topic=Topic.MISSING_DATA,
+        depth=Depth.ADVICE,
+        looks_at=(
+            "nodes of the cluster without a log",
+            "failures at a time that the logs of their node do not cover",
+            "damaged or truncated files",
+            "files that the manifest of a bundle lists, and the bundle lacks",
+        ),
+        example="Online: [ node01 node02 ], and no log of node02",
+    ),
+    Rule(
+        id="rate-limited",
+        find=rate_limited,
+        topic=Topic.MISSING_DATA,
+        depth=Depth.ADVICE,
+        looks_at=("messages of rsyslog and journald about dropped lines",),
+        example="rsyslogd: imuxsock lost 361 messages from pid 2204 due to rate-limiting",
+    ),
+)

@@ -1,0 +1,262 @@
+"""Reads lines of the input files again, to quote them as proof and to show or search the lines around them."""
+
+from __future__ import annotations
+
+import re
+from array import array
+from bisect import bisect_left, bisect_right
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import lru_cache
+from itertools import islice
+from pathlib import Path
+from typing import BinaryIO
+
+from ha_report.files.compression import DAMAGE, opened
+from ha_report.files.kept_lines import KeptLines
+from ha_report.incident.lines.routine_lines import ROUTINE
+from ha_report.incident.model import Evidence, Source
+
+LONGEST = 2000  # characters of a line that are quoted
+CONTEXT_LINES = 3  # lines before and after a proof that are quoted with it
+NEARBY_LINES = 120  # lines before and after a failure in which its cause is searched
+_BLOCK, _FEW_LINES = 1 << 16, 1 << 12  # bytes that are read at once, and where it is known where a line begins
+_QUOTED_BYTES = 4 * LONGEST  # in which so many characters fit
+# crm_mon up to 2.0 breaks the line of a failure before its time (print_failed_action and print_stonith_action of crm_mon).
+_CONTINUED = re.compile(r".* (?:status|origin)=.*,")
+_CONTINUATION = re.compile(r"\s+(?:last-rc-change|last-failed|last-successful|completed)=")
+_BACK = 300  # lines: up to this distance, reading backwards from a known place is faster
+_PAGE, _MOST_PAGES = (
+    500,
+    20,
+)  # routine lines are passed in pages of so many lines, and from an event on in so many pages
+_Numbered = tuple[int, str]
+
+
+@dataclass
+class Places:
+    """Where lines of a file begin, so that a quote need not read the file from its beginning."""
+
+    # In order: bytes of the file, and the number of whole lines in them.  Empty for a compressed file.
+    passed: list[tuple[int, int]] = field(default_factory=list)
+    # The lines of events, in order, and the bytes before each; only if `passed` is not empty.
+    lines: array[int] = field(default_factory=lambda: array("q"))
+    begins: array[int] = field(default_factory=lambda: array("q"))
+    # Of a compressed file, the lines of events and some around them: it can be read only from its beginning.
+    kept: KeptLines = field(default_factory=KeptLines)
+    total: int = 0  # lines of the file
+
+    def at_hand(self, first: int, last: int) -> list[bytes] | None:
+        """Return the lines from `first` to `last`, as far as the file goes; None unless all of them are kept."""
+        return self.kept.lines(first, min(last, self.total)) if self.kept else None
+
+    def before(self, line: int) -> tuple[int, int]:
+        """Return the last known place at or before `line` where a line begins: the bytes and the lines before it."""
+        passed, event = bisect_right(self.passed, line - 1, key=lambda place: place[1]), bisect_right(self.lines, line)
+        known = self.passed[passed - 1] if passed else (0, 0)
+        return max(known, (self.begins[event - 1], self.lines[event - 1] - 1)) if event else known
+
+    def behind(self, line: int) -> tuple[int, int] | None:
+        """Return the first known place at or behind `line` where a line begins, as `before` does; None if there is none."""
+        event = bisect_left(self.lines, line)
+        return (self.begins[event], self.lines[event] - 1) if event < len(self.lines) else None
+
+
+class Quotes:
+    """The lines of the input files, by the names of the files in the report."""
+
+    def __init__(self, paths: Mapping[str, Path], places: Mapping[str, Places] | None = None) -> None:
+        self._paths = paths
+        self._places = defaultdict(Places, places or {})
+        self._passed: dict[str, list[tuple[int, int]]] = {}  # of files without places, as far as they were read
+        self._ahead: dict[tuple[str, int, int], tuple[str, ...]] = {}
+        self._lines = lru_cache(maxsize=4096)(self._read)
+        self._page = lru_cache(maxsize=4 * _MOST_PAGES)(self._read_page)
+        self._matched: dict[Source, Evidence] = {}  # the last matches, which are quoted next
+
+    def evidence(self, source: Source) -> Evidence:
+        """Return the line at `source` as proof; with an empty text if it can no longer be read."""
+        if source in self._matched:
+            return self._matched[source]
+        text = "".join(self._lines(source.file, source.line, source.line))
+        if text.endswith(",") and _CONTINUED.fullmatch(text):
+            text += self._continuation(source)
+        return Evidence(source.file, source.line, text)
+
+    def _continuation(self, source: Source) -> str:
+        """Return the next line if it is the rest of the line at `source`, with one blank before it."""
+        following = "".join(self._lines(source.file, source.line + 1, source.line + 1))
+        return f" {following.strip()}" if _CONTINUATION.match(following) else ""
+
+    def stretch(self, file: str, first: int, last: int) -> list[Evidence]:
+        """Return all lines from `first` to `last`."""
+        return [Evidence(file, number, text) for number, text in enumerate(self._lines(file, first, last), first)]
+
+    def around(self, source: Source, before: int, after: int) -> list[Evidence]:
+        """Return the line at `source` with `before` lines before it and `after` lines after it, without routine lines."""
+        return [Evidence(source.file, *line) for line in self._around(source, before, after)]
+
+    def matching(self, source: Source, reach: int, pattern: re.Pattern[str]) -> list[Evidence]:
+        """Return the lines that match, up to `reach` lines before and after `source`."""
+        file, lines = source.file, self._around(source, reach, reach)
+        self._matched = {Source(file, line): Evidence(file, line, text) for line, text in lines if pattern.search(text)}
+        return list(self._matched.values())
+
+    def _around(self, source: Source, before: int, after: int) -> list[_Numbered]:
+        """Return the numbered lines around `source`; for each routine line among them, one more from further away."""
+        file, first, last = source.file, max(source.line - before, 1), source.line + after
+        texts = self._lines(file, first, last)
+        near = _without_routine(texts, first)
+        if len(near) == len(texts):
+            return near
+        above = sum(number < source.line for number, _ in near)
+        earlier = (line for page in _pages(first - 1, -1) for line in self._page(file, page)[::-1] if line[0] < first)
+        end = self._places[file].total
+        pages = range(last // _PAGE, end // _PAGE + 1) if source.line == 1 else _pages(last, 1)
+        later = (line for page in pages for line in self._page(file, page) if line[0] > last)
+        wanted_before, wanted_after = before - above, after + 1 - (len(near) - above)
+        return [*reversed([*islice(earlier, max(wanted_before, 0))]), *near, *islice(later, max(wanted_after, 0))]
+
+    def _read_page(self, file: str, page: int) -> list[_Numbered]:
+        """Return the lines of a page that are not routine; none if a long compressed file would have to be unpacked for it."""
+        first, last, places = page * _PAGE + 1, (page + 1) * _PAGE, self._places[file]
+        if first > places.total or (not places.passed and first > _PAGE * _MOST_PAGES):
+            return []
+        return _without_routine(self._read(file, first, last), first)
+
+    def distance(self, file: str, line: int) -> int:
+        """Return how many lines must be read to get to `line`."""
+        return line - 1 - self._places[file].before(line)[1]
+
+    def is_at_hand(self, file: str, first: int, last: int) -> bool:
+        """Say whether the lines from `first` to `last` are known without reading the file."""
+        return (file, first, last) in self._ahead or self._places[file].at_hand(first, last) is not None
+
+    def only_from_the_beginning(self, file: str, ranges: Iterable[tuple[int, int]]) -> list[tuple[int, int]]:
+        """Return the `wanted` ranges of lines that can be reached only by reading the file from its beginning."""
+        seekable = bool(self._places[file].passed)
+        return [] if seekable else [stretch for stretch in ranges if not self.is_at_hand(file, *stretch)]
+
+    def read_ahead(self, file: str, wanted: Iterable[tuple[int, int]]) -> None:
+        """Read ranges of lines, given by first and last line, in one pass, and keep them.
+
+        Ranges that can no longer be read are empty.
+        """
+        stretches = sorted(wanted)
+        self._ahead |= {(file, first, last): () for first, last in stretches}
+        path = self._paths.get(file)
+        if path is None:
+            return
+        with suppress(*DAMAGE), opened(path) as stream:
+            lines = _Lines(stream, 1, _BLOCK)
+            for first, last in stretches:
+                self._ahead[file, first, last] = lines.stretch(first, last)
+
+    def _read(self, file: str, first: int, last: int) -> tuple[str, ...]:
+        """Return the lines from `first` to `last`."""
+        if (file, first, last) in self._ahead:
+            return self._ahead[file, first, last]
+        path, places = self._paths.get(file), self._places[file]
+        kept = places.at_hand(first, last)
+        if kept is not None:
+            return tuple(map(_shown, kept))
+        if path is None:
+            return ()
+        try:
+            # A file with known places is not compressed, so that need not be checked.
+            with path.open("rb") if places.passed else opened(path) as stream:
+                passed = self._passed.setdefault(file, [(0, 0)])
+                begin, before = max(places.before(first), _last_before(passed, first))
+                after = places.behind(first)
+                if after is not None and after[1] + 1 - first < min(first - 1 - before, _BACK):
+                    begin, before = _back(stream, after[0], after[1] + 1 - first), first - 1
+                stream.seek(begin)
+                block = _FEW_LINES if before + 1 == first else _BLOCK
+                lines = _Lines(stream, before + 1, block, begin)
+                found = lines.stretch(first, last)
+                passed.extend(place for place in lines.passed if place > passed[-1])
+                return found
+        except DAMAGE:
+            return ()
+
+
+def _without_routine(texts: Iterable[str], first: int) -> list[_Numbered]:
+    return [(number, text) for number, text in enumerate(texts, first) if not ROUTINE.search(text)]
+
+
+def _pages(line: int, step: int) -> range:
+    """Return the pages that are searched from `line` on, forwards or backwards."""
+    return range(line // _PAGE, max(line // _PAGE + step * _MOST_PAGES, -1), step)
+
+
+def _last_before(passed: list[tuple[int, int]], line: int) -> tuple[int, int]:
+    return passed[bisect_right(passed, line - 1, key=lambda place: place[1]) - 1]
+
+
+def _back(stream: BinaryIO, begin: int, lines: int) -> int:
+    """Return the byte at which the line begins that is `lines` lines before the line at `begin`."""
+    size = _FEW_LINES
+    while True:
+        start = max(begin - size, 0)
+        stream.seek(start)
+        block = stream.read(begin - start)
+        if block.count(b"\n") > lines:
+            return start + len(block.rsplit(b"\n", lines + 1)[0]) + 1
+        if not start:
+            return 0
+        size *= 4
+
+
+class _Lines:
+    """Reads the lines of a stream in blocks: a log can have a gigabyte, and a single line forty megabytes."""
+
+    def __init__(self, stream: BinaryIO, number: int, at_once: int, begin: int = 0) -> None:
+        self._stream, self._at_once = stream, at_once
+        self._place = begin  # bytes of the file before what is read next
+        self._last_begin = begin  # bytes before the last line that was begun
+        self._last_size = 0  # bytes of that line in the block
+        self.passed: list[tuple[int, int]] = []  # where blocks began: bytes and lines of the file before them
+        self._number = number  # of the first line in the block
+        self._block, self._newlines = b"", 0  # what was read, without the rest of very long lines
+
+    def stretch(self, first: int, last: int) -> tuple[str, ...]:
+        """Return the lines from `first`, which is not before that of the last time, to `last`."""
+        while self._newlines < first - self._number:
+            self._drop_whole_lines()
+            if not self._read():
+                break
+        while self._newlines <= last - self._number and self._read():
+            pass
+        begin, end = first - self._number, last - self._number + 1
+        return tuple(_shown(line) for line in self._block.split(b"\n", end)[begin:end])
+
+    def _drop_whole_lines(self) -> None:
+        if self._newlines:
+            self._number += self._newlines
+            self._block, self._newlines = self._block[self._block.rfind(b"\n") + 1 :], 0
+            self.passed.append((self._last_begin, self._number - 1))
+
+    def _read(self) -> bool:
+        """Add the next block; return whether there is one.  Of a line that is longer than any quote the rest is dropped."""
+        more = self._stream.read(self._at_once)
+        newline = more.rfind(b"\n")
+        kept = more if self._last_size <= _QUOTED_BYTES else _from_newline(more)
+        if newline >= 0:
+            self._last_begin, self._last_size = self._place + newline + 1, 0
+        self._last_size += len(more) - newline - 1
+        self._place += len(more)
+        self._block += kept
+        self._newlines += kept.count(b"\n")
+        return bool(more)
+
+
+def _from_newline(block: bytes) -> bytes:
+    """Return a block from its first newline on; nothing if it has none."""
+    _, newline, rest = block.partition(b"\n")
+    return newline + rest
+
+
+def _shown(line: bytes) -> str:
+    return line.decode("utf-8", "replace").rstrip("\r")[:LONGEST]

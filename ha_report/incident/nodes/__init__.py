@@ -1,0 +1,1 @@
+"""Nodes: who left, who saw whom, and who was fenced."""

@@ -1,0 +1,93 @@
+"""Finds cluster daemons that crashed or were killed, and the departures of nodes that followed.
+
+corosync logs nothing when it is killed, but Pacemaker on its node logs that it lost the connection.
+
+Sources: `pcmk_child_exit()` and `pcmk_process_exit()` of pacemakerd; `crm_update_peer_proc()` of the controller: a node
+without daemons is lost to the others, though the machine and corosync keep running.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.incident.cache import per_incident
+from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of
+from ha_report.incident.model import Event
+from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_AFTER_SPLIT = 120 * SECOND
+_NOTICED = 15 * SECOND  # the other nodes notice within this time; fencing takes longer
+COROSYNC = "corosync"
+_STOPPED = 300 * SECOND  # an orderly stop of the cluster ends within this time
+_LAYER = re.compile("cluster layer|[Cc]orosync|OpenAIS|CPG API")
+_ASKED = ("15", "2", "1")  # signals that ask a process to end
+
+
+@per_incident
+def deaths(incident: Incident) -> list[Event]:
+    """Return the unexpected deaths of daemons, each once, without those after a partition ended.
+
+    If a log has no line on the death itself, the line on the restart of the daemon counts.
+    """
+    died = distinct_events(events_of(incident, "daemon-died"))
+    respawned = distinct_events(events_of(incident, "daemon-respawned"))
+    restarted = [event for event in respawned if not _has_death(event, died)]
+    unexpected = [
+        event
+        for event in (*died, *restarted, *_ends_of_corosync(incident))
+        if event.reason not in _ASKED and not _after_split(incident, event)
+    ]
+    return sorted(unexpected, key=lambda event: END_OF_TIME if event.time_us is None else event.time_us)
+
+
+def _ends_of_corosync(incident: Incident) -> Iterator[Event]:
+    """Yield the first report each time that Pacemaker on a node lost corosync without a stop of the cluster there."""
+    latest: dict[str | None, int] = {}
+    stops = events_of(incident, "stack-stopping", "stack-stopped", "daemon-stopping")
+    for event in events_of(incident, "connection-lost"):
+        at = event.time_us
+        if at is None or not _LAYER.search(event.value or ""):
+            continue
+        known, latest[event.writer] = latest.get(event.writer), at
+        stopped = any(stop.writer == event.writer for stop in between(stops, at - _STOPPED, at))
+        if not stopped and (known is None or at - known > _STOPPED):
+            yield event._replace(kind="daemon-died", value=COROSYNC, reason=None)
+
+
+def _has_death(event: Event, died: list[Event]) -> bool:
+    """Say whether the node logged a death about when it restarted a daemon."""
+    at = event.time_us or 0
+    return any(death.writer == event.writer for death in between(died, at - _NOTICED, at + _NOTICED))
+
+
+def _after_split(incident: Incident, event: Event) -> bool:
+    return event.time_us is not None and any(
+        departure.kind == "cut off"
+        and departure.time_us <= event.time_us <= (departure.back_us or departure.time_us) + _AFTER_SPLIT
+        for departure in departures(incident)
+    )
+
+
+def causing_death(incident: Incident, departure: Departure) -> Event | None:
+    """Return the death of a daemon that caused the other nodes to lose its node."""
+    noticed = _noticed_us(departure)
+    near = between(deaths(incident), noticed - _NOTICED, noticed + SECOND)
+    return next((event for event in near if has_caused(event, departure)), None)
+
+
+def _noticed_us(departure: Departure) -> int:
+    """Return when the other nodes lost a node or requested its fencing."""
+    requests = departure.proof if departure.kind == "fenced" else ()
+    return min((event.time_us or departure.time_us for event in requests), default=departure.time_us)
+
+
+def has_caused(death: Event, departure: Departure) -> bool:
+    """Say whether a node was lost because this daemon on it had just died."""
+    near = death.time_us is not None and -SECOND <= _noticed_us(departure) - death.time_us <= _NOTICED
+    return near and death.writer == departure.node and departure.kind in ("lost", "fenced")

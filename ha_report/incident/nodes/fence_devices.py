@@ -1,0 +1,156 @@
+"""Fence devices: which ones are configured, and what their agents report.
+
+A fence agent writes to stderr, which the fencer logs under the agent's or the device's name, and to syslog under its own name
+(lib/fencing.py of fence-agents).
+"""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration_lookups import configurations, parameters_of, properties_of
+from ha_report.incident.event_lookups import events_of, file_rank, results_of
+from ha_report.incident.model import Event, OcfRc
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import agent_message
+from ha_report.incident.phrases import clean
+from ha_report.incident.resource_names import base_name
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_OFF = ("false", "no", "off", "n", "0")
+_STATEMENTS = ("fence-agent-output", "agent-error", "fencing-plugin-failed")
+_SBD = "sbd"  # the program, which the agents external/sbd and fence_sbd call; it writes to syslog itself
+_PLUGINS = ("external/", "stonith", "fence_")  # how programs are named that write for a fence device
+# What Python prints before the last line of an exception, and what fence agents print after each complaint.
+_NOISE = re.compile(
+    r"^\s*$|^\s+(?:File|raise|return|self\.)|^During handling|Please use '-h' for usage|^[\s^~]*$"
+    r"|Deprecat|InsecureRequestWarning|warnings\.warn|Ignoring (?:unknown )?option|Delay \d+ second"
+)
+_BEFORE, _AFTER = 90 * SECOND, 15 * SECOND  # of a result, in which the agent's lines are searched
+# Agents that need a living target or a person (cluster-glue): they are meant for tests.
+FOR_TESTS = frozenset({"external/ssh", "ssh", "external/null", "null", "suicide", "meatware", "fence_dummy"})
+# Agents that take a node's access to the disks away, and leave it running (agents/scsi and agents/mpath of fence-agents).
+STORAGE_AGENTS = ("fence_scsi", "fence_mpath")
+# Agents of management boards, which are inside the machine that they switch.
+BOARD_AGENTS = (
+    "fence_ipmilan", "fence_idrac", "fence_drac", "fence_drac5", "fence_ilo", "fence_ilo2", "fence_ilo3", "fence_ilo4", "fence_ilo5",
+    "fence_ilo_mp", "fence_ilo_ssh", "fence_ilo3_ssh", "fence_ilo4_ssh", "fence_ilo5_ssh", "fence_imm", "fence_rsa", "fence_rsb",
+    "fence_redfish", "fence_amt", "fence_amt_ws", "external/ipmi",
+)  # fmt: skip
+
+
+def fence_devices(incident: Incident) -> list[str]:
+    """Return the fence devices that the configuration or the status lists."""
+    named = [resource.id for configuration in configurations(incident) for resource in configuration.resources
+             if (resource.agent or "").startswith("stonith:")]  # fmt: skip
+    named += [instance.id for instance in incident.resources if (instance.agent or "").startswith("stonith:")]
+    return list(dict.fromkeys(named))
+
+
+def fencing_is_off(incident: Incident) -> bool:
+    """Say whether the configuration turns fencing off."""
+    properties = properties_of(incident)
+    return properties.get("fencing-enabled", properties.get("stonith-enabled", "true")).lower() in _OFF
+
+
+def fences_by_watchdog(incident: Incident) -> bool:
+    """Say whether nodes reset themselves by SBD: then no fence device is needed."""
+    properties = properties_of(incident)
+    timeout = properties.get("fencing-watchdog-timeout", properties.get("stonith-watchdog-timeout", ""))
+    return properties.get("have-watchdog", "").lower() == "true" and timeout.strip("0smh") != ""
+
+
+def device_for(incident: Incident, node: str) -> str | None:
+    """Return the fence device that can fence a node by its configuration; None where several or none may."""
+    devices = fence_devices(incident)
+    listing = [device for device in devices if node in _targets(incident, device)]
+    candidates = listing or [device for device in devices if not _targets(incident, device)]
+    return candidates[0] if len(candidates) == 1 else None
+
+
+def _targets(incident: Incident, device: str) -> set[str]:
+    parameters = parameters_of(incident, device) or {}
+    names = " ".join(parameters.get(name, "") for name in ("pcmk_host_list", "pcmk_host_map", "hostlist", "hostname"))
+    return set(re.split(r"[\s,;:]+", names)) - {""}
+
+
+def waiting_resources(incident: Incident, node: str) -> list[str]:
+    """Return the resources that a status shows on a node; they wait until it is fenced.  Fence devices need not be recovered."""
+    running = (instance for instance in incident.resources if instance.node == node and instance.runs)
+    return list(
+        dict.fromkeys(
+            base_name(instance.id) for instance in running if not (instance.agent or "").startswith("stonith:")
+        )
+    )
+
+
+def failed_devices(incident: Incident) -> list[str]:
+    """Return the fence devices that a status shows as failed."""
+    shown = (instance for instance in incident.resources if (instance.agent or "").startswith("stonith:"))
+    return list(dict.fromkeys(base_name(instance.id) for instance in shown if instance.failed))
+
+
+def has_worked(incident: Incident, device: str) -> bool:
+    """Say whether any start or monitor of a device succeeded."""
+    checks = [event for event in results_of(incident, device) if event.operation in ("start", "monitor")]
+    return any(
+        event.rc == OcfRc.OK for event in checks if not (event.operation == "monitor" and event.interval_ms == 0)
+    )
+
+
+@per_incident
+def agent_statements(incident: Incident) -> list[Event]:
+    """Return what fence agents report, in order of time; each text once for each second."""
+    found: dict[tuple[str, str | None, int | None], Event] = {}
+    for event in sorted(
+        events_of(incident, *_STATEMENTS), key=lambda event: (file_rank(event.file), event.file, event.line)
+    ):
+        text = words_of_agent(event)
+        if (event.kind != "agent-error" or is_plugin(event)) and text and not _NOISE.search(text):
+            second = None if event.time_us is None else event.time_us // (2 * SECOND)
+            found.setdefault((text, event.writer, second), event)
+    return sorted(found.values(), key=lambda event: (event.time_us is None, event.time_us or 0, event.file, event.line))
+
+
+def words_of_agent(event: Event) -> str:
+    """Return what a fence agent reports in a line, without what the log and the agent put around it."""
+    return agent_message(event) if event.kind != "fencing-plugin-failed" else clean(event.text)
+
+
+def is_plugin(event: Event) -> bool:
+    """Say whether an agent's line is of a fence device: its program is the agent or the plugin."""
+    return (event.program or "").startswith(_PLUGINS)
+
+
+def program_of(event: Event) -> str | None:
+    """Return the agent or the device that a statement names; None where the line was cut."""
+    return event.program if event.kind == "agent-error" else event.value
+
+
+def statements_of(incident: Incident, failure: Failure) -> tuple[Event, ...]:
+    """Return what the agent of a fence device reports on a failed operation: the lines nearest to it in time."""
+    related = [event for event in agent_statements(incident) if _is_of(event, failure)]
+    if (failure.agent_type or failure.resource).endswith(_SBD):
+        events = events_of(incident, "unexplained", "daemon-warning")
+        related += [event for event in events if event.program == _SBD and event.writer in (failure.node, None)]
+    if failure.time_us is None:
+        return tuple(related)
+    begin, end = failure.time_us - _BEFORE, failure.time_us + _AFTER
+    near = [event for event in related if event.time_us is None or begin <= event.time_us <= end]
+    return tuple(near or related)
+
+
+def _is_of(event: Event, failure: Failure) -> bool:
+    if failure.node is not None and event.writer not in (failure.node, None):
+        return False
+    program, agent = program_of(event), failure.agent_type
+    if program in (None, failure.resource, agent) or event.resource == failure.resource:
+        return True
+    if agent is None:  # the files do not name its agent
+        return (program or "").startswith(_PLUGINS)
+    return "/" in agent and program == "fence_legacy"  # which runs the plugins of cluster-glue

@@ -1,0 +1,146 @@
+"""Attempts to fence a node: which node, with which device, and with what result."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.cache import per_incident
+from ha_report.incident.event_lookups import between, distinct_events, events_of
+from ha_report.incident.model import Event
+from ha_report.incident.nodes.fence_devices import agent_statements
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_GOOD = {"ok", "success", "succeeded", "passed", "reset", "assumed complete"}
+_APART = 600 * SECOND
+LISTED = "crm_mon"  # the program of results that only snapshots list
+# -ENODEV of 1.1 to 2.1, PCMK_EXEC_NO_FENCE_DEVICE of 2.1.3 and later: no device that could fence the node was found.
+_NO_DEVICE = re.compile(r"[Nn]o such device|No fence device")
+_TIMED_OUT = re.compile(r"[Tt]imed? ?out|TIMEOUT|Timer expired|did not complete within")
+# The client that requested it, as in: for pacemaker-controld.95@node01, on behalf of stonith_admin.1940, client=crmd.95.
+_CLIENT = re.compile(
+    r"(?:\bfor (?:client )?|on behalf of |client=|by client )(?P<program>[\w-]+)\.\d+(?:@(?P<node>[^\s.:,]+))?"
+)
+# "stonith-api" is the name under which the lock manager asks: stonith_api_kick() in lib/fencing/st_client.c.
+_OF_CLUSTER = ("stonith-api", "crmd", "pacemaker-controld", "tengine")
+
+
+class Fencing(NamedTuple):
+    """All attempts in a row to fence a node."""
+
+    node: str
+    begin_us: int
+    end_us: int
+    done: bool  # the last attempt succeeded
+    failed_tries: int
+    results: tuple[Event, ...]  # those that agree with the last one first, then the latest first
+    devices: tuple[str, ...]
+    device_lines: tuple[Event, ...]  # what the devices answered when they failed
+    agent_lines: tuple[Event, ...]  # what the fence agents logged
+    fenced_by: str | None  # the node that fenced
+    client: str | None  # the program that requested it, if that was not the cluster: "stonith_admin"
+    client_node: str | None  # the node on which that program ran
+    no_device: bool  # no device was found that could fence the node
+    timed_out: bool
+
+    @property
+    def only_listed(self) -> bool:
+        """Whether it is known from snapshots only."""
+        return self.results[0].program == LISTED
+
+
+def worked(event: Event) -> bool:
+    """Say whether a result of fencing is a success."""
+    if (event.value or "").strip() == "not":  # "was not terminated"; other lines have the node that fenced there
+        return False
+    return (event.status or "").lower() in _GOOD
+
+
+@per_incident
+def fencings(incident: Incident) -> tuple[Fencing, ...]:
+    """Return the attempts to fence nodes, in order of time."""
+    by_node: dict[str, list[Event]] = defaultdict(list)
+    for event in distinct_events(events_of(incident, "fencing-result")):
+        if event.node and event.time_us is not None:
+            by_node[event.node].append(event)
+    for event in distinct_events(events_of(incident, "fencing-impossible")):
+        if event.node and event.time_us is not None and event.node not in by_node:  # a result says more
+            by_node[event.node] = [event]
+    for node, events in _listed(incident).items():
+        by_node.setdefault(node, events)  # logs say more than snapshots
+    found = [_fencing(incident, node, run) for node, events in by_node.items() for run in _runs(events)]
+    return tuple(sorted(found, key=lambda fencing: fencing.begin_us))
+
+
+def _listed(incident: Incident) -> dict[str, list[Event]]:
+    """Return the results that snapshots list, by target node, each once and in order of time."""
+    listed: dict[str, list[Event]] = defaultdict(list)
+    for event in distinct_events(event for snapshot in incident.snapshots for event in snapshot.fencings):
+        if event.node and event.time_us is not None:
+            listed[event.node].append(event)
+    return listed
+
+
+def _runs(events: list[Event]) -> Iterator[list[Event]]:
+    run: list[Event] = []
+    for event in events:
+        if run and (event.time_us or 0) - (run[-1].time_us or 0) > _APART:
+            yield run
+            run = []
+        run.append(event)
+    if run:
+        yield run
+
+
+def _fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
+    begin, end = run[0].time_us or 0, run[-1].time_us or 0
+    near = between(events_of(incident, "fencing-device-result"), begin - 120 * SECOND, end + 5 * SECOND)
+    devices = [event for event in distinct_events(near) if event.node == node]
+    bad = [event for event in devices if event.rc not in (0, None) or (event.rc is None and not worked(event))]
+    words = [
+        event
+        for event in agent_statements(incident)
+        if begin - 120 * SECOND <= (event.time_us or begin) <= end + SECOND
+    ]
+    failed = [event for event in run if not worked(event)]
+    times = {round((event.time_us or 0) / SECOND) for event in failed}
+    impossible = [
+        event
+        for event in between(events_of(incident, "fencing-impossible"), begin - 5 * SECOND, end)
+        if event.node == node
+    ]
+    clients = [found for event in run if (found := _CLIENT.search(event.text))]
+    by_hand = bool(clients) and not any(match["program"] in _OF_CLUSTER for match in clients)
+    return Fencing(
+        node=node,
+        begin_us=begin,
+        end_us=end,
+        done=worked(run[-1]) or any(worked(event) and (event.time_us or 0) >= end - 3 * SECOND for event in run),
+        failed_tries=len(times),
+        results=tuple(sorted(run, key=lambda event: (worked(event) != worked(run[-1]), -(event.time_us or 0)))),
+        devices=tuple(dict.fromkeys(event.value for event in (bad or devices) if event.value)),
+        device_lines=tuple(bad),
+        agent_lines=tuple(sorted(words, key=lambda event: event.kind == "fencing-plugin-failed")),
+        fenced_by=next((event.value for event in run if worked(event) and event.value and " " not in event.value), None)
+        or next(
+            (
+                event.reason.split()[0]
+                for event in run
+                if worked(event) and event.reason and " on behalf of " in event.reason
+            ),
+            None,
+        ),
+        client=clients[0]["program"] if by_hand else None,
+        client_node=clients[0]["node"] if by_hand else None,
+        no_device=not bad and (bool(impossible) or any(_matches(event, _NO_DEVICE) for event in failed)),
+        timed_out=any(_matches(event, _TIMED_OUT) for event in (*failed, *bad)),
+    )
+
+
+def _matches(event: Event, words: re.Pattern[str]) -> bool:
+    return any(words.search(text) for text in (event.status, event.reason, event.text) if text)

@@ -1,0 +1,239 @@
+"""Nodes that left the cluster: shut down, cut off, fenced, or lost without a shutdown.
+
+Before a shutdown there is a request, and the node logs that it stops.  A node that was cut off keeps logging, and loses
+the other nodes.  A node that crashed logs nothing more.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.cache import per_incident
+from ha_report.incident.event_lookups import between, distinct_events, events_of, written_by
+from ha_report.incident.model import Event
+from ha_report.incident.nodes.fencing import fencings
+from ha_report.incident.nodes.members_left import changes_of_members, node_names
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_GONE = ("lost", "dead")
+_THERE = ("member", "active", "up")
+_TOGETHER = 60 * SECOND  # between the reports of several nodes and daemons on one departure
+_LONGEST_SHUTDOWN = 1200 * SECOND  # shutdown-escalation
+_SHUT = 90 * SECOND  # Heartbeat calls a node dead a deadtime after its shutdown
+_ALIVE = 3 * SECOND
+_RECENT = 10 * SECOND
+_LONGEST_TOKEN = 180 * SECOND  # token and consensus timeouts of a cluster over long distances
+_PROOFS = (
+    "link-lost",
+    "token-lost",
+    "fencing-scheduled",
+    "fencing-requested",
+)  # the weaker proofs, in the order in which they are quoted
+_NODE_ID = re.compile(r"\bnodeid=([1-9]\d*)")
+
+
+class Departure(NamedTuple):
+    """A node that left the cluster."""
+
+    node: str
+    time_us: int
+    kind: str  # "shutdown", "cut off", "fenced", "lost"; "left": it is not known whether it was shut down
+    reports: tuple[Event, ...]  # of other nodes, that it left
+    proof: tuple[Event, ...]  # of the kind
+    back_us: int | None  # when it was seen again
+
+    @property
+    def ended(self) -> bool:
+        """Say whether the node stopped running its resources."""
+        return self.kind != "cut off"
+
+
+@per_incident
+def departures(incident: Incident) -> tuple[Departure, ...]:
+    """Return the nodes that left the cluster, in order of time."""
+    found = [_departure(incident, events, back) for events, back in _goings(incident)]
+    return tuple(
+        sorted((departure for departure in found if departure is not None), key=lambda departure: departure.time_us)
+    )
+
+
+def _goings(incident: Incident) -> Iterator[tuple[list[Event], int | None]]:
+    """Yield the reports on each departure, and when the node was seen again."""
+    by_node: dict[str, list[Event]] = defaultdict(list)
+    reported = distinct_events(events_of(incident, "node-state"))
+    for event in sorted([*reported, *changes_of_members(incident, reported)], key=lambda event: event.time_us or 0):
+        if event.node and event.node != event.writer and event.time_us is not None and "remote_cache" not in event.text:
+            by_node[event.node].append(event)
+    for node, events in by_node.items():
+        starts = written_by(incident, node, ("stack-started",))
+        reports: list[Event] = []
+        for event in events:
+            if event.value in _GONE and "previous=unknown" not in event.text:
+                if reports and _is_another(reports, event, starts):
+                    yield reports, None
+                    reports = []
+                reports.append(event)
+            elif event.value in _THERE and reports and (event.time_us or 0) - (reports[-1].time_us or 0) > SECOND:
+                yield reports, event.time_us
+                reports = []
+        if reports:
+            yield reports, None
+
+
+def _is_another(reports: list[Event], event: Event, starts: list[Event]) -> bool:
+    """Say whether `event` reports a later departure than `reports`: much later, or after the node had started again."""
+    time_us, last_us = event.time_us or 0, reports[-1].time_us or 0
+    has_restarted = time_us - last_us > _TOGETHER and bool(between(starts, last_us, time_us - _RECENT))
+    return has_restarted or time_us - (reports[0].time_us or 0) > _LONGEST_SHUTDOWN
+
+
+def _departure(incident: Incident, events: list[Event], back_us: int | None) -> Departure | None:
+    node, time_us = events[0].node, events[0].time_us
+    if node is None or time_us is None:
+        return None
+    shutdown = _shutdown(incident, node, time_us)
+    if shutdown and not _was_fenced_meanwhile(incident, node, shutdown[0].time_us or time_us, time_us):
+        return Departure(node, time_us, "shutdown", tuple(events), tuple(shutdown), back_us)
+    if _left_remotely(incident, events):
+        return Departure(node, time_us, "shutdown", tuple(events), tuple(events[:1]), back_us)
+    alive = _alive(incident, node, time_us, back_us)
+    if alive:
+        return Departure(node, time_us, "cut off", tuple(events), tuple(alive), back_us)
+    fenced = _fenced_alive(incident, node, time_us)
+    if fenced:
+        return Departure(node, time_us, "fenced", tuple(events), tuple(fenced), back_us)
+    proof = tuple(_unclean(incident, node, events, time_us))
+    return Departure(
+        node, time_us, "lost" if proof or not _has_left(incident, events) else "left", tuple(events), proof, back_us
+    )
+
+
+def _has_left(incident: Incident, events: list[Event]) -> bool:
+    """Say whether corosync reports only that a member left, as it does when a node is shut down."""
+    time_us = events[0].time_us or 0
+    near = between(events_of(incident, "membership"), time_us - _RECENT, time_us + _RECENT)
+    writers = {event.writer for event in events}
+    return any(event.writer in writers and " left: " in (event.reason or "") for event in near)
+
+
+def _shutdown(incident: Incident, node: str, time_us: int) -> list[Event]:
+    """Return the lines that prove a shutdown of the node since it last started."""
+    begin, end = time_us - _LONGEST_SHUTDOWN, time_us + _SHUT
+    started = [
+        event.time_us
+        for event in between(events_of(incident, "stack-started"), begin, time_us)
+        if event.writer == node and event.time_us is not None
+    ]
+    begin = max([begin, *started])
+    events = [
+        event
+        for event in between(events_of(incident, "stack-stopping", "stack-stopped"), begin, end)
+        if event.writer == node
+    ]
+    requests = [
+        event
+        for event in between(
+            events_of(incident, "node-shutdown-requested", "node-shutdown-planned"), begin, time_us + _ALIVE
+        )
+        if event.node == node
+    ]
+    status = [
+        event
+        for event in between(events_of(incident, "online-status", "attribute-changed"), begin, time_us + _ALIVE)
+        if event.node == node
+        and (event.value == "shutting down" or (event.reason == "shutdown" and event.value not in (None, "0")))
+    ]
+    return distinct_events([*events, *requests, *status])
+
+
+def _was_fenced_meanwhile(incident: Incident, node: str, begin_us: int, time_us: int) -> bool:
+    """Say whether the cluster had a node fenced while it shut down, as after a failed stop, or just before."""
+    requests = between(
+        events_of(incident, "fencing-scheduled", "fencing-requested"), begin_us - _TOGETHER, time_us + _RECENT
+    )
+    return any(event.node == node for event in requests) and any(
+        fencing.node == node and fencing.done and begin_us - _TOGETHER <= fencing.end_us <= time_us + _LONGEST_TOKEN
+        for fencing in fencings(incident)
+    )
+
+
+def _left_remotely(incident: Incident, events: list[Event]) -> bool:
+    """Say whether this is a Pacemaker Remote node whose connection was stopped, and not lost."""
+    if not any("remote_node_down" in event.text or "nodeid=0 " in event.text for event in events):
+        return False
+    time_us = events[0].time_us or 0
+    trouble = events_of(incident, "remote-node-lost", "fencing-requested", "fencing-scheduled")
+    return not any(
+        event.node == events[0].node for event in between(trouble, time_us - 2 * _TOGETHER, time_us + _TOGETHER)
+    )
+
+
+def _alive(incident: Incident, node: str, time_us: int, back_us: int | None) -> list[Event]:
+    """Return the lines that prove that the node kept running: it lost the others, or came back without a restart."""
+    end = time_us + _TOGETHER if back_us is None else back_us + _TOGETHER
+    lost = [
+        event
+        for event in between(events_of(incident, "node-state"), time_us - _TOGETHER, end)
+        if event.writer == node and event.node != node and event.value in _GONE
+    ]
+    lost += [
+        event
+        for event in between(events_of(incident, "membership", "node-left-unclean"), time_us - _TOGETHER, end)
+        if event.writer == node and (event.kind == "node-left-unclean" or " left: " in (event.reason or ""))
+    ]
+    returned = [
+        event
+        for event in between(events_of(incident, "node-returned", "second-dc", "late-heartbeat"), time_us, end)
+        if event.node == node or (event.kind == "second-dc" and event.writer == node)
+    ]
+    return distinct_events([*lost, *returned])
+
+
+def _fenced_alive(incident: Incident, node: str, time_us: int) -> list[Event]:
+    """Return the lines that prove that the node was a member until it was fenced."""
+    if any(
+        event.node == node for event in between(events_of(incident, "remote-node-lost"), time_us - _TOGETHER, time_us)
+    ):
+        return []
+    before = between(events_of(incident, "fencing-scheduled", "fencing-requested"), time_us - _TOGETHER, time_us - 1)
+    return distinct_events([event for event in before if event.node == node])
+
+
+def _unclean(incident: Incident, node: str, events: list[Event], time_us: int) -> list[Event]:
+    """Return the lines that prove that the node was lost without a shutdown.
+
+    corosync names nodes by their id, and can lose several at once.
+    """
+    near = between(
+        events_of(incident, "node-left-unclean", "token-lost", "remote-node-lost"), time_us - _RECENT, time_us + _RECENT
+    )
+    ids = {found[1] for event in events if (found := _NODE_ID.search(event.text))}
+    ids |= {node_id for node_id, name in node_names(incident).items() if name == node} | {node.partition(" ")[2]} - {""}
+    reports = [event for event in near if not ids or not (failed := _failed_ids(event)) or ids & failed]
+    links = [
+        event
+        for event in between(events_of(incident, "link-lost"), time_us - _LONGEST_TOKEN, time_us)
+        if event.value in ids and event.writer != node
+    ]
+    last_links = {event.writer: event for event in links}.values()  # earlier ones came up again
+    unexpected = [
+        event
+        for event in between(
+            events_of(incident, "fencing-scheduled", "fencing-requested"), time_us, time_us + _TOGETHER
+        )
+        if event.node == node
+    ]
+    return sorted(
+        distinct_events([*reports, *last_links, *unexpected]),
+        key=lambda event: _PROOFS.index(event.kind) if event.kind in _PROOFS else -1,
+    )
+
+
+def _failed_ids(event: Event) -> set[str]:
+    return set(event.text.partition("failed: ")[2].split()) if event.kind == "node-left-unclean" else set()

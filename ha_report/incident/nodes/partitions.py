@@ -1,0 +1,123 @@
+"""Partitions: times when the cluster was in parts that did not see each other."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration_lookups import properties_of
+from ha_report.incident.event_lookups import between, distinct_events, events_of
+from ha_report.incident.model import Event
+from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.numerals import natural
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_TOGETHER = 60 * SECOND
+
+
+class Partition(NamedTuple):
+    """A time during which the cluster was in parts."""
+
+    departures: tuple[Departure, ...]
+    sides: tuple[tuple[str, ...], ...]  # nodes that saw each other, the largest side first
+    begin_us: int
+    end_us: int | None
+    without_quorum: tuple[str, ...]  # nodes that lost quorum
+    active_twice_events: tuple[Event, ...]  # the scheduler's reports that a resource is active twice
+
+    @property
+    def cut_off(self) -> tuple[str, ...]:
+        """Return the nodes of the smaller side, or of the side that lost quorum; none if the sides are equal."""
+        for side in self.sides[1:]:
+            if len(side) < len(self.sides[0]):
+                return side
+        losers = [side for side in self.sides if set(side) & set(self.without_quorum)]
+        return losers[0] if len(losers) == 1 else ()
+
+
+def seen_only_by_cut_off(incident: Incident, departure: Departure) -> bool:
+    """Say whether only nodes that were cut off themselves report a loss, which then is their view of the partition."""
+    writers = {event.writer for event in departure.reports}
+    return any(
+        abs(partition.begin_us - departure.time_us) <= _TOGETHER and writers <= set(partition.cut_off)
+        for partition in partitions(incident)
+    )
+
+
+def departures_from_cluster(incident: Incident) -> list[Departure]:
+    """Return the nodes that left; where the cluster split into unequal parts, only those of the smaller part."""
+    stayed = {
+        id(departure)
+        for partition in partitions(incident)
+        for departure in partition.departures
+        if partition.cut_off and departure.node not in partition.cut_off
+    }
+    return [departure for departure in departures(incident) if id(departure) not in stayed]
+
+
+@per_incident
+def partitions(incident: Incident) -> tuple[Partition, ...]:
+    """Return the partitions in order of time."""
+    groups: list[list[Departure]] = []
+    for departure in departures(incident):
+        if departure.kind != "cut off":
+            continue
+        if groups and departure.time_us - groups[-1][0].time_us <= _TOGETHER:
+            groups[-1].append(departure)
+        else:
+            groups.append([departure])
+    return tuple(_partition(incident, tuple(group)) for group in groups)
+
+
+def _partition(incident: Incident, group: tuple[Departure, ...]) -> Partition:
+    begin = min(departure.time_us for departure in group)
+    backs = [departure.back_us for departure in group if departure.back_us is not None]
+    end = max(backs) if backs else None
+    until = begin + _TOGETHER if end is None else end + _TOGETHER
+    quorum = between(events_of(incident, "quorum"), begin - _TOGETHER, until if end is None else end)
+    lost = tuple(
+        dict.fromkeys(event.writer for event in quorum if event.value in ("lost", "non-primary") and event.writer)
+    )
+    regained = _regained_at_once(incident, lost, begin)
+    return Partition(
+        departures=group,
+        sides=_sides(group),
+        begin_us=begin,
+        end_us=end,
+        without_quorum=tuple(name for name in lost if name not in regained),
+        active_twice_events=tuple(distinct_events(between(events_of(incident, "active-twice"), begin, until))),
+    )
+
+
+def _regained_at_once(incident: Incident, names: tuple[str, ...], begin_us: int) -> set[str]:
+    """Return the nodes that lost quorum only until the new membership was complete, as with Heartbeat."""
+    near = between(events_of(incident, "quorum"), begin_us - _TOGETHER, begin_us + 5 * SECOND)
+    return {
+        name
+        for name in names
+        if [event.value for event in near if event.writer == name][-1:] in (["(re)attained"], ["acquired"], ["primary"])
+    }
+
+
+def _sides(group: tuple[Departure, ...]) -> tuple[tuple[str, ...], ...]:
+    """Return the nodes in groups that did not lose each other."""
+    lost_pairs = {
+        frozenset((departure.node, event.writer)) for departure in group for event in departure.reports if event.writer
+    }
+    names = sorted({name for pair in lost_pairs for name in pair}, key=natural)
+    sides: list[list[str]] = []
+    for name in names:
+        side = next((side for side in sides if all(frozenset((name, other)) not in lost_pairs for other in side)), None)
+        if side is None:
+            sides.append([name])
+        else:
+            side.append(name)
+    return tuple(sorted((tuple(side) for side in sides), key=len, reverse=True))
+
+
+def stops_without_quorum(incident: Incident) -> bool:
+    """Say whether a partition without quorum stops its resources or more: any no-quorum-policy but "ignore"."""
+    return properties_of(incident).get("no-quorum-policy", "stop") != "ignore"

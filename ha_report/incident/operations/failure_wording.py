@@ -1,0 +1,99 @@
+"""Words for a failure in titles and sentences: what failed, the agent's reason, and its return code."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.lines.message_clarity import clearest_message, without_traceback
+from ha_report.incident.model import OcfRc
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import agent_message, lines_of_agent
+from ha_report.incident.phrases import shortened
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+NO_RESULT = Phrase("No line in these files shows how the operation ended.")
+_ATTEMPTED = {
+    "start": Phrase("could not start"),
+    "stop": Phrase("could not stop"),
+    "promote": Phrase("could not be promoted"),
+    "demote": Phrase("could not be demoted"),
+    "migrate_to": Phrase("could not migrate away"),
+    "migrate_from": Phrase("could not be taken over in a migration"),
+    "reload": Phrase("could not reload"),
+}
+_REPORTED = {
+    "start": Phrase("reported an error while starting"),
+    "stop": Phrase("reported an error while stopping"),
+    "monitor": Phrase("reported an error in a monitor"),
+}
+# Words that name a cause.  What an agent logs after that is mostly a consequence.
+_CAUSE = when_used(
+    r"timed? ?out|[Nn]o such|[Nn]ot found|refused|denied|[Pp]ermission|[Uu]nable to connect|[Cc]annot connect|unreachable|already|[Ii]nvalid"
+    r"|[Nn]o space|[Rr]ead-only|[Kk]ey verification|not installed|does ?n[o']t exist|missing|expired|corrupt|too (?:old|many)"
+)
+# What an agent gives as its reason where it only knows that the service failed.
+_RESTATING = when_used(
+    r"^(?:\S+ ){0,4}?(?:[Ff]ailed to (?:start|stop|launch)|(?:start|stop) (?:of \S+ )?failed|could not be (?:started|stopped)|did not (?:start|stop))\W*$"
+)
+_WORD = when_used(r"[^\W\d_]{2}")  # numbers and signs alone are no reason
+_EMPTY = ("[findif] failed", "environment is invalid, resource considered stopped")
+
+
+def attempted(failure: Failure) -> str:
+    """Return what failed: "could not start", "failed its monitor"."""
+    if not failure.has_result:
+        return _REPORTED.get(failure.first.operation) or Phrase("reported an error")
+    if not failure.knows_operation:
+        return Phrase("failed")
+    if failure.is_probe:
+        return Phrase("could not be probed")
+    return _ATTEMPTED.get(failure.operation) or Phrase("failed its {operation}", operation=failure.operation)
+
+
+def reported_reason(incident: Incident, failure: Failure) -> str | None:
+    """Return the agent's exit reason, else what it logged, else what its programs printed.
+
+    An exit reason that only says that the service failed gives way to an error that was logged before.
+    """
+    lines = lines_of_agent(incident, failure)
+    if failure.reason and not _is_empty(failure.reason):
+        errors = [agent_message(event) for event in lines if event.kind == "agent-error"]
+        telling = [message for message in errors if not _RESTATING.search(message)]
+        better = _clearest(telling) if _RESTATING.search(failure.reason) else None
+        return (shortened(better) if better else failure.reason).rstrip(".")
+    logged = [agent_message(event) for event in lines if event.kind != "agent-output"]
+    printed = [agent_message(event) for event in lines if event.kind == "agent-output"]
+    reason = _clearest(logged) or _clearest(printed) or ("" if failure.timed_out else failure.reason or "")
+    return shortened(reason) or None
+
+
+def _clearest(messages: list[str]) -> str | None:
+    """Return the first message that names a cause, else the clearest that is not empty."""
+    useful = [without_traceback(message) for message in messages if message and not _is_empty(message)]
+    return next((message for message in useful if names_cause(message)), clearest_message(useful))
+
+
+def names_cause(text: str) -> bool:
+    """Say whether a message names the cause of a failure."""
+    return _CAUSE.search(text) is not None
+
+
+def _is_empty(text: str) -> bool:
+    """Say whether a reason only repeats that the operation failed, as the executor's reason for a timeout does."""
+    return text in _EMPTY or "did not complete within" in text or _WORD.search(text) is None
+
+
+def answer_text(failure: Failure) -> str:
+    """Return the agent's return code with its text: "1 (unknown error)"."""
+    if failure.rc is None:
+        return failure.first.rc_text or failure.first.status or Phrase("an unknown result")
+    try:
+        words = OcfRc(failure.rc).name.lower().replace("_", " ")
+    except ValueError:
+        words = ""
+    text = failure.first.rc_text or words
+    return f"{failure.rc} ({text})" if text else str(failure.rc)

@@ -1,0 +1,301 @@
+"""Failures as rules see them: failed operations with repeats folded, and the lines that explain them.
+
+A promote that failed 334 times in a row is one failure with its count.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator
+from itertools import filterfalse
+from typing import TYPE_CHECKING
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration_lookups import agent_of, known_nodes, states_of
+from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, file_rank, quotes
+from ha_report.incident.lines.message_clarity import without_chatter
+from ha_report.incident.lines.whole_text import whole_text
+from ha_report.incident.model import COMPLETE, RUNNING, TIMED_OUT, Event, Evidence, FailedOperation, OcfRc, Source
+from ha_report.incident.operations.agent_log import begin_of_run
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.reported_failures import has_result, reported_operations
+from ha_report.incident.operations.unnamed_lines import lines_of_renamed, lines_on_same_path
+from ha_report.incident.phrases import clean
+from ha_report.incident.resource_names import base_name
+from ha_report.times import SECOND, microseconds
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+# An agent's lines have whole seconds, and are up to two seconds away from the daemons' lines of the same run.
+_BEFORE = 3 * SECOND
+_AFTER = 2 * SECOND
+_LONGEST_RUN = 30 * SECOND  # how long before the end of an operation its lines are searched for
+_LINES_BEFORE = 100  # in logs without times: how far above the result an agent's lines are searched for
+_LONGEST_PAUSE = 3600 * SECOND  # the same failure after a longer pause is a new one
+_NOISE = when_used(
+    r"^(?:#012)*(?:Usage: |/usr/lib\S*/findif version)|^\s*route [\[{]|<AF>|Address Families|List of possible"
+    # `runuser` where the account has no home, `ls` of a pattern that fits no file: neither is why anything failed.
+    r"|warning: cannot change directory to|^ls: cannot access '?[^' ]*\*"
+)
+_CLOCK = when_used(r"^\d{4}-\d\d-\d\d [\d:,]+ \w+: (?:Failed: )?")
+# All lines of a Python traceback but the last, and what fence agents print after each error.
+_TRACE = when_used(r"^\s|^Traceback|Please use '-h' for usage|^[\s^~]*$|DeprecationWarning")
+_DEVICE_LINES = ("fence-agent-output", "unexplained")
+_AGENT_LINES = ("agent-error", "agent-warning", "agent-output")
+# What ha_log() of resource-agents prints to stderr where no log is set: "2016/11/21_10:19:35  CRIT: the message".
+_PRINTED_LINE = when_used(
+    r"^(?:(?:\d{4}/\d\d/\d\d_|\w{3} [ \d]\d )[\d:]{8}\s+)?(DEBUG|INFO|NOTICE|WARNING|ERROR|CRIT): *(.*)$"
+)
+# The output of an operation that crm_resource ran by hand (tools/crm_resource_runtime.c), below its result.
+_BY_HAND = when_used(r"Operation \w+ for \S+ \(")
+_PRINTED_PREFIX = when_used(r"^\s*>?\s*(?:std(?:err|out): )?")
+_END_OF_OUTPUT = when_used(
+    r"Operation \w+ for \S+ \(|^[\w\[][^#$]{1,60}[#$] |^#|^(?:Cluster|Online|Full|Stack|Resources?)\b"
+)
+_TRACE_OF_SHELL = when_used(r"^(?:\++ |[A-Za-z_]\w*=)")  # the commands of the agent, and its environment
+_WORDS = when_used(r"[^\W\d_]{2}")
+_EXIT_REASON = "ocf-exit-reason:"
+_KINDS = dict.fromkeys(("CRIT", "ERROR"), "agent-error") | {"WARNING": "agent-warning"}
+_KINDS |= dict.fromkeys(("DEBUG", "INFO", "NOTICE"), "agent-progress")  # of which none says why it failed
+
+
+@per_incident
+def failures(incident: Incident) -> tuple[Failure, ...]:
+    """Return the failures, repeats folded, in order of the first time, those without a time last."""
+    groups: dict[tuple[object, ...], list[FailedOperation]] = defaultdict(list)
+    for operation in (*filterfalse(_has_no_result, incident.failed_operations), *reported_operations(incident)):
+        rc = None if operation.status == TIMED_OUT else operation.rc
+        groups[
+            base_name(operation.resource),
+            operation.node,
+            operation.operation,
+            operation.interval_ms,
+            rc,
+            operation.status == TIMED_OUT,
+        ].append(operation)
+    nodes = {event.node for event in events_of(incident, "node-state", "remote-node-lost")} | set(known_nodes(incident))
+    nodes |= {state.node for state in incident.resources}  # a status does not list a guest node that is down
+    found = [
+        Failure(
+            tuple(run),
+            agent_of(incident, run[0].resource, run[0].agent),
+            run[0].resource in nodes,
+            has_result(incident, run[0]),
+        )
+        for runs in groups.values()
+        for run in _runs(runs)
+    ]
+    return tuple(
+        sorted(found, key=lambda failure: (failure.first.time is None, failure.time_us or 0, failure.resource))
+    )
+
+
+def failures_at(incident: Incident, resource: str, node: str | None) -> list[Failure]:
+    """Return the failures of a resource on a node, in their order."""
+    return _at_places(incident).get((resource, node), [])
+
+
+@per_incident
+def _at_places(incident: Incident) -> dict[tuple[str, str | None], list[Failure]]:
+    found: dict[tuple[str, str | None], list[Failure]] = defaultdict(list)
+    for failure in failures(incident):
+        found[failure.resource, failure.node].append(failure)
+    return dict(found)
+
+
+def _has_no_result(operation: FailedOperation) -> bool:
+    """Say whether the cluster records a failure though no agent answered: a clean-up, or the executor's end, came in between.
+
+    Source: daemons/controld/controld_execd_state.c of Pacemaker.  The cluster tries again.
+    """
+    if operation.exit_reason == "Action was pending when executor connection was dropped":
+        return True
+    return operation.status == "Internal communication failure" and operation.exit_reason in (None, "No such device")
+
+
+def _runs(operations: list[FailedOperation]) -> Iterator[list[FailedOperation]]:
+    """Split equal failures where there is a long pause between two of them."""
+    run: list[FailedOperation] = []
+    for operation in operations:
+        before = run[-1].time if run else None
+        if (
+            before is not None
+            and operation.time is not None
+            and microseconds(operation.time) - microseconds(before) > _LONGEST_PAUSE
+        ):
+            yield run
+            run = []
+        run.append(operation)
+    if run:
+        yield run
+
+
+@per_incident
+def lines_of_agent(incident: Incident, failure: Failure) -> tuple[Event, ...]:
+    """Return what the agent logged in the first failed run, each text once, in order."""
+    if failure.time_us is None:
+        return _lines_at(incident, failure) or _lines_anywhere(incident, failure)
+    begin = failure.time_us - (_LONGEST_RUN if failure.timed_out else _BEFORE)
+    if failure.timed_out:
+        began = begin_of_run(incident, failure.first, failure.time_us)
+        begin = begin if began is None else began - SECOND  # the agent's times have no fraction
+    kinds = (*_AGENT_LINES, *_DEVICE_LINES) if failure.is_fence_device else _AGENT_LINES
+    lines = map(_with_own_level, between(events_of(incident, *kinds), begin, failure.time_us + _AFTER))
+    near = [event for event in lines if not _is_noise(event)]
+    events = [event for event in near if _is_of(event, failure)]
+    events += lines_on_same_path(near, events, failure)
+    known = any(event.operation is not None and event.kind == "agent-error" for event in events)
+    sure = [event for event in events if event.operation is not None] if known else []
+    ordered = sorted(sure or events, key=lambda event: (file_rank(event.file), event.file, event.line))
+    by_message: dict[str, Event] = {}
+    for event in ordered:
+        by_message.setdefault(agent_message(event), event)
+    found = tuple(sorted(by_message.values(), key=lambda event: (event.file, event.line)))
+    return found or _lines_anywhere(incident, failure)
+
+
+def _lines_anywhere(incident: Incident, failure: Failure) -> tuple[Event, ...]:
+    """Return the agent's lines on this operation in a short text, if another run has none of its own.
+
+    People paste a status and some lines of the log, which are often of another attempt.
+    """
+    if not whole_text(incident):
+        return ()
+    near = [event for event in map(_with_own_level, events_of(incident, *_AGENT_LINES)) if not _is_noise(event)]
+    found = tuple(event for event in near if event.resource and _is_of(event, failure))
+    return found or lines_of_renamed(incident, failure, near)
+
+
+def _lines_at(incident: Incident, failure: Failure) -> tuple[Event, ...]:
+    """Return the agent's lines among those that report the failure, or just before them: no time tells which ones belong to it."""
+    places = failure.sources
+    last = {source.file: max(place.line for place in places if place.file == source.file) for source in places}
+    before = tuple(
+        event
+        for event in map(_with_own_level, events_of(incident, *_AGENT_LINES))
+        if event.file in last
+        and (Source(event.file, event.line) in places or 0 <= last[event.file] - event.line <= _LINES_BEFORE)
+        and _is_of(event, failure)
+        and not _is_noise(event)
+    )
+    return (*before, *_printed_below(incident, last))
+
+
+def _printed_below(incident: Incident, last: dict[str, int]) -> Iterator[Event]:
+    """Yield what an agent printed below the result of an operation that was run by hand, up to the next result or prompt."""
+    results = [event for event in events_of(incident, "operation-result") if event.line == last.get(event.file)]
+    for result in results:
+        if _BY_HAND.search(result.text) is None:
+            continue
+        for line in incident.quotes.around(Source(result.file, result.line), 0, _LINES_BEFORE)[1:]:
+            if _END_OF_OUTPUT.search(line.text):
+                break
+            if event := _printed(result, _PRINTED_PREFIX.sub("", line.text), line.line):
+                yield event
+
+
+def _printed(result: Event, text: str, number: int) -> Event | None:
+    """Return a printed line as an event of the agent; None for a trace of its shell and for mere progress."""
+    line = result._replace(kind="agent-output", program=None, reason=None, value=text, text=text, line=number, rc=None)
+    if text.startswith(_EXIT_REASON):
+        reason = text.removeprefix(_EXIT_REASON).strip()
+        return line._replace(kind="agent-error", value=None, reason=reason)
+    line = _with_own_level(line)
+    return None if _TRACE_OF_SHELL.search(text) or _WORDS.search(text) is None or _is_noise(line) else line
+
+
+def _with_own_level(event: Event) -> Event:
+    """Return an agent's output as the log line that it is, if the agent printed its messages for want of a log."""
+    match = _PRINTED_LINE.match(event.value or "") if event.kind == "agent-output" else None
+    return event if match is None else event._replace(kind=_KINDS[match[1]], value=match[2], program=None)
+
+
+def _is_of(event: Event, failure: Failure) -> bool:
+    """Say whether an agent's line can be of this operation."""
+    if event.node not in (failure.node, None) and event.writer != failure.node:
+        return False
+    if event.kind == "unexplained":
+        return event.program == "sbd" and (failure.agent_type or "").endswith("sbd")
+    if event.kind == "fence-agent-output":
+        plugin = "fence_legacy" if "/" in (failure.agent_type or "") else None  # which runs the plugins of cluster-glue
+        return event.value in (failure.agent_type, failure.resource, plugin)
+    if event.resource is None and not _is_agent_of(event.program, failure):
+        return False
+    if event.resource is not None and base_name(event.resource) != failure.resource:
+        return False
+    if failure.knows_operation and event.operation not in (failure.operation, None):
+        return False
+    intervals = {event.interval_ms, failure.first.interval_ms} - {None}  # a result in syslog has none
+    return len(intervals) <= 1 or failure.operation != "monitor"
+
+
+def _is_agent_of(program: str | None, failure: Failure) -> bool:
+    """Say whether a program is the agent of the failed resource: if no file names it, by a name such as "health-azure-events"."""
+    if failure.agent_type is None:
+        words = re.findall(r"[a-z]{5,}", (program or "").lower())
+        return any(word in failure.resource.lower() for word in words)
+    return program == failure.agent_type
+
+
+def _is_noise(event: Event) -> bool:
+    """Say whether a line explains nothing: it is empty, or the usage of a program, which findif of 1.0 prints on errors."""
+    if event.kind == "agent-progress":
+        return True
+    if event.kind in ("agent-output", "fence-agent-output") and not clean(event.reason or event.value or ""):
+        return True
+    if event.kind == "fence-agent-output":
+        return not clean(event.reason or "") or _TRACE.search(event.reason or "") is not None
+    return _NOISE.search(event.value or "") is not None or not agent_message(event)
+
+
+def agent_message(event: Event) -> str:
+    """Return the message in an agent's line, without what the log and fence agents add."""
+    return without_chatter(_CLOCK.sub("", clean(event.reason or event.value or event.text)))
+
+
+def result_lines(incident: Incident, failure: Failure) -> tuple[Evidence, ...]:
+    """Return the line that proves the failure best: the result in the node's own log, if it is there."""
+    found = quotes(incident, sources_of(failure)[:12])
+    results = [line for line in found if _has_result(line.text, failure)]
+    return tuple((results or list(found))[:1])
+
+
+def sources_of(failure: Failure) -> list[Source]:
+    """Return the places of the lines that report the failure, those of the node's own detail log first."""
+    return sorted(failure.first.sources, key=lambda source: (not _on_node(source, failure), file_rank(source.file)))
+
+
+def _on_node(source: Source, failure: Failure) -> bool:
+    return failure.node is not None and f"{failure.node}/" in source.file
+
+
+def _has_result(text: str, failure: Failure) -> bool:
+    """Say whether a line has the result, rather than what the agent printed."""
+    words = ("Result of ", "LRM operation ", "Operation ", "returned '", "(node=", "on_node=", " on ")
+    return failure.resource in text and any(word in text for word in words) and "output [" not in text
+
+
+def is_complete(failure: Failure) -> bool:
+    """Say whether the agent answered at all."""
+    return failure.first.status in (COMPLETE, None)
+
+
+def runs_elsewhere(incident: Incident, failure: Failure) -> bool:
+    """Say whether a probe found no program on a node, while the resource runs on another.
+
+    That is normal where nodes have different tasks.
+    """
+    missed = failure.is_probe and (failure.rc == OcfRc.NOT_INSTALLED or (failure.first.status or "") == "Not installed")
+    if not missed:
+        return False
+    shown = states_of(incident, failure.resource)
+    up = {instance.node for instance in shown if instance.role in RUNNING and instance.node and not instance.failed}
+    return bool(up) and failure.node not in up
+
+
+def later(events: list[Event], time_us: int | None) -> list[Event]:
+    """Return those of `events`, which are in order of time, that come after `time_us` or have no time."""
+    return events if time_us is None else between(events, time_us - SECOND, END_OF_TIME)

@@ -1,0 +1,146 @@
+"""Failures without a line that has the operation's result: an agent's own words, its end, or a raised fail count report them.
+
+That is common in excerpts that people paste.  If the node's log has any results of operations, only those count, as
+agents also print errors in probes and in runs that succeed.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.incident.event_lookups import events_about
+from ha_report.incident.model import TIMED_OUT, Event, FailedOperation, Source
+from ha_report.incident.operations.haresources import is_of_script
+from ha_report.incident.resource_names import base_name
+from ha_report.times import utc
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+UNKNOWN_OPERATION = ""  # the agent's line does not name its operation
+_TOGETHER = 60_000_000  # microseconds between two lines of one run
+_ENDED = ("operation-result", "operation-ended", "operation-failed", "action-failed")
+_CONTROLLED = (*_ENDED, "action-requested", "action-planned")
+
+
+def reported_operations(incident: Incident) -> Iterator[FailedOperation]:
+    """Yield a failed operation for each run that is known only from the agent's errors."""
+    results = list(events_with_results(incident))
+    controlled = {event.node or event.writer for event in results}
+    with_ends = {event.node or event.writer for event in results if event.kind in _ENDED}
+    unfinished = _unfinished(results)
+    recorded = {base_name(operation.resource) for operation in incident.failed_operations}
+    lines = (event for event in incident.event_rows if event.resource and _is_complaint(event))
+    for run in _runs(event for event in lines if base_name(event.resource or "") not in recorded):
+        name, node = _place(run)
+        timed_out = node not in with_ends and any(event.kind == "agent-timeout" for event in run)
+        if timed_out or node not in controlled or _is_of(run, unfinished.get(name)) or any(map(_is_counted, run)):
+            yield _operation(run)
+
+
+def has_result(incident: Incident, operation: FailedOperation) -> bool:
+    """Say whether a result or a raised fail count proves that an operation failed: agents also log errors when they succeed."""
+    if operation.rc is not None or operation.status is not None or operation.rc_text is not None:
+        return True
+    name = base_name(operation.resource)
+    return (
+        any(map(_is_counted, events_about(incident, [name], "fail-count"))) or operation in incident.failed_operations
+    )
+
+
+def _is_of(run: list[Event], begun: Event | None) -> bool:
+    """Say whether an agent logged an error after its operation was begun, by their order in the log."""
+    errors = [event for event in run if event.kind == "agent-error"]
+    return begun is not None and any(event.file == begun.file and event.line > begun.line for event in errors)
+
+
+def _unfinished(results: list[Event]) -> dict[str, Event]:
+    """Return the begin of the last operation of each resource, if the log ends, or was cut, before its result."""
+    begun: dict[str, Event] = {}
+    for event in sorted(results, key=lambda event: event.time_us or 0):
+        name = base_name(event.resource or "")
+        if event.kind == "action-requested" and event.operation not in ("monitor", "notify"):
+            begun[name] = event
+        elif event.kind in _ENDED:
+            begun.pop(name, None)
+    return begun
+
+
+def events_with_results(incident: Incident) -> Iterator[Event]:
+    """Yield the controller's reports on operations; a log with these would also have the failure."""
+    return (event for event in incident.event_rows if event.kind in _CONTROLLED)
+
+
+def _is_complaint(event: Event) -> bool:
+    """Return whether a line reports that an operation failed.
+
+    That is an agent's logged error, an exit reason, or what it printed when it started or stopped; its timeout or exit status; or
+    the fail count that the controller raised for it.
+    """
+    if event.kind == "agent-error":
+        return event.level in ("error", "crit") and not is_of_script(event)
+    if event.kind == "agent-output":
+        return event.reason is not None or event.operation not in ("monitor", None)
+    if event.kind == "agent-exited":  # a probe exits with 7 where a resource does not run
+        return bool(event.rc) and event.operation != "monitor"
+    return event.kind == "agent-timeout" or _is_counted(event)
+
+
+def _is_counted(event: Event) -> bool:
+    """Say whether the cluster raised the fail count of a resource, which it does only after a failure."""
+    return event.kind == "fail-count" and (event.rc is not None or event.value not in (None, "0", "(unset)", "(null)"))
+
+
+def _runs(events: Iterable[Event]) -> Iterator[list[Event]]:
+    """Yield the lines of each run: same resource, node and operation, with no long pause."""
+    open_runs: dict[tuple[str | None, ...], list[Event]] = {}
+    done: list[list[Event]] = []
+    for event in events:
+        key = (base_name(event.resource or ""), event.node or event.writer, event.operation)
+        run = open_runs.get(key)
+        if run is not None and (event.time_us or 0) - (run[-1].time_us or 0) <= _TOGETHER:
+            run.append(event)
+        else:
+            open_runs[key] = [event]
+            done.append(open_runs[key])
+    yield from _without_duplicates(done)
+
+
+def _without_duplicates(runs: list[list[Event]]) -> Iterator[list[Event]]:
+    """Yield the runs, without those of no known operation that are near a run with a known one."""
+    known: dict[tuple[str, str | None], list[list[Event]]] = defaultdict(list)
+    for run in runs:
+        if run[0].operation is not None:
+            known[_place(run)].append(run)
+    for run in runs:
+        if run[0].operation is None and any(_is_near(run, other) for other in known[_place(run)]):
+            continue
+        yield run
+
+
+def _place(run: list[Event]) -> tuple[str, str | None]:
+    return base_name(run[0].resource or ""), run[0].node or run[0].writer
+
+
+def _is_near(run: list[Event], other: list[Event]) -> bool:
+    return abs((run[0].time_us or 0) - (other[0].time_us or 0)) <= _TOGETHER
+
+
+def _operation(run: list[Event]) -> FailedOperation:
+    first = run[0]
+    return FailedOperation(
+        resource=first.resource or "",
+        agent=None,
+        operation=first.operation or UNKNOWN_OPERATION,
+        interval_ms=first.interval_ms,
+        node=first.node or first.writer,
+        call=first.call,
+        rc=next((event.rc for event in run if event.rc is not None), None),
+        rc_text=None,
+        status=TIMED_OUT if any(event.kind == "agent-timeout" for event in run) else None,
+        exit_reason=next((event.reason for event in reversed(run) if event.reason), None),
+        time=utc(first.time_us),
+        sources=tuple(Source(event.file, event.line) for event in run),
+    )

@@ -1,0 +1,109 @@
+"""Chapters: the incidents of a report, with times between them in which nothing failed."""
+
+from __future__ import annotations
+
+from bisect import bisect_left, bisect_right
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.cache import per_incident
+from ha_report.incident.history.downtime import downtime
+from ha_report.incident.history.last_state import is_node_up
+from ha_report.incident.history.service_state import impaired_resources, is_fence_device_down
+from ha_report.incident.model import Source
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.resource_names import base_name
+from ha_report.times import SECOND, microseconds
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
+
+    from ha_report.incident.finding import Finding
+    from ha_report.incident.incident import Incident
+
+QUIET = 300 * SECOND  # after this time without a failure, the next one begins a new chapter
+_TOGETHER = 60 * SECOND  # between a failure and an outage that belongs to it
+
+
+class Chapter(NamedTuple):
+    """Failures that followed each other closely."""
+
+    begin_us: int
+    end_us: int  # when the last failure was, and what it had stopped ran again
+    findings: tuple[Finding, ...]  # the errors, in the order in which they were given
+
+
+def chapters(incident: Incident, findings: Iterable[Finding]) -> tuple[Chapter, ...]:
+    """Return the errors among the findings in chapters, in order of time; those without a time are in none."""
+    errors = [finding for finding in findings if finding.severity == "error" and finding.time is not None]
+    ends = _ends_by_line(incident) if len(errors) > 1 else {}
+    spans = [(*_span(finding, ends), number) for number, finding in enumerate(errors)]
+    groups: list[tuple[int, int, list[int]]] = []
+    for begin, end, number in sorted(spans):
+        if groups and begin - groups[-1][1] <= QUIET:
+            first, last, numbers = groups[-1]
+            groups[-1] = first, max(last, end), [*numbers, number]
+        else:
+            groups.append((begin, end, [number]))
+    return tuple(
+        Chapter(begin, _end_of_outage(incident, begin, end), tuple(errors[number] for number in sorted(numbers)))
+        for begin, end, numbers in groups
+    )
+
+
+def _end_of_outage(incident: Incident, begin_us: int, end_us: int) -> int:
+    """Return when the last resource runs again that stopped during a chapter; at least the end of the chapter."""
+    begins, ends = _outages(incident)
+    during = ends[bisect_left(begins, begin_us - _TOGETHER) : bisect_right(begins, end_us + _TOGETHER)]
+    return max(end_us, *during, 0)
+
+
+@per_incident
+def _outages(incident: Incident) -> tuple[list[int], list[int]]:
+    """Return when resources stopped that run again, in order, and when each ran again."""
+    gaps = sorted((gap.begin_us, gap.end_us) for gap in downtime(incident) if gap.end_us is not None)
+    return [begin for begin, _ in gaps], [end for _, end in gaps]
+
+
+def _ends_by_line(incident: Incident) -> dict[Source, int]:
+    """Return for each line that reports a failed operation when it failed for the last time in a row."""
+    return {
+        source: microseconds(end)
+        for failure in failures(incident)
+        if (end := failure.operations[-1].time) is not None
+        for source in failure.sources
+    }
+
+
+def _span(finding: Finding, ends: Mapping[Source, int]) -> tuple[int, int]:
+    """Return when the failures that a finding quotes began and ended."""
+    begin = microseconds(finding.time) if finding.time else 0
+    return begin, max([begin, *(ends.get(Source(line.file, line.line), begin) for line in finding.evidence)])
+
+
+def is_older_than_logs(incident: Incident, time_us: int) -> bool:
+    """Return whether a time is before the first line of all logs, so that only a status output or the CIB records it."""
+    begin = _begin_of_logs(incident)
+    return begin is not None and time_us < begin
+
+
+@per_incident
+def _begin_of_logs(incident: Incident) -> int | None:
+    shown = {snapshot.file for snapshot in incident.snapshots}
+    return min(
+        (
+            entry.first_time_us
+            for entry in incident.inputs
+            if entry.first_time_us is not None and entry.path not in shown
+        ),
+        default=None,
+    )
+
+
+def is_outdated(incident: Incident, finding: Finding) -> bool:
+    """Return whether a finding is on a failure from before the logs that keeps nothing down now."""
+    if finding.time is None or not is_older_than_logs(incident, microseconds(finding.time)):
+        return False
+    if finding.resource is not None:
+        name = base_name(finding.resource)
+        return name not in impaired_resources(incident) and not is_fence_device_down(incident, name)
+    return finding.node is None or is_node_up(incident, finding.node) is True

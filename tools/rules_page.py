@@ -1,0 +1,58 @@
+"""Writes docs/rules.md from the rows of rules and symptoms: `make docs`."""
+# ruff: noqa: INP001 - a script, no package
+
+import sys
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
+
+from ha_report.commands.rules import agents_of, capital, more_on
+from ha_report.diagnosis.engine import rules
+from ha_report.diagnosis.in_words import in_short, summary
+from ha_report.knowledge.base import daemon_symptoms, symptoms
+from ha_report.knowledge.model import Symptom
+
+PAGE = Path(__file__).resolve().parents[1] / "docs/rules.md"
+HEAD = """# Rules
+
+What ha-report can find, and how. `ha-report rules` lists the same, and `ha-report rules RULE` explains one rule. `make docs` writes
+this page from the rules in `ha_report/diagnosis/` and the symptoms in `ha_report/knowledge/`: change these, not this page.
+
+A finding is **certain** if its evidence proves it, **likely** if everything known agrees with it, and **possible** if it is the first
+thing to check. Each failure has one cause: the finding with the highest confidence stays, and `unexplained` is the last resort.
+Consequences of a failure are part of its finding.
+"""
+
+SYMPTOMS = """# Symptoms
+
+Messages of agents that explain a failed operation, and messages of cluster daemons that explain an outage. The finding then has the
+title, cause and remedy of the symptom, and `report.json` its name as `symptom`. Words in capitals stand for names from the log or the
+configuration. `ha-report rules SYMPTOM` shows its messages, cause and remedy.
+
+| symptom | what it says | who reports it |
+|---|---|---|
+"""
+
+
+def page() -> str:
+    """Return the text of docs/rules.md."""
+    parts = [HEAD]
+    for rule in sorted(rules(), key=lambda row: row.id):
+        more = f"\n\n{more_on(rule)}" if more_on(rule) else ""
+        looks_at = "\n".join(f"- {line}" for line in rule.looks_at)
+        example = rule.example.expandtabs(1).strip()
+        parts.append(
+            f"## {rule.id}\n\n{capital(summary(rule))}.{more}\n\nLooks at:\n\n{looks_at}\n\n```text\n{example}\n```\n"
+        )
+    rows = sorted((*symptoms(), *daemon_symptoms()), key=lambda row: row.id)
+    return "\n".join(parts) + "\n" + SYMPTOMS + "".join(map(line, rows))
+
+
+def line(row: Symptom) -> str:
+    """Return the row of the table for a symptom."""
+    cells = (f"`{row.id}`", capital(in_short(row.title)), agents_of(row))
+    return "| " + " | ".join(cell.replace("|", "\\|") for cell in cells) + " |\n"
+
+
+if __name__ == "__main__":
+    PAGE.write_text(page())

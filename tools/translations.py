@@ -1,0 +1,130 @@
+"""Updates the catalogues in reports/locale: extracts the texts of the program, merges and compiles them.
+
+Run `make translations`, translate the empty entries of the .po files, and run it again.  Texts are in `_()` and `ngettext()`
+of templates, in the first argument of Phrase and of a Language in Python, and in the tables that `texts_in_tables` lists.
+"""
+# ruff: noqa: INP001, T201 - a script, no package
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterator
+from io import BytesIO
+from pathlib import Path
+
+from babel.messages.catalog import Catalog, Message
+from babel.messages.extract import extract_from_dir
+from babel.messages.mofile import write_mo
+from babel.messages.pofile import read_po, write_po
+
+# Python looks for modules in the folder of a script, not in the checkout.
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
+
+from ha_report import translation
+from ha_report.incident.story import step as story_step
+from ha_report.knowledge.base import built_in_symptoms, known_issues
+from reports import formatting, markdown_details, mermaid_gantt, no_failure, terminal
+from reports.language import DOMAIN, LANGUAGES, LOCALE
+from reports.timeline import terminal_plot
+
+ROOT = Path(__file__).resolve().parent.parent
+KEYWORDS = {"_": None, "gettext": None, "ngettext": (1, 2), "Phrase": None, "say": None, "counted": (1, 2)}
+METHODS = [("reports/templates/difference.html.j2", "ignore"), ("reports/templates/fleet*", "ignore"),
+           ("reports/templates/**.j2", "jinja2"), ("reports/**.py", "python"), ("ha_report/**.py", "python"),
+           ("parsers/dating.py", "python")]  # fmt: skip
+COUNTED = ("file", "operation", "ping", "time")  # nouns that rules count
+CONFIDENCES, SEVERITIES = ("certain", "likely", "possible"), ("error", "warning", "notice")
+
+
+def texts_in_tables() -> Iterator[tuple[str, str | tuple[str, str]]]:
+    """Yield the file and the text of each entry of tables, which no call contains."""
+    yield "ha_report/translation.py", translation.UNTOLD
+    yield from (("ha_report/incident/story/step.py", text) for text in story_step.SENTENCES.values())
+    yield from (("reports/formatting.py", text) for text in (*formatting.FAILED.values(), formatting.FAILED_OTHERWISE))
+    counted = (*no_failure.COUNTED.values(), no_failure.NO_FAILURE, no_failure.NO_CLUSTER)
+    yield from (("reports/no_failure.py", pair) for pair in counted)
+    yield from (("reports/timeline/terminal_plot.py", text) for text in terminal_plot.MEANING.values())
+    texts = (*CONFIDENCES, *SEVERITIES, "yes", "no", markdown_details.MORE_STEPS)
+    yield from (("reports/markdown_details.py", text) for text in texts)
+    chart = (*mermaid_gantt.STATES.values(), *mermaid_gantt.EVENTS.values())
+    yield from (("reports/mermaid_gantt.py", text) for text in chart)
+    yield from (
+        ("reports/terminal.py", pair)
+        for name, pair in vars(terminal).items()
+        if name.startswith("MORE_") and name != "MORE_LANES"
+    )
+
+
+def texts_of_diagnosis() -> Iterator[tuple[str, str | tuple[str, str]]]:
+    """Yield the file and the text of each sentence in the rows of symptoms and known issues."""
+    for row in built_in_symptoms():
+        yield from ((f"ha_report/knowledge/data/{row.file}", text) for text in row.sentences)
+    yield from (("ha_report/knowledge/data/known_issues.toml", issue.what) for issue in known_issues())
+    yield from (("ha_report/diagnosis/rules", (f"{{count}} {noun}", f"{{count}} {noun}s")) for noun in COUNTED)
+
+
+def extracted() -> Catalog:
+    """Return all texts of the program, with their files."""
+    catalogue = Catalog(project="ha-report", charset="utf-8", fuzzy=False)
+    options = {"jinja2": {"extensions": "jinja2.ext.i18n", "trimmed": "true", "silent": "false"}}
+    messages = extract_from_dir(ROOT, METHODS, options, KEYWORDS, comment_tags=("Translators:",))
+    for name, _line, message, comments, _context in messages:
+        # No line numbers: every change of a file would change the catalogues.
+        catalogue.add(message, locations=[(name, None)], auto_comments=comments)
+    for place, message in (*texts_in_tables(), *texts_of_diagnosis()):
+        catalogue.add(message, locations=[(place, None)])
+    return catalogue
+
+
+def path_of(language: str) -> Path:
+    """Return the catalogue of a language."""
+    return LOCALE / language / "LC_MESSAGES" / f"{DOMAIN}.po"
+
+
+def merged(language: str, texts: Catalog) -> Catalog:
+    """Return the catalogue of a language with all texts of the program, and no others."""
+    path = path_of(language)
+    known = read_po(BytesIO(path.read_bytes()), locale=language) if path.exists() else Catalog(locale=language)
+    known.update(texts, no_fuzzy_matching=True, update_creation_date=False)
+    known.obsolete.clear()
+    known.project, known.fuzzy = "ha-report", False
+    known.header_comment = (
+        f"# The texts of ha-report in {known.locale.get_language_name('en')}; written by `make translations`."
+    )
+    return known
+
+
+def written(catalogue: Catalog) -> bytes:
+    """Return the text of a catalogue."""
+    out = BytesIO()
+    write_po(out, catalogue, width=0, sort_output=True, omit_header=False, include_previous=False)
+    return out.getvalue()
+
+
+def compiled(catalogue: Catalog) -> bytes:
+    """Return a catalogue as gettext reads it."""
+    out = BytesIO()
+    write_mo(out, catalogue)
+    return out.getvalue()
+
+
+def is_translated(message: Message) -> bool:
+    """Say whether a message has all its translations."""
+    return bool(message.string) and all([message.string] if isinstance(message.string, str) else message.string)
+
+
+def main() -> None:
+    """Write the catalogues, and print how many texts are not translated."""
+    texts = extracted()
+    for language in LANGUAGES[1:]:
+        catalogue = merged(language, texts)
+        path = path_of(language)
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(written(catalogue))
+        path.with_suffix(".mo").write_bytes(compiled(catalogue))
+        left = sum(not is_translated(message) for message in catalogue if message.id)
+        print(f"{path.relative_to(ROOT)}: {len(catalogue)} messages, {left} not translated")
+
+
+if __name__ == "__main__":
+    main()
