@@ -110,7 +110,7 @@ def fields_of(text: str) -> LineFields:
         message = rest["message"]
     if header.program in _OF_POSTGRESQL:  # its zone and level stand where syslog has host and program
         return LineFields(message, level=_OF_POSTGRESQL[header.program], has_time=second is not None)
-    if header.program and not header.level:
+    if header.program not in (None, "kernel") and not header.level:  # the kernel names its subsystem there
         message = _OWN_LABEL.sub("", message)
     return LineFields(message, header.host, header.program, header.instance, header.level, second is not None)
 

@@ -34,7 +34,6 @@ from ha_report.times import SECOND
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-_SYSLOG = when_used(r"^.{0,40}?\d\d:\d\d:\d\d\S* \S+ (?P<program>[^\s:\[(]{1,80})(?P<resource>\([^)]*\))?(?:\[\d+\])?: (?P<text>.*)")  # fmt: skip
 # They log errors on any busy machine, and seldom about a resource.
 _BACKGROUND = when_used(
     r"(?i)(?:sshd|cron|anacron|su|sudo|runuser|login|systemd|dbus|polkit|chrony|ntp|snmp|rsyslog|syslog-ng|postfix|sendmail|audit"
@@ -97,13 +96,13 @@ def system_statements(incident: Incident, node: str | None, period: Period, name
     """Return the lines of the system log, without those of the cluster and its agents; `names` are those of the service."""
     found = []
     for time_us, line in lines_between(incident, node, *period):
-        parts = _SYSLOG.match(line.text)
-        if parts is None or parts["resource"]:
+        fields = incident.fields_of(line.text)
+        if fields.program is None or fields.resource:
             continue
-        program, text = parts["program"], parts["text"]
+        program, text = fields.program, fields.message
         if (origin := _origin(incident, names, program, text)) is not None:
             found.append(
-                Statement(Source(line.file, line.line), clause_of(text), level_of(text), origin, program, time_us)
+                Statement(Source(line.file, line.line), clause_of(text), level_of(line.text), origin, program, time_us)
             )
     return found
 
@@ -135,10 +134,10 @@ def _of_checks(incident: Incident, failure: Failure, logged: list[Statement]) ->
     """Yield the reasons in a test of the configuration and in the status of a unit, which were gathered later."""
     known = {statement.source for statement in logged}
     for line in errors_in_service_log(incident, failure, with_logs=failure.time_us is None):
-        source, parts = Source(line.file, line.line), _SYSLOG.match(line.text)
-        text = parts["text"] if parts else line.text
+        source, fields = Source(line.file, line.line), incident.fields_of(line.text)
+        text = fields.message if fields.program and fields.node else line.text
         if source not in known and clarity(text) >= Clarity.TROUBLE:
-            yield Statement(source, clause_of(text), level_of(text), Origin.SERVICE, time_us=failure.time_us or 0)
+            yield Statement(source, clause_of(text), level_of(line.text), Origin.SERVICE, time_us=failure.time_us or 0)
 
 
 def _origin(incident: Incident, names: frozenset[str], program: str, text: str) -> Origin | None:
