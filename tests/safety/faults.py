@@ -39,7 +39,7 @@ LINE = (
     f" node02: error (with {SECRET}) | CIB update 15, graph action confirmed; call={{}} key=r_ip_start_0 rc=1\n"
 )
 CIB = f'<cib><nvpair name="passwd" value="{SECRET}"/></cib>\n'
-COLLECT = ["collect", "-n", "node02", "--ssh-command", "../../bin/ssh", "-Q", "-E", "../../source/node02/pacemaker.log", "-f", "2000-01-01"]  # fmt: skip
+COLLECT = ["collect", "-n", "node02", "--ssh-command", "../../bin/ssh", "-Q", "-f", "2000-01-01"]  # fmt: skip
 # The node answers each time as it did the first time: what can fail here is the same, and it takes no seconds.
 NODE = "#!/bin/sh\n[ -s {0} ] || {{ sh >{0}.part; mv {0}.part {0}; }}\nexec cat {0}\n"
 # Of each command its words, what it writes, and whether it replaces what stands there.
