@@ -83,6 +83,8 @@ def with_place(title: str, nodes: str) -> str:
         return title
     if title.template is None:
         return Phrase.joined([with_place(title.parts[0], nodes), *title.parts[1:]], title.gap)
+    if "title" in title.words and title.number is None:  # another title, with something added to it
+        return Phrase(title.template, **{**title.words, "title": with_place(title.words["title"], nodes)})
     if title.words.get("attempted") != COULD_NOT_START or title.number is not None:
         return title
     attempted = Phrase("runs on {nodes}, but could not start", nodes=nodes)

@@ -99,7 +99,7 @@ options = together(
     click.option("--sudo", is_flag=True, help="Become root on the nodes with sudo, which must not need a password."),
     click.option("--ask-password", is_flag=True, help="Ask once for the password of the nodes."),
     click.option("-l", "--ha-log", "ha_logs", multiple=True, metavar="FILE", help="Log file of the cluster, if it is not found automatically."),
-    click.option("-E", "--extra-log", "extra_logs", multiple=True, metavar="FILE", help="Another log file to gather; can be repeated."),
+    click.option("-E", "--extra-log", "extra_logs", multiple=True, metavar="FILE", help="Another log file to gather, by its absolute path; can be repeated."),
     click.option("--log-limit", default=200, show_default=True, type=click.IntRange(1), metavar="MB",
                  help="Take at most this much of a log: its end."),
     click.option("--node-limit", default=4096, show_default=True, type=click.IntRange(1), metavar="MB",

@@ -71,7 +71,8 @@ def test_the_verdict_says_first_if_the_cluster_runs_on_no_node(tmp_path, capsys,
         )
         for name in ("node01", "node02")
     ]
-    options = Options(**collect.make_context("collect", ["-d", "--lang", "en"]).params)
+    given = collect.make_context("collect", ["-d", "--lang", "en"]).params
+    options = Options(**{name: given[name] for name in Options._fields})
     finish(options, tmp_path / "came", tmp_path / "incident", Manifest("1", None, NOW, NOW, NOW, {}, nodes))
     *verdict, _ = capsys.readouterr().out.splitlines()
     assert [line[: len(beginning)] for line, beginning in zip(verdict, beginnings, strict=True)] == beginnings

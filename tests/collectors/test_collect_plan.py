@@ -34,7 +34,8 @@ def run(*arguments):
 
 
 def options(*arguments):
-    return Options(**collect.make_context("collect", list(arguments)).params)
+    given = collect.make_context("collect", list(arguments)).params
+    return Options(**{name: given[name] for name in Options._fields})
 
 
 def job(*arguments):

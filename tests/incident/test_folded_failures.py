@@ -102,7 +102,7 @@ def test_a_message_in_two_logs_is_taken_from_the_detail_log(read):
 
 @pytest.mark.parametrize(("others", "found"), [(0, ["no httpd"]), (400, [])])
 def test_only_in_a_short_text_an_error_of_another_attempt_explains_a_failure(read, others, found):
-    rest = line(200, "red", "systemd", "Started Session 4 of user root.") * others
+    rest = line(200, "red", "backup", "copied another file") * others
     assert messages(read(agent(0, "ERROR: no httpd"), agent(1, "ERROR: no table", "db"), FAILED, rest)) == found
 
 

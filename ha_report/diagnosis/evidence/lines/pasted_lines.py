@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.diagnosis.evidence.lines.ended_units import is_about_other_unit
 from ha_report.incident.cache import per_incident
 from ha_report.incident.claim import Topic
+from ha_report.incident.event_lookups import events_of
 from ha_report.incident.history.overtaken import is_overtaken
 from ha_report.incident.lines.message_clarity import clarity
 from ha_report.incident.lines.shell_prompt import command_in
@@ -67,6 +68,9 @@ def pasted_lines(incident: Incident) -> list[PastedLine]:
     """Return the lines of short texts, those that report an error first, and of them the clearest."""
     texts = whole_text(incident)
     found = [line for entry in incident.inputs if entry.path in texts for line in _lines_of(incident, entry)]
+    # corosync warns of its links at every start; the rule on the network reports those that stay down.
+    links = {(event.file, event.line) for event in events_of(incident, "link-lost")}
+    found = [line for line in found if (line.line.file, line.line.line) not in links]
     if not incident.failed_operations:  # else any line may be its reason
         found = [line for line in found if not is_about_other_unit(incident, line.writer, line.message)]
     return sorted(found, key=lambda line: (not line.is_sure, -line.clarity))

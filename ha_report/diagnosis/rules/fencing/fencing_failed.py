@@ -13,7 +13,6 @@ from ha_report.diagnosis.advice import (
     allow_more_time,
     confirm_off,
     fence_again,
-    fence_devices_now,
     fencing_history,
     watch,
 )
@@ -30,14 +29,14 @@ from ha_report.diagnosis.rules.fencing.fencing_by_others import (
     why_broken,
 )
 from ha_report.diagnosis.rules.fencing.fencing_of_strangers import is_stranger, no_such_node
+from ha_report.diagnosis.rules.fencing.not_unfenced import not_unfenced
 from ha_report.diagnosis.rules.held_back.start_refused import named
 from ha_report.incident.claim import Topic
 from ha_report.incident.configuration_lookups import fencing_option
-from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
+from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fence_devices import (
-    agent_statements,
     device_for,
     has_worked,
     statements_of,
@@ -53,8 +52,6 @@ from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
-
-_UNFENCING = 60 * SECOND  # the default of stonith-timeout
 
 
 class _Attempt(NamedTuple):
@@ -97,7 +94,7 @@ def fencing_failed(incident: Incident) -> Iterator[Finding]:
         yield _not_fenced(incident, attempt)
     yield from broken_devices(incident, explained)
     yield from _still_off(incident)
-    yield from _not_unfenced(incident)
+    yield from not_unfenced(incident)
     if not any(_is_open(fencing) for fencing in nodes):
         yield from handlers_alone(incident)
     if not nodes:
@@ -132,40 +129,6 @@ def _still_off(incident: Incident) -> Iterator[Finding]:
                 remedy=(Phrase("See whether {node} runs, and switch it on if it does not.", node=fencing.node),),
                 verify=(watch(incident),),
             )
-
-
-def _not_unfenced(incident: Incident) -> Iterator[Finding]:
-    """Yield the nodes without access to the shared disks: devices such as fence_scsi grant it when a node joins."""
-    for event in distinct_events(events_of(incident, "unfencing-failed")):
-        at, lines = event.time_us, agent_statements(incident)
-        recent = (
-            lines if at is None else [*between(lines, at - _UNFENCING, at), *between(lines, END_OF_TIME, END_OF_TIME)]
-        )
-        explanation = explain(
-            incident, [line for line in recent if line.writer in (event.node, None)], None, event.node
-        )
-        yield Finding(
-            rule="fencing-failed",
-            severity="error",
-            confidence=OPEN_CAUSE,
-            title=Phrase(
-                "{node} could not be unfenced: {why}", node=event.node, why=explanation.reason or event.reason
-            ),
-            cause=Phrase(
-                "The fence device did not give {node} access to what it guards, such as shared disks. The cluster starts no resource"
-                " there that needs it.",
-                node=event.node,
-            ),
-            node=event.node,
-            time=utc(event.time_us),
-            evidence=quotes(incident, [event, *explanation.lines[:2]]),
-            remedy=(
-                *(explanation.remedy(incident) if explanation.seen else ()),
-                Phrase("See which devices the cluster can use, and what they report:"),
-                fence_devices_now(incident),
-            ),
-            verify=(watch(incident),),
-        )
 
 
 def _attempt(incident: Incident, fencing: Fencing) -> _Attempt:

@@ -1,0 +1,59 @@
+"""Nodes that a fence device did not give access to what it guards, such as shared disks."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import (
+    fence_devices_now,
+    watch,
+)
+from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.evidence.fencing.fence_explanations import explain
+from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
+from ha_report.incident.finding import Finding
+from ha_report.incident.nodes.fence_devices import (
+    agent_statements,
+)
+from ha_report.times import SECOND, utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_UNFENCING = 60 * SECOND  # the default of stonith-timeout
+
+
+def not_unfenced(incident: Incident) -> Iterator[Finding]:
+    """Yield the nodes without access to the shared disks: devices such as fence_scsi grant it when a node joins."""
+    for event in distinct_events(events_of(incident, "unfencing-failed")):
+        at, lines = event.time_us, agent_statements(incident)
+        recent = (
+            lines if at is None else [*between(lines, at - _UNFENCING, at), *between(lines, END_OF_TIME, END_OF_TIME)]
+        )
+        explanation = explain(
+            incident, [line for line in recent if line.writer in (event.node, None)], None, event.node
+        )
+        yield Finding(
+            rule="fencing-failed",
+            severity="error",
+            confidence=OPEN_CAUSE,
+            title=Phrase(
+                "{node} could not be unfenced: {why}", node=event.node, why=explanation.reason or event.reason
+            ),
+            cause=Phrase(
+                "The fence device did not give {node} access to what it guards, such as shared disks. The cluster starts no resource"
+                " there that needs it.",
+                node=event.node,
+            ),
+            node=event.node,
+            time=utc(event.time_us),
+            evidence=quotes(incident, [event, *explanation.lines[:2]]),
+            remedy=(
+                *(explanation.remedy(incident) if explanation.seen else ()),
+                Phrase("See which devices the cluster can use, and what they report:"),
+                fence_devices_now(incident),
+            ),
+            verify=(watch(incident),),
+        )
