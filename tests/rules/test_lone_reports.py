@@ -64,3 +64,11 @@ def test_a_raised_fail_count_reports_the_failure(tmp_path):
 def test_a_timeout_that_only_the_executor_reports_is_a_failure(tmp_path):
     [found] = findings(tmp_path, HEADER + "r_app_start_0[3211] timed out after 20000ms")
     assert (found.rule, found.resource) == ("operation-timeout", "r_app")
+
+
+def test_the_node_that_reports_a_dead_dc_is_not_the_lost_one(tmp_path):
+    (tmp_path / "ha-log").write_text(
+        "Nov 23 02:59:28 node01 crmd: [128]: info: crmd_client_status_callback: Got client status callback - our DC is dead\n"
+    )
+    [finding] = diagnosed(tmp_path)
+    assert (finding.title, finding.node) == ("The DC was lost", None)

@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 
 
 _WORKED_ON = 300 * SECOND  # a transition that ends so much later is no longer the answer to a message
+_SHUTDOWN = 60 * SECOND  # between the end of a DC's controller and that of its node
 
 
 class _Recoveries(NamedTuple):
@@ -48,13 +49,24 @@ def is_quotation_overtaken(incident: Incident, finding: Finding) -> bool:
 
 def is_node_accounted_for(incident: Incident, event: Event) -> bool:
     """Say whether the other node that a message is about came back after it, or was shut down on request."""
-    periods = history_of(incident).nodes.get(event.node or "") if event.node != event.writer else None
-    if not periods or event.time_us is None:
+    nodes = history_of(incident).nodes
+    if event.time_us is None:
+        return False
+    if is_about_unnamed_dc(event):
+        ends = (periods[-1] for periods in nodes.values() if periods and periods[-1].state == Membership.SHUT_DOWN)
+        return any(abs((end.begin_us or 0) - event.time_us) <= _SHUTDOWN for end in ends)
+    periods = nodes.get(event.node or "") if event.node != event.writer else None
+    if not periods:
         return False
     last = periods[-1]
     return last.state == Membership.SHUT_DOWN or (
         last.state == Membership.ONLINE and (last.begin_us or 0) > event.time_us
     )
+
+
+def is_about_unnamed_dc(event: Event) -> bool:
+    """Say whether a node reports that the DC is gone, without its name; the event then has the name of its writer."""
+    return event.kind == "dc-dead" and event.node in (None, event.writer)
 
 
 @per_incident

@@ -17,7 +17,7 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_match import sentence
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
-from ha_report.incident.history.overtaken import is_node_accounted_for, is_overtaken
+from ha_report.incident.history.overtaken import is_about_unnamed_dc, is_node_accounted_for, is_overtaken
 from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.whole_text import whole_text
@@ -72,7 +72,7 @@ def _is_meant(row: Symptom, event: Event) -> bool:
 
 
 def _finding(incident: Incident, row: Symptom, events: list[Event]) -> Finding:
-    event = events[0]
+    event = events[0]._replace(node=None) if is_about_unnamed_dc(events[0]) else events[0]
     names = {
         name: str(value)
         for name, value in (
