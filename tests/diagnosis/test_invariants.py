@@ -28,6 +28,8 @@ RESOURCES = (
 NODES = "again always because both every here most never same since still than".split()
 # Other names, such as apache or db, are also those of programs and paths.
 MADE_UP = re.compile(r"[a-z]+_\w+|node0\d")
+# Where no file names a resource's agent, its name is the only hint at what it is.  A wrapped name cannot be replaced.
+NAMES_MATTER = ("azure-events-monitor", "blackbox-beside-log", "clock-change-fall-during", "read-terminal-wrap")
 
 
 def cases():
@@ -95,7 +97,7 @@ def test_names_and_wording_change_no_conclusion(case, monkeypatch):
         with monkeypatch.context() as patch:
             patch.setattr(translation, "filled", reworded(translation.filled))
             assert conclusions(folder)[0] == before
-        if before and names:
+        if before and names and case.parent.name not in NAMES_MATTER:
             rename_in(folder, names)
             set_date(folder)
             expected = [(*row[:4], *(renamed(name, names) for name in row[4:])) for row in before[0]]
