@@ -125,6 +125,7 @@ def test_logs_statuses_and_outputs_of_a_bundle_agree(case):
     assert found == {"checkpoints": [], "removals": [], "outputs": []}
 
 
+@pytest.mark.field
 @pytest.mark.parametrize("case", outside("field/incidents/*/in", "field/small/*/in", suite="field"))
 def test_all_outputs_agree_on_a_paste(case):
     with readings_of(case) as readings:
