@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 import ha_report.diagnosis.rules
 from ha_report.diagnosis import graph
-from ha_report.diagnosis.graph import Edge, as_deep_as
+from ha_report.diagnosis.graph import Edge
 from ha_report.diagnosis.ranking import Rank, ranks_of
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.wording import findings_in_words
@@ -69,7 +69,7 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
             add(rule(incident, list(kept.values())))
     for edge in list(graph.causes(incident, kept)):
         edges.append(edge)
-        kept[edge.target] = as_deep_as(claims[edge.source], kept[edge.target])
+        kept[edge.target] = graph.as_deep_as(claims[edge.source], kept[edge.target])
     ranks = ranks_of(incident, kept, rows)
     return Diagnosis(findings_in_words(incident, claims, edges, list(ranks)), claims, edges, ranks)
 

@@ -30,7 +30,7 @@ _CLOCKS_S = 60  # the consequence may have the earlier time
 
 
 class Relation(Enum):
-    """What an edge means, as in "1 outranks 2"."""
+    """What an edge means, as in "#1 causes #2"."""
 
     RIVAL = "explains the same failure better than"
     COVERS = "quotes or explains the message of"
