@@ -15,6 +15,7 @@ from typing import NamedTuple
 
 from ha_report.incident.configuration import Configuration, MachineFacts, NetworkFacts, StackFacts, VersionFacts
 from ha_report.incident.model import CLUSTER_STOPPED, Evidence, InputFile, Snapshot, Source
+from ha_report.incident.system_facts import SystemFacts
 from parsers.configuration import cib_configuration, cib_snapshot
 from parsers.configuration import text as configuration_text
 from parsers.layouts import UNRELATED, kind_of_section
@@ -47,7 +48,7 @@ _MOST_EMPTY = 5_000_000  # empty lines before all sections of one file; a real o
 # show which operation failed.  Lines of configurations are not shortened, since half a value would be a wrong one.
 LONGEST = 8192
 
-Facts = NetworkFacts | Configuration | StackFacts | VersionFacts | MachineFacts
+Facts = NetworkFacts | Configuration | StackFacts | VersionFacts | MachineFacts | SystemFacts
 
 # By the format that parsers.recognise finds.
 READERS: dict[str, Callable[[Sequence[str], str], Facts]] = {

@@ -10,7 +10,7 @@ from ha_report.diagnosis.advice.resources import CLEAN_UP
 from ha_report.diagnosis.evidence.resources.consequences import aftermath_of
 from ha_report.incident.claim import Claim
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_about, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.model import Event, Evidence, Source
@@ -45,6 +45,7 @@ class Conclusion(NamedTuple):
     symptom: str | None = None  # id of the symptom that has the texts
     claim: Claim = Claim()
     outcome: tuple[str, ...] = ()  # sentences on the cluster's reaction, which stay if a symptom gives the cause
+    parts: tuple[Part, ...] = ()  # of the explanation, besides `cause`
 
 
 def related_failures(
@@ -83,7 +84,7 @@ def finding_from(incident: Incident, failures: list[Failure], why: Conclusion, a
         severity=why.severity,
         confidence=why.confidence,
         title=why.title + _and_fenced(followed.fenced),
-        cause=Phrase.joined([why.cause, "" if failures[0].has_result else NO_RESULT, *followed.sentences]),
+        cause=Phrase.joined([why.cause, "" if failures[0].has_result else NO_RESULT]),
         resource=failures[0].first.resource,
         node=failures[0].node,
         time=utc(failures[0].time_us),
@@ -95,6 +96,7 @@ def finding_from(incident: Incident, failures: list[Failure], why: Conclusion, a
         references=why.references,
         symptom=why.symptom,
         claim=why.claim,
+        parts=(*why.parts, *(Part(Aspect.IMPACT, sentence) for sentence in followed.sentences)),
     )
 
 

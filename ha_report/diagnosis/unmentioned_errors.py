@@ -53,7 +53,7 @@ def _candidates(incident: Incident, first: Finding, others: Sequence[Finding]) -
     for line in open_lines(incident):
         if not line.is_sure or (line.line.file, line.line.line) in taken:
             continue
-        if is_mentioned(line.message, first.title, first.cause, *known):
+        if is_mentioned(line.message, first.title, first.cause, *(part.sentence for part in first.parts), *known):
             known.append(line.message)
         elif _is_error(line, _least(first, line, known)) and _can_concern(incident, line, first):
             known.append(line.message)

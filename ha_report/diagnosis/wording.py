@@ -14,6 +14,7 @@ from ha_report.diagnosis.rules.held_back.inactive_cluster import needs_quorum
 from ha_report.diagnosis.unmentioned_errors import with_unmentioned_error
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.phrases import clock
 from ha_report.times import microseconds
@@ -44,9 +45,13 @@ def findings_in_words(
 
 
 def _finished(incident: Incident, finding: Finding) -> Finding:
-    """Return a finding with each line of its proof once, and with commands that its cluster has."""
+    """Return a finding with its whole explanation, each line of its proof once, and commands that its cluster has."""
+    told = dict.fromkeys((Part(Aspect.CAUSE, finding.cause), *finding.parts))
+    parts = tuple(part for aspect in Aspect for part in told if part.aspect is aspect and part.sentence)
     return with_shown_confidence(finding)._replace(
-        evidence=tuple(dict.fromkeys(finding.evidence)),
+        cause=Phrase.joined(part.sentence for part in parts),
+        parts=parts,
+        evidence=tuple(dict.fromkeys((*finding.evidence, *(line for part in parts for line in part.proof)))),
         remedy=for_this_cluster(incident, finding.remedy),
         verify=for_this_cluster(incident, finding.verify),
     )

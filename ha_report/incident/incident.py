@@ -32,6 +32,7 @@ if TYPE_CHECKING:
     import pandas as pd
 
     from ha_report.incident.configuration import Configuration, MachineFacts, NetworkFacts, StackFacts, VersionFacts
+    from ha_report.incident.system_facts import SystemFacts
 
 # Returns how many lines a log has before each of some instants in order; nothing once it can no longer be read.
 LineCounter = Callable[[Sequence[int]], list[int]]
@@ -43,7 +44,7 @@ class FileFacts(NamedTuple):
     file: str
     node: str | None
     time_us: int | None  # when it was collected; None if no file of its folder shows that
-    facts: NetworkFacts | Configuration | StackFacts | VersionFacts | MachineFacts
+    facts: NetworkFacts | Configuration | StackFacts | VersionFacts | MachineFacts | SystemFacts
 
 
 @dataclass

@@ -1,0 +1,136 @@
+"""Data classes of what a service needs on its node: paths, accounts, names, packages, units, settings and agents.
+
+Each row has its `source`.  A missing row proves nothing: what was looked for and not found has a row that says so.
+"""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from ha_report.incident.model import Source
+
+
+class PathStatus(NamedTuple):
+    """A path as it was when the bundle was gathered.  Of a symbolic link, this is the status of its target."""
+
+    path: str
+    exists: bool
+    source: Source
+    kind: str | None = None  # "file", "directory", "block device", "socket", "other"
+    owner: str | None = None  # the account's name, or its number if it has none
+    group: str | None = None
+    mode: int | None = None  # permission bits: 0o644
+    size: int | None = None  # bytes
+    modified_us: int | None = None  # of the content
+    changed_us: int | None = None  # of the content, the owner or the mode
+    checksum: str | None = None  # comparable only within one bundle
+
+
+class Account(NamedTuple):
+    """A user account that a resource runs under."""
+
+    name: str
+    exists: bool
+    source: Source
+    uid: int | None = None
+    groups: tuple[str, ...] = ()
+
+
+class HostEntry(NamedTuple):
+    """A line of /etc/hosts."""
+
+    address: str
+    names: tuple[str, ...]
+    source: Source
+
+
+class Mount(NamedTuple):
+    """A line of /etc/fstab or of /proc/mounts."""
+
+    device: str
+    directory: str
+    type: str
+    options: tuple[str, ...]
+    source: Source
+
+
+class Setting(NamedTuple):
+    """A name with its value, such as a sysctl or a setting of lvm.conf."""
+
+    name: str  # "net.ipv4.ip_nonlocal_bind", "global/system_id_source"
+    value: str
+    source: Source
+
+
+class UnitFile(NamedTuple):
+    """A unit of systemd, and whether it starts at boot."""
+
+    name: str  # "nginx.service"
+    state: str  # "enabled", "disabled", "masked", "static", ...
+    source: Source
+
+
+class PackageChange(NamedTuple):
+    """An entry in the log of the package manager."""
+
+    time_us: int | None
+    action: str  # "installed", "upgraded", "downgraded", "removed"
+    package: str
+    old_version: str | None
+    new_version: str | None
+    source: Source
+
+
+class SudoCommand(NamedTuple):
+    """A command that somebody ran through sudo."""
+
+    time_us: int | None
+    user: str
+    command: str  # has its arguments only if it concerns the cluster, its services or their files
+    source: Source
+
+
+class AgentParameter(NamedTuple):
+    """A parameter as the meta-data of its agent describes it."""
+
+    name: str
+    required: bool
+    unique: bool
+    default: str | None
+
+
+class AgentAction(NamedTuple):
+    """An action as the meta-data of its agent advises it."""
+
+    name: str
+    timeout_ms: int | None
+    interval_ms: int | None
+    role: str | None
+
+
+class Agent(NamedTuple):
+    """An agent that the configuration uses, as it is on one node."""
+
+    name: str  # "ocf:heartbeat:IPaddr2"
+    installed: bool
+    source: Source
+    parameters: tuple[AgentParameter, ...] | None = None  # None: the agent gave no meta-data
+    actions: tuple[AgentAction, ...] = ()
+
+
+class SystemFacts(NamedTuple):
+    """What one file, or all files of a node, have on these."""
+
+    paths: tuple[PathStatus, ...] = ()
+    accounts: tuple[Account, ...] = ()
+    hosts: tuple[HostEntry, ...] = ()  # all lines of the file
+    fstab: tuple[Mount, ...] = ()
+    mounts: tuple[Mount, ...] = ()
+    sysctls: tuple[Setting, ...] = ()
+    lvm_settings: tuple[Setting, ...] = ()
+    unit_files: tuple[UnitFile, ...] = ()
+    packages: tuple[Setting, ...] = ()  # all that are installed, with their versions
+    package_changes: tuple[PackageChange, ...] = ()
+    sudo_commands: tuple[SudoCommand, ...] = ()
+    agents: tuple[Agent, ...] = ()
+    undecoded: tuple[Source, ...] = ()
