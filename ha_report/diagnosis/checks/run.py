@@ -1,0 +1,78 @@
+"""Runs the checks, and puts their verdicts into words."""
+
+from __future__ import annotations
+
+import importlib
+from collections.abc import Callable, Iterator, Mapping
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import for_this_cluster
+from ha_report.diagnosis.checks.verdicts import Fault, Lacks, Verdicts
+from ha_report.incident.cache import per_incident
+from ha_report.incident.check_result import CheckResult, Level, Outcome
+from ha_report.incident.event_lookups import quotes
+from ha_report.knowledge.checks import check_texts
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+# Each is a module of this package and a file of texts.  A module is imported when one of its checks runs.
+SUBJECTS = ("fencing",)
+_MOST_LINES = 8  # of proof
+
+
+def checks_in(subject: str) -> Mapping[str, Callable[[Incident], Verdicts]]:
+    """Return the functions of a subject's checks, by their ids."""
+    checks: Mapping[str, Callable[[Incident], Verdicts]] = importlib.import_module(f"{__package__}.{subject}").CHECKS
+    return checks
+
+
+@per_incident
+def checks_of(incident: Incident) -> tuple[CheckResult, ...]:
+    """Return the results of all checks: the faults, worst first, then those not made, passed and not applicable."""
+    results = (
+        result
+        for subject in SUBJECTS
+        for check in checks_in(subject)
+        for result in results_of(incident, subject, check)
+    )
+    outcomes, levels = list(Outcome), [*Level, None]
+    return tuple(sorted(results, key=lambda result: (outcomes.index(result.outcome), levels.index(result.level))))
+
+
+def results_of(incident: Incident, subject: str, check: str) -> Iterator[CheckResult]:
+    """Yield the results of one check."""
+    verdicts = list(checks_in(subject)[check](incident))
+    faults = [verdict for verdict in verdicts if isinstance(verdict, Fault)]
+    lacks = tuple(dict.fromkeys(verdict.file for verdict in verdicts if isinstance(verdict, Lacks)))
+    yield from (in_words(incident, subject, check, fault) for fault in faults)
+    if lacks:
+        yield _result(subject, check, Outcome.NOT_MADE)._replace(lacks=lacks)
+    elif not faults:
+        yield _result(subject, check, Outcome.PASSED if verdicts else Outcome.NOT_APPLICABLE)
+
+
+def in_words(incident: Incident, subject: str, check: str, fault: Fault) -> CheckResult:
+    """Return the result that a fault makes with the texts of its check."""
+    text, words = check_texts(subject)[check].faults[fault.kind], fault.words
+    count = words.get("count")
+    if text.plural and isinstance(count, int):
+        sentence = Phrase.counted(text.sentence, text.plural, count, **words)
+    else:
+        sentence = Phrase(text.sentence, **words)
+    introduction = [Phrase(text.fix, **words)] if text.fix else []
+    return _result(subject, check, Outcome.FAILED)._replace(
+        level=Level(text.level),
+        resource=fault.resource,
+        node=fault.node,
+        sentence=sentence,
+        why=Phrase(text.why, **words),
+        proof=quotes(incident, fault.sources)[:_MOST_LINES],
+        fix=for_this_cluster(incident, [*introduction, *fault.steps]),
+    )
+
+
+def _result(subject: str, check: str, outcome: Outcome) -> CheckResult:
+    text = check_texts(subject)[check]
+    return CheckResult(check, outcome, Phrase(text.topic), Phrase(text.title), text.sources)

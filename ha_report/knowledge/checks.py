@@ -1,0 +1,48 @@
+"""Reads the texts of checks from `data/checks/`.  A file is read when its first text is needed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from functools import cache
+from typing import NamedTuple
+
+from ha_report.knowledge.toml_files import Table, built_in
+
+
+class FaultText(NamedTuple):
+    """What a check says about one kind of fault; names in braces are filled in."""
+
+    level: str  # "will fail", "at risk", "advice"
+    sentence: str
+    why: str
+    fix: str | None = None  # stands before the commands; None: these come with their own sentences
+    plural: str | None = None  # of `sentence`, if it counts something
+
+
+class CheckText(NamedTuple):
+    """The texts of a check."""
+
+    topic: str
+    title: str
+    sources: tuple[str, ...]
+    faults: Mapping[str, FaultText]
+
+    def sentences(self) -> Iterator[str | tuple[str, str]]:
+        """Yield all that is translated."""
+        yield from (self.topic, self.title)
+        for fault in self.faults.values():
+            yield (fault.sentence, fault.plural) if fault.plural else fault.sentence
+            yield from filter(None, (fault.why, fault.fix))
+
+
+@cache
+def check_texts(subject: str) -> dict[str, CheckText]:
+    """Return the texts of the checks of a subject, by their ids."""
+    content = built_in(f"checks/{subject}.toml")
+    topic = content.pop("topic")
+    return {name: _check_text(topic, row) for name, row in content.items()}
+
+
+def _check_text(topic: str, row: Table) -> CheckText:
+    faults = {name: FaultText(**fault) for name, fault in row.items() if isinstance(fault, dict)}
+    return CheckText(topic, row["title"], tuple(row["sources"]), faults)
