@@ -171,7 +171,7 @@ def with_symptom(incident: Incident, failures: list[Failure], why: Conclusion) -
         claim=why.claim._replace(depth=Depth.CAUSE),
         confidence=_confidence(why.confidence, proof) if only_waited else proof,
         title=title,
-        cause=Phrase.joined(cause_of(found_symptom, names, lines)),
+        cause=Phrase.joined(cause_of(found_symptom, names, lines, with_message=False)),
         sources=(
             *_matching_agent_lines(incident, found_symptom, failures),
             *_matching_service_lines(incident, found_symptom, failures),
@@ -209,11 +209,13 @@ def _waited_in_vain(incident: Incident, failure: Failure) -> Iterator[Phrase]:
         )
 
 
-def cause_of(found_symptom: FoundSymptom, names: Mapping[str, str], lines: Iterable[Evidence] = ()) -> Iterator[str]:
+def cause_of(
+    found_symptom: FoundSymptom, names: Mapping[str, str], lines: Iterable[Evidence] = (), *, with_message: bool = True
+) -> Iterator[str]:
     """Yield the sentences on the cause."""
     cause, proof = sentence(found_symptom.symptom.cause, names), [*lines][:1]
     yield cause
-    if not found_symptom.symptom.restates:
+    if with_message and not found_symptom.symptom.restates:
         title = sentence(found_symptom.symptom.title, names)
         yield from original_words(found_symptom.message, title, cause, *(line.text for line in proof))
     for line in proof:

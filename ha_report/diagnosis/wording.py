@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.diagnosis.confidence import with_shown_confidence
+from ha_report.diagnosis.evidence.lines.original_words import is_mentioned
 from ha_report.diagnosis.evidence.machines.network_cards import pasted_card_fault
 from ha_report.diagnosis.graph import Edge, Relation, as_deep_as
 from ha_report.diagnosis.rules.held_back.inactive_cluster import needs_quorum
@@ -49,7 +50,9 @@ def _finished(incident: Incident, finding: Finding) -> Finding:
     told = dict.fromkeys((Part(Aspect.CAUSE, finding.cause), *finding.parts))
     parts = tuple(part for aspect in Aspect for part in told if part.aspect is aspect and part.sentence)
     return with_shown_confidence(finding)._replace(
-        cause=Phrase.joined(part.sentence for part in parts),
+        cause=Phrase.joined(
+            part.sentence for part in parts if not (part.words and is_mentioned(part.words, finding.title))
+        ),
         parts=parts,
         evidence=tuple(dict.fromkeys((*finding.evidence, *(line for part in parts for line in part.proof)))),
         remedy=for_this_cluster(incident, finding.remedy),
@@ -74,7 +77,9 @@ def _with_cause(effect: Finding, cause: Finding | None) -> Finding:
     sentence = Phrase("Most likely cause: {why}.", why=cause.title)
     if effect.claim.depth != Depth.STATE:
         return linked._replace(cause=Phrase.joined([effect.cause, sentence]))
-    return linked._replace(confidence="likely", cause=Phrase.joined([sentence, cause.cause]), remedy=cause.remedy)
+    return linked._replace(
+        confidence="likely", cause=Phrase.joined([sentence, cause.cause]), parts=cause.parts, remedy=cause.remedy
+    )
 
 
 def _with_card_fault(incident: Incident, first: Finding) -> Finding:

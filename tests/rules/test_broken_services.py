@@ -41,7 +41,7 @@ def test_what_an_unknown_agent_says_is_quoted_as_its_own_message_errors_first(tm
     (tmp_path / "messages").write_text(UNKNOWN)
     first = diagnosed(tmp_path)[0]
     assert first.title == "r_app could not start on node01: The ledger wants seat 45"
-    assert "This is the agent's own message, which ha-report does not know." in first.cause
+    assert "ha-report has no explanation for its message." in first.cause
     assert "The agent also wrote: Engine failed to start | seat 44 is old." in first.cause
 
 

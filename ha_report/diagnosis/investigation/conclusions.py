@@ -10,10 +10,12 @@ from ha_report.diagnosis.advice import Command, agent_log
 from ha_report.diagnosis.evidence.lines.original_words import is_mentioned, with_clue
 from ha_report.diagnosis.investigation.leads import complaints, has_given_up, lead_of
 from ha_report.diagnosis.investigation.messages import Level, Weight, clause_of, is_general, shape_of
+from ha_report.diagnosis.investigation.quotations import in_passing, of_message, of_statement, words_in
 from ha_report.diagnosis.investigation.statements import Origin, Statement
 from ha_report.diagnosis.symptom_match import symptom_in_messages
 from ha_report.incident.configuration import FileSystem, MachineFacts
 from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.finding import Aspect
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.operations.failure_wording import reported_reason
 from ha_report.translation import Phrase
@@ -43,6 +45,8 @@ def with_lead(
     """
     known = found.symptom.pattern if found else None
     if found:
+        said = () if found.symptom.restates else (of_message(incident, failures[0], found.message, why.sources),)
+        why = why._replace(parts=(*said, *(part for part in why.parts if part.aspect is not Aspect.SAID)))
         why = _with_full_disk(incident, failures[0], _with_whole_sentence(why, found), found.message)
         why = _without_search(incident, failures[0], why) if found.of_service and not found.symptom.restates else why
     examined = list(dict.fromkeys(failures))[:EXAMINED]
@@ -56,16 +60,14 @@ def with_lead(
         else _adds_to_rule(incident, failure, why, lead, is_last_resort=is_last_resort)
     ):
         return why
-    further = [*_last_words(incident, failure, lead), *_on_other_nodes(leads)]
+    lines = [(failure, lead), *_last_words(incident, failure, lead), *_on_other_nodes(leads)]
+    quoted = [of_statement(incident, *each) for each in lines]
     if (is_last_resort and lead.origin is Origin.PASTE) or _belongs_in_title(incident, failure, lead, found):
         why = _with_headline(why, failure, lead)
         why = _without_search(incident, failure, why) if lead.origin is Origin.SERVICE else why
-    elif not is_mentioned(lead.words, why.cause):
-        of_agent = Phrase("The agent also wrote: {lines}.", lines=lead.words)
-        further.insert(0, (of_agent if lead.origin is Origin.AGENT else _also(failure, lead), lead))
-    further = [(sentence, line) for sentence, line in further if not is_mentioned(line.words, why.title, why.cause)]
-    why = _with_sentences(why, *(sentence for sentence, _ in further))
-    why = why._replace(sources=(lead.source, *(line.source for _, line in further), *why.sources))
+        why = why._replace(parts=(quoted.pop(0), *why.parts))
+    new = [part for part in quoted if not is_mentioned(part.words or "", *words_in(why.parts))]
+    why = why._replace(parts=(*why.parts, *new), sources=(*(line.source for _, line in lines), *why.sources))
     return why if found and _NO_SPACE in found.message else _with_full_disk(incident, failure, why, lead.words)
 
 
@@ -122,7 +124,7 @@ def _belongs_in_title(incident: Incident, failure: Failure, lead: Statement, fou
 def _with_headline(why: Conclusion, failure: Failure, lead: Statement) -> Conclusion:
     if not lead.speaker:
         return why._replace(title=with_clue(why.title, lead.words))
-    title = Phrase("{title}; {quotation}", title=why.title, quotation=_quotation(lead))
+    title = Phrase("{title}; {quotation}", title=why.title, quotation=in_passing(lead))
     node = failure.node or Phrase("the node")
     caveat = Phrase("The quoted error was logged on {node} at that time. It is a lead, not a proved cause.", node=node)
     if lead.origin is Origin.BYSTANDER:
@@ -148,40 +150,21 @@ def _without_search(incident: Incident, failure: Failure, why: Conclusion) -> Co
     return why._replace(remedy=(*steps[: place - 1], *steps[place + 1 :]))
 
 
-def _quotation(line: Statement) -> Phrase:
-    if line.speaker.startswith("/"):
-        return Phrase("{log} has: {words}", log=PurePosixPath(line.speaker).name, words=line.words)
-    if line.speaker:
-        return Phrase("{program} logged: {words}", program=line.speaker, words=line.words)
-    return Phrase("the log has: {words}", words=line.words)
-
-
-def _also(failure: Failure, line: Statement) -> Phrase:
-    if line.origin is Origin.PASTE:
-        return Phrase("The clearest line near that time: {words}.", words=line.words)
-    node = failure.node or Phrase("the node")
-    return Phrase("At that time on {node}, {quotation}.", node=node, quotation=_quotation(line))
-
-
-def _last_words(incident: Incident, failure: Failure, lead: Statement) -> Iterator[tuple[Phrase, Statement]]:
+def _last_words(incident: Incident, failure: Failure, lead: Statement) -> Iterator[tuple[Failure, Statement]]:
     """Yield the error with which the service gave up, if the lead is another: a program can survive its first error."""
     own = [line for line in complaints(incident, failure) if line.origin is Origin.SERVICE and line != lead]
     if lead.origin is Origin.SERVICE and lead.level is not Level.FATAL and own:
         last = max(own, key=lambda line: (line.level, line.time_us, line.source.line))
-        yield _also(failure, last), last
+        yield failure, last
 
 
-def _on_other_nodes(leads: list[tuple[Failure, Statement]]) -> Iterator[tuple[Phrase, Statement]]:
+def _on_other_nodes(leads: list[tuple[Failure, Statement]]) -> Iterator[tuple[Failure, Statement]]:
     """Yield the leads that differ from the first: a resource can fail for another reason on each node."""
     first, first_lead = leads[0]
     for failure, lead in leads[1:]:
         is_own_reason = lead.origin <= Origin.AGENT and lead.weight is Weight.REASON
         if failure.node != first.node and is_own_reason and shape_of(lead.words) != shape_of(first_lead.words):
-            yield _also(failure, lead), lead
-
-
-def _with_sentences(why: Conclusion, *sentences: str) -> Conclusion:
-    return why._replace(cause=Phrase.joined([why.cause, *sentences])) if sentences else why
+            yield failure, lead
 
 
 def _with_full_disk(incident: Incident, failure: Failure, why: Conclusion, message: str) -> Conclusion:

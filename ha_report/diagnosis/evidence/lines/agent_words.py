@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from ha_report.diagnosis.investigation.quotations import of_agent
+from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message, lines_of_agent
 from ha_report.translation import Phrase
@@ -15,14 +16,15 @@ if TYPE_CHECKING:
 _QUOTED = 3  # lines of the agent; more of them are in the proof and in the log
 _KINDS = ("agent-error", "fence-agent-output", "agent-warning", "agent-output")  # errors first
 _LONGEST = 160  # characters of a line
+NO_ROW = Phrase("ha-report has no explanation for its message.")
 
 
-def agent_words(incident: Incident, failure: Failure, reason: str, *, is_known: bool = False) -> Iterator[str]:
-    """Yield sentences that say whose message `reason` is, and what else the agent wrote at that time."""
-    if not is_known:
-        yield Phrase("This is the agent's own message, which ha-report does not know.")
-    if more := _other_messages(incident, failure, reason):
-        yield Phrase("The agent also wrote: {lines}.", lines=" | ".join(more))
+def agent_words(incident: Incident, failure: Failure) -> tuple[Part, ...]:
+    """Return the quotations of the agent's reason, and of what else it wrote at that time."""
+    said = of_agent(incident, failure)
+    if not said or not (more := " | ".join(_other_messages(incident, failure, said[0].words or ""))):
+        return said
+    return *said, Part(Aspect.SAID, Phrase("The agent also wrote: {lines}.", lines=more), (), failure.agent_type, more)
 
 
 def _other_messages(incident: Incident, failure: Failure, reason: str) -> list[str]:

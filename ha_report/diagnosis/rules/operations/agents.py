@@ -23,10 +23,11 @@ from ha_report.diagnosis.advice import (
     watch,
 )
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, finding_from, related_failures
-from ha_report.diagnosis.evidence.lines.agent_words import agent_words
+from ha_report.diagnosis.evidence.lines.agent_words import NO_ROW, agent_words
 from ha_report.diagnosis.evidence.machines.ipaddr2_starts import attempt_of, is_address, is_link_down
 from ha_report.diagnosis.evidence.resources.drbd_devices import failures_by_split
 from ha_report.diagnosis.evidence.resources.heartbeat_agents import is_unknown_agent, nearest_agent, programs_of
+from ha_report.diagnosis.investigation.quotations import of_agent
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_search import findings_by_cause
 from ha_report.files.safe_regex import when_used
@@ -186,6 +187,7 @@ def _missing(incident: Incident, failures: list[Failure]) -> Conclusion:
         title=failure_title(failures, absent or what),
         cause=Phrase.joined([cause, *outcome]),
         outcome=outcome,
+        parts=of_agent(incident, first),
         sources=tuple(event for event in lines if _ABSENT.search(agent_message(event)))[:2],
         remedy=(
             *(_other_agent(incident, first) if no_such_agent else _provide(first, nodes, other=other)),
@@ -337,14 +339,10 @@ def _misconfigured(incident: Incident, failures: list[Failure]) -> Conclusion:
         rule="agent-misconfigured",
         confidence="possible" if blind else "certain" if named and named[0] != "a parameter" else "likely",
         title=failure_title(failures, fault),
-        cause=Phrase.joined(
-            [
-                Phrase("The agent's message: {said}.", said=reason),
-                *agent_words(incident, first, reason, is_known=bool(named)),
-            ]
-        )
-        if reason
+        cause=NO_ROW
+        if reason and not named
         else Phrase("{agent} refuses its parameters.", agent=first.agent or Phrase("The agent")),
+        parts=agent_words(incident, first),
         sources=source,
         remedy=(
             *_correct(incident, first.resource, named[0] if named else None, reason or ""),

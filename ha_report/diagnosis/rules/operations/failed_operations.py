@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import CLEAN_UP, look_again, look_closer, watch
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, finding_from, related_failures, where
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.lines.agent_words import agent_words
+from ha_report.diagnosis.evidence.lines.agent_words import NO_ROW, agent_words
 from ha_report.diagnosis.evidence.machines.ipaddr2_starts import is_link_down
 from ha_report.diagnosis.evidence.resources.promoted_instance import steps_for_data
 from ha_report.diagnosis.evidence.resources.silent_answers import meaning_of, steps_of
@@ -182,7 +182,6 @@ def _why(incident: Incident, rule: str, failures: list[Failure]) -> Conclusion:
     state = _STATES.get(first.rc) if first.operation == "monitor" and first.rc is not None else None  # type: ignore[call-overload]
     after = blocked_or_fenced(incident, first) if first.operation == "demote" else None
     outcome = (after.sentence,) if after and _followed(incident, failures) else ()
-    more = agent_words(incident, first, reason) if reason else ()
     answer = None if reason or state else meaning_of(first)
     return Conclusion(
         rule=rule,
@@ -194,7 +193,8 @@ def _why(incident: Incident, rule: str, failures: list[Failure]) -> Conclusion:
             or (answer and answer.title)
             or Phrase("its agent returned {answer}", answer=answer_text(first)),
         ),
-        cause=Phrase.joined([answer.cause if answer else _answered(first, reason), *more, *outcome]),
+        cause=Phrase.joined([answer.cause if answer else _answered(first, reason), NO_ROW if reason else "", *outcome]),
+        parts=next(filter(None, (agent_words(incident, failure) for failure in failures)), ()),
         outcome=outcome,
         sources=after.sources if after else (),
         remedy=(
@@ -225,13 +225,13 @@ def _possibly_running(failure: Failure) -> Iterator[Phrase]:
         )
 
 
-def _answered(failure: Failure, reason: str | None) -> Phrase:
-    """Return the sentence on the agent's return code and reason."""
-    if reason and failure.rc is None and failure.first.rc_text is None and failure.first.status is None:
-        return Phrase("The agent reports: {said}.", said=reason)
-    if reason:
-        return Phrase("The agent returned {answer} with the message: {said}.", answer=answer_text(failure), said=reason)
-    return Phrase("The agent returned {answer} without a reason.", answer=answer_text(failure))
+def _answered(failure: Failure, reason: str | None) -> str:
+    """Return the sentence on the agent's return code."""
+    if not reason:
+        return Phrase("The agent returned {answer} without a reason.", answer=answer_text(failure))
+    if failure.rc is None and failure.first.rc_text is None and failure.first.status is None:
+        return ""
+    return Phrase("The agent returned {answer}.", answer=answer_text(failure))
 
 
 RULES = (

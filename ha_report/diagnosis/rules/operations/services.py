@@ -17,6 +17,7 @@ from ha_report.diagnosis.evidence.machines.ipaddr2_starts import is_address, oth
 from ha_report.diagnosis.evidence.machines.lost_interfaces import is_gone, missing_nic, start_without_nic
 from ha_report.diagnosis.evidence.resources.promoted_instance import steps_for_data
 from ha_report.diagnosis.investigation.leads import lead_of
+from ha_report.diagnosis.investigation.quotations import of_agent
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_search import findings_by_cause
 from ha_report.files.safe_regex import when_used
@@ -196,7 +197,6 @@ def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
     last, near = _last_good(incident, first), system_lines(incident, first.node, first.time_us, _KILLED)
     of_service = [line for line in near if names_service(first, line.text)]
     lines = (of_service or [line for line in near if _OUT_OF_MEMORY.search(line.text)])[:3]
-    reason = reported_reason(incident, first)
     how = _how(lines)
     return Conclusion(
         rule="service-died",
@@ -210,7 +210,6 @@ def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
         cause=Phrase.joined(
             [
                 Phrase("The cluster had started it and did not stop it{since}.", since=_since(last)),
-                Phrase("The agent's message: {said}.", said=reason) if reason else "",
                 Phrase("The log has at that time: {line}.", line=words_of(lines[0]))
                 if lines
                 else ""
@@ -219,6 +218,7 @@ def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
                 *(_ended_by_itself(first) if not lines else ()),
             ]
         ),
+        parts=of_agent(incident, first),
         sources=(
             *([last] if last else []),
             *(Source(line.file, line.line) for line in lines),

@@ -135,6 +135,7 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
         confidence=why.confidence,
         title=why.title,
         cause=why.cause,
+        parts=why.parts,
         resource=resource,
         node=first.start.node,
         time=utc(first.end_us),

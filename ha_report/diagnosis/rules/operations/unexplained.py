@@ -11,6 +11,7 @@ from ha_report.diagnosis.evidence.resources.silent_answers import meaning_of, st
 from ha_report.diagnosis.evidence.resources.simultaneous_failures import failed_alike
 from ha_report.diagnosis.evidence.resources.stale_failures import stale_failures
 from ha_report.diagnosis.investigation.conclusions import with_lead
+from ha_report.diagnosis.investigation.quotations import of_agent
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.subjects import explained_failures
 from ha_report.incident.claim import Depth
@@ -64,9 +65,8 @@ def _why(incident: Incident, group: list[Failure]) -> Conclusion:
         rule="unexplained",
         confidence="possible",
         title=failure_title(group, result),
-        cause=Phrase.joined(
-            [Phrase("The agent's message: {said}.", said=reason) if reason else "", *failed_alike(incident, first)]
-        ),
+        cause=Phrase.joined(failed_alike(incident, first)),
+        parts=of_agent(incident, first),
         remedy=(
             *look_closer(incident, first.resource, first.node, first.time_us),
             CLEAN_UP,
