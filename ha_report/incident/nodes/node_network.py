@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 
 Ip = ipaddress.IPv4Address | ipaddress.IPv6Address
 Network = ipaddress.IPv4Network | ipaddress.IPv6Network
+_IPV6 = 6
 
 
 @dataclass
@@ -163,3 +164,25 @@ def last_networks(incident: Incident) -> list[NodeNetwork]:
     names = dict.fromkeys(file.node for file in incident.facts if file.node and isinstance(file.facts, NetworkFacts))
     found = [network_at(incident, name, None) for name in names]
     return [network for network in found if network is not None]
+
+
+def routes_to_others(network: NodeNetwork) -> list[Route]:
+    """Return the routes that lead to other machines."""
+    return [
+        route
+        for route in network.routes
+        if route.interface not in (None, "lo")
+        and (route.destination == "default" or _is_network(route.destination) or route.gateway is not None)
+    ]
+
+
+def route_to(network: NodeNetwork, ip: Ip) -> Route | None:
+    """Return the most specific route to an address."""
+
+    def prefix(route: Route) -> int:
+        if route.destination == "default":
+            return 0 if (":" in (route.gateway or "")) == (ip.version == _IPV6) else -1
+        return ipaddress.ip_network(route.destination, strict=False).prefixlen if _covers(route.destination, ip) else -1
+
+    best = max(network.routes, key=prefix, default=None)
+    return best if best is not None and prefix(best) >= 0 else None

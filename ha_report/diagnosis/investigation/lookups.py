@@ -1,0 +1,80 @@
+"""Looks up a path, an account, a name, a port or a package in what was gathered from a node.
+
+Each answer is a row with its line.  None means that the files do not tell.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration import FileSystem, ListeningPort, MachineFacts
+from ha_report.incident.nodes.node_paths import from_the_top, is_below, status_of
+from ha_report.incident.nodes.node_system import system_of
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.system_facts import Account, HostEntry, Mount, PathStatus, Setting
+
+READ, WRITE, ENTER = 4, 2, 1  # permission bits; the last also runs a program
+_FULL_PERCENT = 100
+
+
+def first_missing(incident: Incident, node: str, path: str) -> PathStatus | None:
+    """Return the first part of a path that is known not to exist."""
+    statuses = (status_of(incident, node, part) for part in from_the_top(path))
+    return next((status for status in statuses if status and not status.exists), None)
+
+
+def account_of(incident: Incident, node: str, name: str) -> Account | None:
+    """Return the row of an account, which also says if it does not exist."""
+    return next((row for row in reversed(system_of(incident, node).accounts) if row.name == name), None)
+
+
+def is_allowed(account: Account, status: PathStatus, wanted: int) -> bool | None:
+    """Say whether the mode of a path gives an account the `wanted` bits; access control lists are not gathered."""
+    if status.mode is None or status.owner is None:
+        return None
+    if account.uid == 0:
+        return wanted != ENTER or status.kind == "directory" or status.mode & 0o111 != 0
+    shift = 6 if status.owner == account.name else 3 if status.group in (account.name, *account.groups) else 0
+    return status.mode >> shift & wanted == wanted
+
+
+def host_entry(incident: Incident, node: str, name: str) -> HostEntry | None:
+    """Return the line of /etc/hosts that has a name."""
+    return next((row for row in system_of(incident, node).hosts if name.lower() in map(str.lower, row.names)), None)
+
+
+def sysctl_of(incident: Incident, node: str, name: str) -> Setting | None:
+    """Return a setting of the kernel."""
+    return next((row for row in reversed(system_of(incident, node).sysctls) if row.name == name), None)
+
+
+@per_incident
+def packages_of(incident: Incident, node: str) -> dict[str, Setting]:
+    """Return the installed packages by name; none if they are not known."""
+    return {row.name: row for row in system_of(incident, node).packages}
+
+
+def listener_on(incident: Incident, node: str, port: int) -> ListeningPort | None:
+    """Return what listens on a port."""
+    return next((row for facts in _machine(incident, node) for row in facts.ports if row.port == port), None)
+
+
+def full_file_system(incident: Incident, node: str, path: str) -> FileSystem | None:
+    """Return the file system that holds a path, if it has no space or no inodes left."""
+    rows = [row for facts in _machine(incident, node) for row in facts.file_systems if is_below(path, row.mount)]
+    holder = max((row.mount for row in rows), key=len, default=None)
+    return next((row for row in rows if row.mount == holder and row.used_percent >= _FULL_PERCENT), None)
+
+
+def mount_of(incident: Incident, node: str, path: str) -> Mount | None:
+    """Return the mount that holds a path; of several on one directory, the last hides the others."""
+    mounts = [row for row in reversed(system_of(incident, node).mounts) if is_below(path, row.directory)]
+    return max(mounts, key=lambda row: len(row.directory), default=None)
+
+
+@per_incident
+def _machine(incident: Incident, node: str) -> list[MachineFacts]:
+    return [file.facts for file in incident.facts if file.node == node and isinstance(file.facts, MachineFacts)]

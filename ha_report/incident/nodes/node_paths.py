@@ -1,0 +1,79 @@
+"""What the status of a path on a node tells: nothing where it depends on which node runs a resource."""
+
+from __future__ import annotations
+
+from pathlib import PurePosixPath
+from typing import TYPE_CHECKING
+
+from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration_lookups import agent_type, configurations
+from ha_report.incident.nodes.node_system import system_of
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.system_facts import PathStatus
+
+_VOLATILE_SUFFIXES = (".pid", ".sock", ".socket", ".lock", ".state")
+_VOLATILE_FOLDERS = ("/run", "/var/run", "/var/lock", "/tmp", "/dev", "/proc", "/sys")  # noqa: S108 - not opened
+_OF_DATA = ("/var", "/srv")
+
+
+def status_of(incident: Incident, node: str, path: str) -> PathStatus | None:
+    """Return the status of a path; None if it was not gathered, or lies on storage that the cluster had not mounted there."""
+    return statuses_of(incident, node).get(path.rstrip("/") or "/")
+
+
+@per_incident
+def statuses_of(incident: Incident, node: str) -> dict[str, PathStatus]:
+    """Return all that `status_of` knows of a node, by path."""
+    system = system_of(incident, node)
+    away = cluster_mounts(incident) - {mount.directory for mount in system.mounts}
+    return {
+        status.path: status
+        for status in system.paths
+        if not any(is_below(status.path, directory) for directory in away)
+    }
+
+
+@per_incident
+def cluster_mounts(incident: Incident) -> frozenset[str]:
+    """Return the directories on which the cluster mounts file systems."""
+    return frozenset(
+        directory.rstrip("/")
+        for configuration in configurations(incident)
+        for resource in configuration.resources
+        if agent_type(resource.agent) == "Filesystem" and (directory := resource.parameters.get("directory"))
+    )
+
+
+def from_the_top(path: str) -> list[str]:
+    """Return the directories on the way to a path, and the path itself."""
+    whole = PurePosixPath(path)
+    return [str(part) for part in (*reversed(whole.parents), whole)][1:]
+
+
+def is_below(path: str, *directories: str) -> bool:
+    """Say whether a path is one of `directories`, or lies in one."""
+    return any(f"{path}/".startswith(f"{directory.rstrip('/')}/") for directory in directories)
+
+
+def is_volatile(path: str) -> bool:
+    """Say whether a path may exist only while a service runs."""
+    return path.endswith(_VOLATILE_SUFFIXES) or is_below(path, *_VOLATILE_FOLDERS)
+
+
+def is_log(path: str) -> bool:
+    """Say whether a path is a log or a folder of logs, by its name."""
+    return is_below(path, "/var/log") or path.endswith((".log", ".err", ".out", "_log"))
+
+
+def has_fixed_content(path: str) -> bool:
+    """Say whether a file should be the same on all nodes, as no service writes to it."""
+    return not (is_volatile(path) or is_log(path) or is_below(path, *_OF_DATA))
+
+
+def rights_of(status: PathStatus) -> str | None:
+    """Return owner, group and mode, such as "root:adm 640"."""
+    if status.owner is None or status.mode is None:
+        return None
+    return f"{status.owner}:{status.group or '?'} {status.mode:03o}"
