@@ -29,6 +29,7 @@ from parsers.recognise import (
     xml_format,
 )
 from parsers.status.recognise import looks_like
+from parsers.system.formats import SYSTEM_READERS, system_format
 from parsers.text import journal_file
 from parsers.text.dates import latest_date, utc_offset
 from parsers.text.file_head import BINARY, read_head
@@ -62,6 +63,8 @@ class BundleFile:
     @property
     def is_document(self) -> bool:
         """Whether it contains a snapshot or facts; a log of supportconfig only looks so, by its headings."""
+        if self.input.format in SYSTEM_READERS:
+            return True
         return self.found.kind != layouts.LOG and (self.has_snapshot or is_document(self.head, self.input.format))
 
     @property
@@ -124,7 +127,9 @@ def _read_head(file: BundleFile, scratch: Path | None) -> str | None:
 def _recognise(file: BundleFile) -> None:
     """Set the format of a text: the one that its layout names, else by its content."""
     kind = file.found.kind
-    if kind in READERS or kind == layouts.SECTIONS:
+    if kind == layouts.BY_CONTENT:
+        kind = system_format(file.head) or kind
+    if kind in READERS or kind in SYSTEM_READERS or kind == layouts.SECTIONS:
         file.input.format = kind
         return
     if kind == layouts.LOG:
@@ -208,7 +213,7 @@ def add_text_clues(file: BundleFile) -> None:
     elif kind == layouts.SECTIONS:
         date = "".join(_DATE_SECTION.findall(file.head))
         file.clues.add([latest_date(date)], [utc_offset(date)])
-    else:
+    elif file.input.format not in SYSTEM_READERS:  # their times may be years old
         _add_clues_of_head(file)
 
 

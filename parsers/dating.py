@@ -96,13 +96,17 @@ class BundleDates:
     def _clues_for(self, dated: DatedFile) -> tuple[Clues, ...]:
         return dated.file.clues, self._by_node[dated.file.input.node], self._all
 
+    def collected_us(self, dated: DatedFile) -> int:
+        """Return when a file was gathered, or a little earlier, as a naive time."""
+        if dates := next((clues.dates for clues in self._clues_for(dated) if clues.dates), None):
+            return max(dates)
+        modified_us = dated.file.modified_us()
+        return min(max(self._guesses, default=modified_us), modified_us)
+
     def _date_log(self, dated: DatedFile) -> DatedLog:
         file = dated.file
         assert file.log is not None  # noqa: S101 - only logs come here
-        dates = next((clues.dates for clues in self._clues_for(dated) if clues.dates), None)
-        modified_us = file.modified_us()
-        collected_us = max(dates) if dates else min(max(self._guesses, default=modified_us), modified_us)
-        years = years_of(file.log, dated.quoted, collected_us)
+        years = years_of(file.log, dated.quoted, self.collected_us(dated))
         dating = Dating(dated.zone, years, self._shifts, file.found.path, file.has_viewer_times)
         dated.log = DatedLog(file.log, file.input.node, dating, self._aliases)
         return dated.log

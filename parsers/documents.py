@@ -40,6 +40,9 @@ from parsers.status import hana
 from parsers.status import text as crm_mon_text
 from parsers.status import xml as crm_mon_xml
 from parsers.status.recognise import looks_like
+from parsers.system import tables
+from parsers.system.formats import SYSTEM_READERS
+from parsers.system.local_times import NodeTime
 from parsers.text import xml_tree
 from parsers.text.file_head import read_beginning
 
@@ -77,6 +80,7 @@ READERS: dict[str, Callable[[Sequence[str], str], Facts]] = {
     "drbd": drbd.read,
     units.FORMAT: units.read,
     "manifest": manifest.read,
+    "hosts": tables.hosts,
 }
 # Outputs that are also read where they stand in a log, or below an output of another format.
 PASTED: dict[str, Callable[[Sequence[str], str], MachineFacts]] = {
@@ -99,9 +103,12 @@ class Document:
     is_cut_off: bool = False  # its last lines show that more followed
 
 
-def read_document(data: bytes, known_format: str | None, file: str, zone: tzinfo) -> Document:
-    """Return the content of a document; `known_format` is the one that parsers.recognise found, if any."""
-    document = Document()
+def read_document(data: bytes, known_format: str | None, file: str, zone: tzinfo, collected_us: int = 0) -> Document:
+    """Return the content of a document; `known_format` is the one that parsers.recognise found, if any.
+
+    Times without a year are before `collected_us`, a naive time.
+    """
+    document, time = Document(), NodeTime(zone, collected_us)
     if known_format == CLUSTER_STOPPED:
         return document  # be it text, or XML that ends early
     if known_format in XML_READ:
@@ -110,9 +117,9 @@ def read_document(data: bytes, known_format: str | None, file: str, zone: tzinfo
     text = data.decode("utf-8", "replace")
     if has_sections(text[:HEAD]):
         for section, kind in _sections(text, document):
-            _read_section(section, kind, file, zone, document)
+            _read_section(section, kind, file, time, document)
     else:
-        _read_section(text, known_format, file, zone, document)
+        _read_section(text, known_format, file, time, document)
         is_continued = known_format == "crm-configure" and text.rstrip().endswith("\\")
         document.is_cut_off = is_continued or (known_format == "ip-addr" and network.is_cut(text))
     return document
@@ -136,7 +143,11 @@ def _sections(text: str, document: Document) -> Iterator[tuple[str, str]]:
         yield "\n" * lines + text[begin:end], kind
 
 
-def _read_section(text: str, kind: str | None, file: str, zone: tzinfo, document: Document) -> None:
+def _read_section(text: str, kind: str | None, file: str, time: NodeTime, document: Document) -> None:
+    if kind in SYSTEM_READERS:
+        document.facts.append(SYSTEM_READERS[kind](text.split("\n"), file, time))
+        return
+    zone = time.zone
     head = text.lstrip("\n")[:HEAD]
     body = re.sub(r"\A(?:#.*\n)+", "", head)  # a section's first lines name its command
     xml = xml_format(body)
@@ -158,7 +169,17 @@ def _read_section(text: str, kind: str | None, file: str, zone: tzinfo, document
         # If the text also contains status output, that is unknown to the reader, but not undecoded.
         if not has_status and not isinstance(facts, VersionFacts):
             document.undecoded += facts.undecoded
+        document.facts += _of_the_system(facts, known_format, lines, file)
     document.facts += pasted_outputs(lines, body, file, known_format)
+
+
+def _of_the_system(facts: Facts, known_format: str, lines: Sequence[str], file: str) -> list[Facts]:
+    """Return the packages in a list of versions, or the mounts that stand below the output of df."""
+    if isinstance(facts, VersionFacts):
+        found = tables.packages(facts)
+    else:
+        found = tables.mounts_among_disks(lines, file) if known_format == "disks" else SystemFacts()
+    return [found] if any(found) else []
 
 
 def pasted_outputs(lines: Sequence[str], head: str, file: str, known_format: str | None = None) -> list[Facts]:
@@ -202,10 +223,10 @@ class DocumentFile(NamedTuple):
     examples: list[Evidence]  # of undecoded lines
 
 
-def read_file(path: Path, entry: InputFile, zone: tzinfo) -> DocumentFile:
+def read_file(path: Path, entry: InputFile, zone: tzinfo, collected_us: int = 0) -> DocumentFile:
     """Return the content of a file, whose entry in the report is `entry`; times without a zone are in `zone`."""
     data, damage = read_beginning(path, LARGEST)
-    document = read_document(data, entry.format, entry.path, zone)
+    document = read_document(data, entry.format, entry.path, zone, collected_us)
     return DocumentFile(
         len(data), data.count(b"\n") + (not data.endswith(b"\n")), damage or document.damage, document,
         list(_examples(data, document.undecoded)),

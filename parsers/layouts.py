@@ -102,7 +102,7 @@ _REPORTS: Rows = ((r"(?:.*/)?pengine/[^/]*\.(?:dot|png|last)|collector|\.env", U
 
 # Tried in order, the most specific first.
 LAYOUTS = (
-    Layout("ha-report", r"manifest\.json", "manifest.json"),
+    Layout("ha-report", r"manifest\.json", "manifest.json", ((r"[^/]+/hosts", "hosts"),)),
     Layout("sos report", "sos_commands", "sos_commands/pacemaker/crm_mon_-1", _SOS, (r"(?:.*/)?hostname", r"^(\S+)$"), "sosreport-.*", ("sos_logs", "proc", "sys")),
     Layout("sos collect", "sos_logs", "sos_logs/ui.log", ((r"(?:sos_logs|sos_reports|checksums)/.*", UNRELATED),), folder="sos-collector-.*"),
     Layout("supportconfig", r"basic-environment\.txt", "basic-environment.txt", _SUPPORTCONFIG, (r"(?:.*/)?basic-environment\.txt", r"^Linux (\S+) \d"), "(?:scc|nts)_.*"),

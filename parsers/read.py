@@ -16,6 +16,7 @@ from ha_report.files.compression import is_compressed
 from ha_report.files.rotation import file_order, unrotated
 from ha_report.incident.incident import ALL_TIMES, FileFacts, Readings, Window
 from ha_report.incident.model import Event, Source
+from ha_report.incident.system_facts import SudoCommand, SystemFacts
 from ha_report.times import instant
 from parsers.bundle_file import (
     BundleFile,
@@ -39,6 +40,8 @@ from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.rotated_logs import OUTSIDE_WINDOW, LogHead, logs_outside, remove_overlap
 from parsers.logs.window import LogSection, ReadWindow, find_section
 from parsers.logs.year_and_zone import DatedLog, LogCalendar, clues_of
+from parsers.system import sudo_lines
+from parsers.system.local_times import NodeTime
 
 _WHOLE_LOG = ReadWindow(None, None, None)
 
@@ -98,7 +101,8 @@ def read(
     for rotated in _by_log(dates.files):
         repeated = remove_overlap([dated.events for dated in rotated]) if len(rotated) > 1 else set()
         for dated in rotated:
-            _add_content(dated, repeated, readings)
+            _add_content(dated, repeated, dates.collected_us(dated), readings)
+            _add_sudo_commands(dated, dates.collected_us(dated), aliases, readings)
             add_original_size(dated.file)
     _date_facts(files, readings)
     _name_nodes_of_facts(files, readings)
@@ -187,7 +191,7 @@ def _by_log(files: Iterable[DatedFile]) -> list[list[DatedFile]]:
     return [sorted(group, key=lambda dated: file_order(dated.file.found.name)) for group in groups.values()]
 
 
-def _add_content(dated: DatedFile, repeated: set[Source], readings: Readings) -> None:
+def _add_content(dated: DatedFile, repeated: set[Source], collected_us: int, readings: Readings) -> None:
     """Add the content of a file to `readings`, but for the `repeated` lines."""
     file = dated.file
     if file.input.skipped is not None and file.log is None:
@@ -197,7 +201,7 @@ def _add_content(dated: DatedFile, repeated: set[Source], readings: Readings) ->
         readings.records += [record for record in dated.log.records() if record.source not in repeated]
         file.input.events -= len(file.log.times) - len(dated.events)
         _add_log(file, file.log, dated.log, dated.events, readings)
-    _add_document(file, dated.document_zone, readings)
+    _add_document(file, dated.document_zone, collected_us, readings)
     local = instant(file.input.last_time_us or file.modified_us()).astimezone(dated.zone)
     readings.offsets[local.utcoffset() or timedelta(0)] += 1 + file.input.events
 
@@ -212,6 +216,21 @@ def _add_log(file: BundleFile, log: ParsedLog, dated_log: DatedLog, events: list
         readings.counters[file.found.name] = _line_counter(file.found.path, log, dated_log.calendar).lines_before
 
 
+def _add_sudo_commands(dated: DatedFile, collected_us: int, aliases: Mapping[str, str], readings: Readings) -> None:
+    """Add the commands in a log as facts of the hosts that ran them."""
+    entry, log = dated.file.input, dated.file.log
+    if log is None or dated.log is None or not log.sudo_lines:
+        return
+    last_us = log.last and not log.last.dated and dated.log.with_year(log.last.time_us)
+    time = NodeTime(dated.zone, last_us or collected_us)
+    by_node: dict[str | None, list[SudoCommand]] = defaultdict(list)
+    for host, command in sudo_lines.commands(sudo_lines.thinned(log.sudo_lines), entry.path, time):
+        by_node[aliases.get(host, host) if host and len(log.hosts) > 1 else entry.node or host].append(command)
+    readings.facts += [
+        FileFacts(entry.path, node, None, SystemFacts(sudo_commands=tuple(rows))) for node, rows in by_node.items()
+    ]
+
+
 def _is_foreign(file: BundleFile, log: ParsedLog) -> bool:
     """Return whether a file is a log that says nothing of a cluster, as far as it was read."""
     is_log = log.first is not None and not file.is_document
@@ -223,12 +242,12 @@ def _line_counter(path: Path, log: ParsedLog, calendar: LogCalendar) -> LineCoun
     return LineCounter(path, (*log.places.passed, (end, log.input.lines)), calendar.instant)
 
 
-def _add_document(file: BundleFile, zone: tzinfo, readings: Readings) -> None:
+def _add_document(file: BundleFile, zone: tzinfo, collected_us: int, readings: Readings) -> None:
     """Add the snapshots and facts in a file to `readings`."""
     if not file.is_document:
         _add_pasted(file, readings)
         return
-    content = read_file(file.found.path, file.input, zone)
+    content = read_file(file.found.path, file.input, zone, collected_us)
     entry, document = file.input, content.document
     entry.bytes, entry.lines = content.bytes, content.lines
     entry.is_cut_off = document.is_cut_off

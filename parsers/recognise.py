@@ -99,7 +99,7 @@ TEXTS = (
 
 # supportconfig's: "#==[ Command ]======================================#", then "# /usr/sbin/crm_mon -r -1"
 HEADING = re.compile(r"^#==\[ .* \]=+#$", re.MULTILINE)
-NOT_READ = ("hosts", "html")
+NOT_READ = ("hosts", "html")  # they say nothing of a cluster by themselves
 _JSON = re.compile(r"\s*(?:\{\s*(?:\}|\"[^\"\n]*\"\s*:)|\[[\s\[]*[{\"\]])")
 _OWN_REPORT = re.compile(r'\s*\{\s*"schema"\s*:\s*"ha-report/')
 _OWN_PAGE = b'<meta name="generator" content="ha-report '
@@ -190,7 +190,7 @@ def formats_in(head: str, formats: Container[str]) -> list[str]:
 
 def is_document(head: str, known_format: str | None) -> bool:
     """Return whether a file with this beginning and format contains a document other than a snapshot."""
-    return any(row.format == known_format for row in (*XML, *TEXTS) if row.format not in NOT_READ) or has_sections(head)
+    return any(row.format == known_format for row in (*XML, *TEXTS) if row.format != "html") or has_sections(head)
 
 
 def has_sections(head: str) -> bool:

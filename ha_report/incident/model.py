@@ -255,6 +255,7 @@ _NOT_LOGS = (
     "cfgtool",
     "corosync.conf",
     "hosts",
+    "system-",
     "firewall",
 )
 

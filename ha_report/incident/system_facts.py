@@ -79,6 +79,7 @@ class PackageChange(NamedTuple):
     old_version: str | None
     new_version: str | None
     source: Source
+    user: str | None = None  # who asked for it; only apt logs that
 
 
 class SudoCommand(NamedTuple):
@@ -86,7 +87,7 @@ class SudoCommand(NamedTuple):
 
     time_us: int | None
     user: str
-    command: str  # has its arguments only if it concerns the cluster, its services or their files
+    command: str  # "/usr/bin/systemctl stop nginx"; of most programs only the paths: "/usr/bin/sed ... /etc/hosts"
     source: Source
 
 

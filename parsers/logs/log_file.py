@@ -27,6 +27,7 @@ from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.scan import blocks_of
 from parsers.logs.statements import DAEMONS, OF_AGENTS, is_own_line, kind_of
 from parsers.logs.time_samples import PROBED_SIZE, Sampler
+from parsers.system import sudo_lines
 from parsers.text.plain_text import plain
 
 EXAMPLES = 20  # unmatched lines that are kept to be shown
@@ -150,6 +151,8 @@ class _CandidateReader:
             self.log.input.bytes += len(block)
             if len(self.headers) > _HEADERS_COUNTED:
                 self._count_headers()
+            if len(self.log.sudo_lines) > 2 * sudo_lines.MOST:
+                self.log.sudo_lines = sudo_lines.thinned(self.log.sudo_lines)
             if len(self.log.times) > event_limit.MOST_EVENTS * event_limit.ROOM:
                 event_limit.keep_most([self.log], event_limit.MOST_EVENTS)
                 self.undated.clear()
@@ -164,7 +167,11 @@ class _CandidateReader:
 
     def take(self, candidate: Candidate) -> None:
         """Add the event of a candidate line, or count the line as unmatched."""
-        text = plain(candidate.text.decode("utf-8", "replace"))
+        text = candidate.text.decode("utf-8", "replace")
+        if "; COMMAND=" in text and "sudo" in text:  # split later, and only those that are kept
+            self.log.sudo_lines.append((candidate.number, text[: sudo_lines.LONGEST]))
+            return
+        text = plain(text)
         around, second, fraction = self.lines.split_at_time(text)
         content = self.contents.get(around)
         if content is None:

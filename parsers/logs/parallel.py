@@ -156,7 +156,7 @@ def join(whole: ParsedLog, part: ParsedLog) -> None:
     _shift(part, part.clock.continue_from(whole.clock), lines, size)
     _check_results(part, whole.expected_rcs)
     whole.clock, whole.expected_rcs = part.clock, whole.expected_rcs | part.expected_rcs
-    for name in ("times", "absolute", "dated", "lines", "begins", "headers", "event_fields", "samples"):
+    for name in ("times", "absolute", "dated", "lines", "begins", "headers", "event_fields", "samples", "sudo_lines"):
         getattr(whole, name).extend(getattr(part, name))
     whole.records += [(index + events, record, time_in_message) for index, record, time_in_message in part.records]
     whole.epochs += [(index + events, epoch) for index, epoch in part.epochs]
@@ -189,6 +189,7 @@ def _join_inputs(whole: InputFile, part: InputFile) -> None:
 def _shift(part: ParsedLog, years: int, lines: int, size: int) -> None:
     """Shift the content of a part by the lines, bytes and years before it."""
     part.lines = [line + lines for line in part.lines]
+    part.sudo_lines = [(line + lines, text) for line, text in part.sudo_lines]
     part.begins = array("q", (begin + size for begin in part.begins))
     part.input.undecoded = [example._replace(line=example.line + lines) for example in part.input.undecoded]
     part.records = [

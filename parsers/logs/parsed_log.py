@@ -34,6 +34,7 @@ class ParsedLog:
     # Failed operations: index of the event, the record, and whether it has a time that its message gives.
     records: list[tuple[int, OperationRecord, bool]] = field(default_factory=list)
     epochs: list[tuple[int, int]] = field(default_factory=list)  # event index, its time in seconds since 1970
+    sudo_lines: list[tuple[int, str]] = field(default_factory=list)  # with their numbers; they make no events
     expected_rcs: dict[tuple[str, str, str], int] = field(default_factory=dict)  # by operation, of the latest request
     # In a later part of a file: indexes of the results whose request may stand in an earlier part.
     unrequested: list[int] | None = None

@@ -170,7 +170,7 @@ ANCHORS = (
     b"corosync-qdevice[", b"corosync-qnetd[", b"boothd", b" sbd[", b"dlm_controld[", b"qdiskd[", b"rgmanager[",
     b"clurgmgrd", b" fenced[", b"parse error", b"parser error",
     *(words.encode() for words in DECISIVE),
-    b" fence_", b"/fence_",
+    b" fence_", b"/fence_", b"; COMMAND=",
 )  # fmt: skip
 
 _SEARCHED = 2048  # characters of a message, for a site's symptoms

@@ -2,18 +2,57 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 from typing import TYPE_CHECKING
 
 from ha_report.incident.cache import per_incident
-from ha_report.incident.system_facts import SystemFacts
+from ha_report.incident.system_facts import PackageChange, SudoCommand, SystemFacts
+from ha_report.times import SECOND
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
+_LONGEST_RUN_US = 3 * 3600 * SECOND  # of apt, which logs only when it began
+
 
 @per_incident
 def system_of(incident: Incident, node: str) -> SystemFacts:
-    """Return the rows of all files of a node, those of the newest file last."""
+    """Return the rows of all files of a node, those of the newest file last; changes and commands once, by time."""
     files = [file.facts for file in incident.facts if file.node == node and isinstance(file.facts, SystemFacts)]
-    return SystemFacts(*(tuple(chain.from_iterable(rows)) for rows in zip(*files, strict=True)))
+    joined = SystemFacts(*(tuple(chain.from_iterable(rows)) for rows in zip(*files, strict=True)))
+    return joined._replace(
+        package_changes=tuple(_changes_once(joined.package_changes)),
+        sudo_commands=tuple(sorted(_commands_once(joined.sudo_commands), key=lambda row: row.time_us or 0)),
+    )
+
+
+def _changes_once(changes: Sequence[PackageChange]) -> list[PackageChange]:
+    """Return the changes by time.  dpkg repeats what apt logged, with the exact time but without the user."""
+    kept: list[PackageChange | None] = []
+    latest: dict[str, int] = {}
+    for change in sorted(changes, key=lambda row: (row.time_us or 0, row.user is None)):
+        place = latest.get(change.package)
+        earlier = None if place is None else kept[place]
+        latest[change.package] = len(kept)
+        if place is not None and earlier and _is_repeat(earlier, change):
+            kept[place] = None
+            kept.append(change._replace(user=change.user or earlier.user))
+        else:
+            kept.append(change)
+    return [change for change in kept if change]
+
+
+def _is_repeat(earlier: PackageChange, later: PackageChange) -> bool:
+    is_alike = (earlier.action, earlier.new_version) == (later.action, later.new_version)
+    return is_alike and (later.time_us or 0) - (earlier.time_us or 0) <= _LONGEST_RUN_US
+
+
+def _commands_once(commands: Iterable[SudoCommand]) -> Iterator[SudoCommand]:
+    """Yield each command from the file that has most of it: the journal, syslog and the collector may all have it."""
+    seconds: dict[tuple[int, str, str], dict[str, list[SudoCommand]]] = defaultdict(lambda: defaultdict(list))
+    for row in commands:
+        seconds[(row.time_us or 0) // SECOND, row.user, row.command.partition(" ")[0]][row.source.file].append(row)
+    for by_file in seconds.values():
+        yield from max(by_file.values(), key=lambda rows: sum(len(row.command) for row in rows))

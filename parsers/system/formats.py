@@ -1,0 +1,40 @@
+"""The formats of files on a node's system, and their readers.
+
+Few of them can be told by their content.  The layout of a bundle names them, or the first line that the collector writes.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.system_facts import SystemFacts
+from parsers.system import package_logs, sudo_lines, tables
+from parsers.system.local_times import NodeTime
+
+_Reader = Callable[[Sequence[str], str, NodeTime], SystemFacts]
+
+
+def _timeless(reader: Callable[[Sequence[str], str], SystemFacts]) -> _Reader:
+    return lambda lines, file, _: reader(lines, file)
+
+
+PACKAGE_LOG = "system-package-log"
+SYSTEM_READERS: dict[str, _Reader] = {
+    PACKAGE_LOG: package_logs.read,
+    "system-sudo-log": sudo_lines.read,
+    "system-hosts": _timeless(tables.hosts),
+    "system-fstab": _timeless(tables.fstab),
+    "system-mounts": _timeless(tables.mounts),
+    "system-sysctl": _timeless(tables.sysctls),
+    "system-lvm": _timeless(tables.lvm_settings),
+    "system-unit-files": _timeless(tables.unit_files),
+}
+_FIRST_LINE = when_used(rf"# ha-report: (?P<name>[a-z-]+)$|{package_logs.FIRST_LINE}")
+
+
+def system_format(head: str) -> str | None:
+    """Return the format that the first line of a text shows, if it is one of these."""
+    match = _FIRST_LINE.match(head[:500].lstrip().partition("\n")[0].rstrip())
+    name = match and (f"system-{match['name']}" if match["name"] else PACKAGE_LOG)
+    return name if name in SYSTEM_READERS else None

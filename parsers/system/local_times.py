@@ -1,0 +1,39 @@
+"""Makes instants of the times in files that are read as a whole, which often lack the zone and at times the year."""
+
+from __future__ import annotations
+
+from datetime import tzinfo
+
+from parsers.logs.clock import SECOND, CachedZone, FileClock, add_years, years_to_add
+from parsers.logs.formats import Stamp
+
+
+class NodeTime:
+    """The zone of a node, and when its files were gathered by its own clock."""
+
+    def __init__(self, zone: tzinfo, collected_us: int) -> None:
+        self.zone = zone
+        self.collected_us = collected_us  # naive
+        self._cached = CachedZone(zone)
+
+    def instant(self, stamp: Stamp | None) -> int | None:
+        """Return the instant of a time; without a year, it is the latest one before the files were gathered."""
+        if stamp is None:
+            return None
+        if stamp.offset_s is not None and stamp.year:
+            return FileClock().read(stamp).time_us
+        naive_us = self._naive(stamp, self.collected_us)
+        return self._cached.to_utc(naive_us) if stamp.offset_s is None else naive_us - stamp.offset_s * SECOND
+
+    def instants(self, stamps: list[Stamp | None]) -> list[int | None]:
+        """Return the instants of times without zone and year that are in order, and may span years."""
+        latest_us, found = self.collected_us, []
+        for stamp in reversed(stamps):
+            latest_us = self._naive(stamp, latest_us) if stamp else latest_us
+            found.append(self._cached.to_utc(latest_us) if stamp else None)
+        return found[::-1]
+
+    @staticmethod
+    def _naive(stamp: Stamp, latest_us: int) -> int:
+        naive_us = FileClock().read(stamp._replace(offset_s=None)).time_us
+        return naive_us if stamp.year else add_years(naive_us, years_to_add(naive_us, max(latest_us, 0)))

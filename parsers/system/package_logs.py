@@ -1,0 +1,161 @@
+"""Reads what package managers installed and removed; one file may have the lines of several.
+
+    2024-11-23 02:01:35 upgrade nginx:amd64 1.22.1-8 1.22.1-9                    dpkg.log
+    Upgrade: nginx:amd64 (1.22.1-8, 1.22.1-9)                                    history.log of apt, below Start-Date
+    2024-11-23T02:01:35+0900 SUBDEBUG Upgrade: nginx-1:1.20.1-14.el9.x86_64      dnf.rpm.log
+    Nov 23 02:01:35 Updated: 1:nginx-1.20.1-10.el7.x86_64                        yum.log
+    2024-11-23 02:01:35|install|nginx|1.21.5-3.3|x86_64|root@node01|repo|sum|    history of zypp
+
+Sources: dpkg(1) on --log, deb-version(7); logs that apt 2.6 wrote; FILE_ACTIONS in dnf/transaction.py;
+yum/rpmtrans.py; zypp/HistoryLog.cc of libzypp.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from itertools import zip_longest
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.model import Source
+from ha_report.incident.system_facts import PackageChange, SystemFacts
+from parsers.logs.headers import parse_stamp, utc_offset_s
+from parsers.system.local_times import NodeTime
+
+_LONGEST = 500  # characters of a line about one package
+_TIME = r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d"
+_YUM_TIME = r"[A-Z][a-z]{2} \d\d \d\d:\d\d:\d\d"
+# How these logs begin.
+FIRST_LINE = (
+    rf"{_TIME} (?:startup (?:archives|packages) |status [a-z-]+ \S+ \S+$|(?:install|upgrade|remove|purge|configure|trigproc) \S+ \S+ \S+$)"
+    rf"|Start-Date: \d{{4}}-|{_TIME}\S* (?:INFO --- logging initialized|SUBDEBUG (?:Installed|Upgraded?|Erase): )"
+    rf"|{_YUM_TIME} (?:Installed|Updated|Erased): \S+$|{_TIME}\|(?:command|install|remove|radd|patch) *\|"
+)
+_DPKG = when_used(rf"({_TIME}) (install|upgrade|remove|purge) ([^\s:]+)\S* (\S+) (\S+)$")
+_DNF = when_used(
+    rf"({_TIME})(Z|[+-]\d{{4}}) [A-Z]+ (Installed|Reinstall|Upgraded?|Downgraded?|Erase|Obsoleted): (\S+)$"
+)
+_YUM = when_used(rf"({_YUM_TIME}) (Installed|Updated|Erased): (\S+)$")
+_ZYPP = when_used(rf"({_TIME})\|(install|remove) *\|([^|]+)\|([^|]+)\|")
+_OF_APT = when_used(r"(?:^|, )([^\s:,]{1,200})(?::\w+)? \(([^\s,()]{1,200})(?:, ([^\s,()]{1,200}))?\)")
+_RPM = when_used(r"(?:(\d+):)?(.+)-(\d+:)?([^-]+-[^-]+)\.\w+")
+_PART = when_used(r"(\D*)(\d{0,18})")
+_ACTIONS = {
+    "Install": "installed", "Installed": "installed", "Reinstall": "installed",
+    "Upgrade": "upgraded", "Updated": "upgraded", "Downgrade": "downgraded",
+    "Remove": "removed", "Purge": "removed", "Erase": "removed", "Erased": "removed", "Obsoleted": "removed",
+}  # fmt: skip
+
+
+def read(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
+    """Return the changes in the lines."""
+    changes = (change for reader in (_dpkg, _apt, _dnf, _yum, _zypp) for change in reader(lines, file, time))
+    return SystemFacts(package_changes=tuple(changes))
+
+
+def _matches(pattern: re.Pattern[str], lines: Sequence[str], file: str) -> Iterator[tuple[tuple[str, ...], Source]]:
+    for number, line in enumerate(lines, start=1):
+        if match := pattern.match(line[:_LONGEST].rstrip()):
+            yield match.groups(), Source(file, number)
+
+
+def _dpkg(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageChange]:
+    removed: set[str] = set()
+    for (when, verb, name, old, new), source in _matches(_DPKG, lines, file):
+        time_us = time.instant(parse_stamp(when))
+        if verb in ("install", "upgrade"):
+            removed.discard(name)
+            yield _replaced(time_us, name, old if verb == "upgrade" else None, new, source)
+        elif name not in removed:  # a purge follows the removal
+            removed.add(name)
+            yield PackageChange(time_us, "removed", name, None if old == "<none>" else old, None, source)
+
+
+def _apt(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageChange]:
+    time_us, user = None, None
+    for number, line in enumerate(lines, start=1):
+        key, _, value = line.partition(": ")
+        if key == "Start-Date":
+            time_us, user = time.instant(parse_stamp(" ".join(value.split()))), None
+        elif key == "Requested-By":
+            user = value.partition(" (")[0]
+        elif action := _ACTIONS.get(key):
+            for name, first, second in _OF_APT.findall(value):
+                old, new = {"installed": (None, first), "removed": (first, None)}.get(action, (first, second or None))
+                yield PackageChange(time_us, action, name, old, new, Source(file, number), user)
+
+
+def _dnf(lines: Sequence[str], file: str, time: NodeTime) -> list[PackageChange]:
+    changes: list[PackageChange] = []
+    waiting: dict[str, int] = {}  # the old version comes in a later line
+    for (when, zone, verb, package), source in _matches(_DNF, lines, file):
+        name, version = _name_and_version(package)
+        if verb in _ACTIONS:
+            stamp = parse_stamp(when)
+            time_us = time.instant(stamp and stamp._replace(offset_s=utc_offset_s(zone)))
+            waiting[name] = len(changes)
+            changes.append(_of_rpm(time_us, verb, name, version, source))
+        elif (place := waiting.pop(name, None)) is not None and changes[place].action == verb.lower():
+            changes[place] = changes[place]._replace(old_version=version)
+    return changes
+
+
+def _yum(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageChange]:
+    rows = list(_matches(_YUM, lines, file))
+    times = time.instants([parse_stamp(when) for (when, _, _), _ in rows])
+    versions: dict[str, str | None] = {}
+    for ((_, verb, package), source), time_us in zip(rows, times, strict=True):
+        name, version = _name_and_version(package)
+        change = _of_rpm(time_us, verb, name, version, source)
+        yield change._replace(old_version=versions.get(name)) if verb == "Updated" else change
+        versions[name] = change.new_version
+
+
+def _zypp(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageChange]:
+    versions: dict[str, str] = {}  # an upgrade is logged as an installation
+    for (when, verb, name, version), source in _matches(_ZYPP, lines, file):
+        time_us, old = time.instant(parse_stamp(when)), versions.pop(name, None)
+        if verb == "install":
+            versions[name] = version
+            yield _replaced(time_us, name, old, version, source)
+        else:
+            versions.update({name: old} if old and old != version else {})  # one of several kernels
+            yield PackageChange(time_us, "removed", name, version, None, source)
+
+
+def _of_rpm(time_us: int | None, verb: str, name: str, version: str | None, source: Source) -> PackageChange:
+    old, new = (version, None) if _ACTIONS[verb] == "removed" else (None, version)
+    return PackageChange(time_us, _ACTIONS[verb], name, old, new, source)
+
+
+def _name_and_version(package: str) -> tuple[str, str | None]:
+    """Split "nginx-1:1.20.1-14.el9.x86_64"; the version has no epoch, as in `rpm -qa`.  Old yum erases by name alone."""
+    match = _RPM.fullmatch(package)
+    return (match[2], match[4]) if match and match[4][0].isdigit() else (package, None)
+
+
+def _replaced(time_us: int | None, name: str, old: str | None, new: str, source: Source) -> PackageChange:
+    if old is None or old == new:
+        return PackageChange(time_us, "installed", name, None, new, source)
+    return PackageChange(time_us, "downgraded" if _is_older(new, old) else "upgraded", name, old, new, source)
+
+
+def _is_older(one: str, other: str) -> bool:
+    """Compare versions as dpkg does: epoch, version and revision, each as texts and numbers in turn."""
+    for ours, theirs in zip(_fields(one), _fields(other), strict=True):
+        for parts in zip_longest(_PART.findall(ours), _PART.findall(theirs), fillvalue=("", "")):
+            left, right = (([*map(_rank, text), 0], int(number or 0)) for text, number in parts)
+            if left != right:
+                return left < right
+    return False
+
+
+def _fields(version: str) -> tuple[str, str, str]:
+    epoch, _, rest = version.rpartition(":")
+    upstream, dash, revision = rest.rpartition("-")
+    return (epoch, upstream, revision) if dash else (epoch, rest, "")
+
+
+def _rank(character: str) -> int:
+    """A tilde sorts before the end of a text, and letters before other characters."""
+    return -1 if character == "~" else ord(character) + (0 if character.isalpha() else 256)

@@ -1,0 +1,124 @@
+"""Reads a node's tables of names, mounts, settings and units.
+
+Sources: hosts(5), fstab(5), proc(5) on /proc/mounts, mount(8), sysctl(8), lvm.conf(5), systemctl(1) on list-unit-files.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from ipaddress import ip_address
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.configuration import VersionFacts
+from ha_report.incident.model import Source
+from ha_report.incident.system_facts import HostEntry, Mount, Setting, SystemFacts, UnitFile
+
+_LONGEST = 8192  # characters of a line
+_HOST = when_used(r"\w[\w.-]*")
+_OCTAL = when_used(r"\\([0-3][0-7]{2})")
+_OF_MOUNT = when_used(r"(\S+) on (/.*) type (\S+) \((\S*)\)(?: \[.*\])?")
+_SYSCTL = when_used(r"([a-z]\w*\.\S+) =(.*)")
+# Counters, random values and keys: they differ between any two nodes.
+_NO_SETTING = when_used(
+    r"fs\.(?:dentry-state|file-nr|inode-nr|inode-state|aio-nr|quota\..*)|kernel\.(?:random\..*|hostname|ns_last_pid|pty\.nr"
+    r"|sched_domain\..*|perf_event_max_sample_rate)|.*(?:_key|_secret|nf_conntrack_count)"
+)
+_UNIT = when_used(r"(\S+\.(?:service|socket|target|timer|path|mount|automount|swap)) +([a-z-]+)(?: +\S+)? *")
+_LVM = when_used(r'#.*|(?<!\w)(?P<section>\w+)\s*\{|(?P<end>\})|(?<!\w)(?P<name>\w+)\s*=\s*(?P<value>\[(?:"[^"\n]*"|#.*\n|[^]"#=])*\]|"[^"\n]*"|[^\s#}]+)')  # fmt: skip
+_IN_LIST = when_used(r'#.*|("[^"\n]*"|[\w.-]+)')
+_ON_EVERY_NODE = (
+    "coreutils",
+    "coreutils-single",
+    "busybox",
+)  # lists of the cluster's packages alone have none of these
+
+
+def _rows(lines: Sequence[str], file: str) -> Iterator[tuple[str, Source]]:
+    for number, line in enumerate(lines, start=1):
+        if line and len(line) <= _LONGEST and not line.lstrip().startswith("#"):
+            yield line.rstrip(), Source(file, number)
+
+
+def hosts(lines: Sequence[str], file: str) -> SystemFacts:
+    """Return the lines of /etc/hosts."""
+    found = []
+    for line, source in _rows(lines, file):
+        address, *names = line.partition("#")[0].split() or [""]
+        if names and all(map(_HOST.fullmatch, names)) and _is_address(address):
+            found.append(HostEntry(address, tuple(names), source))
+    return SystemFacts(hosts=tuple(found))
+
+
+def _is_address(text: str) -> bool:
+    try:
+        ip_address(text)
+    except ValueError:
+        return False
+    return True
+
+
+def fstab(lines: Sequence[str], file: str) -> SystemFacts:
+    """Return the lines of /etc/fstab."""
+    return SystemFacts(fstab=tuple(_mounts(lines, file)))
+
+
+def mounts(lines: Sequence[str], file: str) -> SystemFacts:
+    """Return what is mounted, from /proc/mounts or the output of `mount`."""
+    return SystemFacts(mounts=tuple(row for row in _mounts(lines, file) if row.directory.startswith("/")))
+
+
+def mounts_among_disks(lines: Sequence[str], file: str) -> SystemFacts:
+    """Return what is mounted, from disks.txt of ha-report's bundles."""
+    begin = next((number for number, line in enumerate(lines, start=1) if line == "$ cat /proc/mounts"), len(lines))
+    end = next((number for number in range(begin, len(lines)) if lines[number].startswith("$ ")), len(lines))
+    return mounts([*[""] * begin, *lines[begin:end]], file)
+
+
+def _mounts(lines: Sequence[str], file: str) -> Iterator[Mount]:
+    for line, source in _rows(lines, file):
+        words = line.partition(" #")[0].split()
+        if words[1:2] == ["on"] and (match := _OF_MOUNT.fullmatch(line)):
+            yield Mount(match[1], match[2], match[3], tuple(match[4].split(",")), source)
+        elif len(words) in range(3, 7) and all(map(str.isdecimal, words[4:])) and _is_mount_point(words[1]):
+            device, directory = (_OCTAL.sub(lambda code: chr(int(code[1], 8)), word) for word in words[:2])
+            yield Mount(device, directory, words[2], tuple("".join(words[3:4] or ["defaults"]).split(",")), source)
+
+
+def _is_mount_point(word: str) -> bool:
+    return word.startswith("/") or word in ("none", "swap")
+
+
+def packages(versions: VersionFacts) -> SystemFacts:
+    """Return the installed packages, if a list has them all."""
+    if versions.packages.keys().isdisjoint(_ON_EVERY_NODE):
+        return SystemFacts()
+    return SystemFacts(packages=tuple(Setting(name, *version) for name, version in versions.packages.items()))
+
+
+def sysctls(lines: Sequence[str], file: str) -> SystemFacts:
+    """Return the settings that `sysctl -a` prints."""
+    matches = ((_SYSCTL.fullmatch(line), source) for line, source in _rows(lines, file))
+    found = (Setting(match[1], " ".join(match[2].split()), source) for match, source in matches if match)
+    return SystemFacts(sysctls=tuple(row for row in found if not _NO_SETTING.fullmatch(row.name)))
+
+
+def unit_files(lines: Sequence[str], file: str) -> SystemFacts:
+    """Return the units that `systemctl list-unit-files` prints."""
+    matches = ((_UNIT.fullmatch(line), source) for line, source in _rows(lines, file))
+    return SystemFacts(unit_files=tuple(UnitFile(match[1], match[2], source) for match, source in matches if match))
+
+
+def lvm_settings(lines: Sequence[str], file: str) -> SystemFacts:
+    """Return the settings of lvm.conf.  A text loses its quotes; a list is written as `["a", "b"]`."""
+    text, sections, found = "\n".join(lines), list[str](), []
+    number, counted = 1, 0
+    for match in _LVM.finditer(text):
+        if match["section"]:
+            sections = [*sections[:3], match["section"]]
+        elif match["end"]:
+            sections = sections[:-1]
+        elif value := match["value"]:
+            number, counted = number + text.count("\n", counted, match.start()), match.start()
+            value = f"[{', '.join(filter(None, _IN_LIST.findall(value)))}]" if value[0] == "[" else value.strip('"')
+            found.append(Setting("/".join([*sections, match["name"]]), value, Source(file, number)))
+    return SystemFacts(lvm_settings=tuple(found))
