@@ -22,6 +22,7 @@ from reports.excerpts import excerpt_of
 from reports.no_failure import has_logs
 from reports.node_cards import node_cards
 from reports.proof_context import proof_contexts
+from reports.proof_lines import proofs_of
 from reports.repeated_failures import group_failures
 from reports.report_data import AnswerPart, Downtime, FailureGroup, InputRow, Placement, Report, StoryStep
 from reports.timeline.build_timeline import build_timeline, with_focus
@@ -93,6 +94,7 @@ def build_report(
         settings=settings_of(incident),
         timeline=timeline and with_focus(timeline, time),
         proof_contexts=proof_contexts(incident, [verdict.evidence, *(finding.evidence for finding in findings)]),
+        proofs=proofs_of(findings, verdict, rows, incident.failed_operations),
         answers=answers,
         chapters=tabs,
         older=older_failures(incident, findings, verdict),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple, Protocol, cast
 
 from ha_report.incident.claim import Topic
@@ -10,7 +11,7 @@ from ha_report.translation import Phrase
 from reports.formatting import list_text
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Sequence
+    from collections.abc import Collection, Iterable, Iterator, Sequence
 
     from ha_report.incident.finding import Finding
 
@@ -23,8 +24,28 @@ EFFECTS = {
 }
 SHELLS = ("crm", "pcs")
 OVERVIEW = "$ crm_mon -1"
-ALL_WELL = Phrase("All resources that should run are started, and no failed action is listed:")
+# What a command of a verification must show, by its beginning, for those that come without a sentence.
+EXPECTED = {
+    "crm_verify ": Phrase("The configuration must be valid; then this reports no error:"),
+    "corosync-quorumtool ": Phrase("The cluster must be quorate, with all nodes as members:"),
+    "corosync-cfgtool ": Phrase("All links must be connected:"),
+    "cl_status nodestatus ": Phrase("Each node must be active:"),
+    "crm_simulate ": Phrase("The cluster must plan to run each resource where you expect it:"),
+    "stonith_admin --list-registered": Phrase("Each fence device must be listed:"),
+}
+# Words that commands have in place of a value that the files do not show.
+PLACEHOLDERS = frozenset({
+    "ADDRESS", "CIDR_NETMASK", "CLONE", "COMMAND", "DAEMON", "DBTYPE", "DEVICE", "DEVICES", "DIRECTORY", "DISK", "DOMAIN",
+    "DRBD_RESOURCE", "FILE", "IMAGE", "INTERFACE", "IP", "KEY", "MODE", "NAME", "NETWORK", "NIC", "NODE", "NUMBER", "PATH", "PGDATA",
+    "PID", "PLUG", "POLICY", "PORT", "PREFIX", "PROFILE", "PROGRAM", "REASON", "REGION", "RESOURCE", "SCRIPT", "SID",
+    "SID_INSTANCE_HOST", "SYSTEM_ID", "TYPE", "UNIT", "VALUE",
+})  # fmt: skip
+# A word in capitals that is an argument, the value of one, or its beginning; neither quoted text nor the name of a variable.
+CAPITALS = re.compile(
+    r"""'[^']*'|"[^"]*"|(?:(?<=[ =,@])|(?<=ADDRESS/)|(?<=NETWORK/)|(?<=IP/)|(?<=:))(?!SID SYSTEM_ID)([A-Z_]+)(?![\w=.-])"""
+)
 CLUSTER_TOOLS = ("pacemaker", *SHELLS)  # they act on the whole cluster from any of its nodes
+CLEANS_UP = re.compile(r"\b(?:cleanup|refresh|crm_failcount)\b")
 NAME = re.compile(r"[\w.-]+")
 CLIENTS = (
     "curl",
@@ -67,12 +88,26 @@ class StepCommand(NamedTuple):
     machine: str | None  # "on node02"; None: not known
     shell: str | None  # "crm" or "pcs", if the step has the same command for the other
     side_effect: str | None = None
+    blanks: tuple[tuple[int, int], ...] = ()  # begin and end of each placeholder in `text`
 
     @property
     def marks(self) -> tuple[str, ...]:
-        """Where to run it and what it does, as far as that is known."""
+        """What to fill in, where to run it and what it does, as far as that is known."""
         effect = self.side_effect or EFFECTS.get(self.effect or "")
-        return tuple(mark for mark in (self.machine, effect) if mark)
+        names = list(dict.fromkeys(self.pieces[1::2]))
+        fill_in = Phrase("replace {names} first", names=list_text(names)) if names else None
+        return tuple(mark for mark in (fill_in, self.machine, effect) if mark)
+
+    @property
+    def pieces(self) -> list[str]:
+        """The text in pieces, of which every second one is a placeholder."""
+        cuts = [0, *(place for blank in self.blanks for place in blank), len(self.text)]
+        return [self.text[begin:end] for begin, end in pairwise(cuts)]
+
+    @property
+    def guarded(self) -> str:
+        """The text for outputs from which anything can be copied: with a placeholder, it is a comment of the shell."""
+        return f"# {self.text}" if self.blanks else self.text
 
 
 class RemedyStep(NamedTuple):
@@ -82,37 +117,57 @@ class RemedyStep(NamedTuple):
     commands: tuple[StepCommand, ...]
 
 
-def remedy_steps(texts: Iterable[str], nodes: Collection[str], place: str | None = None) -> list[RemedyStep]:
+def remedy_steps(
+    texts: Iterable[str], nodes: Collection[str], place: str | None = None, resource: str | None = None
+) -> list[RemedyStep]:
     """Return the steps that the lines of a remedy make.
 
     `nodes` are the names of the cluster's nodes.  Commands run in `place` unless they or their sentence name another.
+    The name of a node or of the `resource` is never taken for a placeholder.
     """
-    groups: list[tuple[str | None, list[str]]] = []
+    groups: list[tuple[str, list[str]]] = []
     for text in texts:
         if not text.startswith("$ "):
             groups.append((text, []))
         elif groups:
             groups[-1][1].append(text)
         else:
-            groups.append((None, [text]))
-    return [RemedyStep(sentence, _commands(sentence, lines, nodes, place)) for sentence, lines in groups]
+            groups.append((Phrase("Run this command:"), [text]))
+    return [RemedyStep(sentence, _commands(sentence, lines, nodes, place, resource)) for sentence, lines in groups]
 
 
-def verify_steps(texts: Iterable[str], nodes: Collection[str], place: str | None = None) -> list[RemedyStep]:
-    """Return the steps of a verification; where no sentence tells what crm_mon must show, one is added."""
-    lines: list[str] = []
-    for text in texts:
-        if text.startswith(OVERVIEW) and (not lines or lines[-1].startswith("$ ")):
-            lines.append(ALL_WELL)
-        lines.append(text)
-    return remedy_steps(lines, nodes, place)
+def _verification(finding: Finding) -> Iterator[str]:
+    """Yield the lines of a verification, with a sentence before each command that says what it must show."""
+    before = None
+    for text in finding.verify:
+        if text.startswith("$ ") and (before is None or before.startswith("$ ")):
+            expected = next((EXPECTED[start] for start in EXPECTED if text.startswith(f"$ {start}")), None)
+            if text.startswith(OVERVIEW):
+                yield _expected_status(finding)
+            elif before is None:
+                yield expected or Phrase("Check that the fault is gone:")
+        yield text
+        before = text
+
+
+def _expected_status(finding: Finding) -> str:
+    """Return what crm_mon must show after the steps of a remedy; only a clean-up removes failed actions from it."""
+    commands = [text for text in finding.remedy if text.startswith("$ ")]
+    is_cleaned = any(CLEANS_UP.search(command) for command in commands)
+    if finding.resource and finding.severity == "error":
+        if is_cleaned:
+            return Phrase("{resource} must be running, with no failed action listed:", resource=finding.resource)
+        return Phrase("{resource} must be running:", resource=finding.resource)
+    if is_cleaned:
+        return Phrase("All resources must be running, with no failed action listed:")
+    return Phrase("All nodes must be online, and all resources running:")
 
 
 def all_steps(finding: Finding, nodes: Collection[str]) -> tuple[list[RemedyStep], list[RemedyStep]]:
     """Return the steps of a finding's remedy, and those of its verification, which repeats commands on their machines."""
     # A finding on fencing has the node that was to be fenced, or that on which the device failed.
     place = None if finding.claim.topic == Topic.FENCING else finding.node
-    remedy = remedy_steps(finding.remedy, nodes, place)
+    remedy = remedy_steps(finding.remedy, nodes, place, finding.resource)
     machines = {command.text: command.machine for step in remedy for command in step.commands}
     return remedy, [
         step._replace(
@@ -120,7 +175,7 @@ def all_steps(finding: Finding, nodes: Collection[str]) -> tuple[list[RemedyStep
                 command._replace(machine=command.machine or machines.get(command.text)) for command in step.commands
             )
         )
-        for step in verify_steps(finding.verify, nodes, place)
+        for step in remedy_steps(_verification(finding), nodes, place, finding.resource)
     ]
 
 
@@ -130,7 +185,7 @@ def has_alternatives(steps: Iterable[RemedyStep]) -> bool:
 
 
 def _commands(
-    sentence: str | None, lines: Sequence[str], nodes: Collection[str], place: str | None
+    sentence: str, lines: Sequence[str], nodes: Collection[str], place: str | None, resource: str | None
 ) -> tuple[StepCommand, ...]:
     advised = [cast("Advised", line) if hasattr(line, "effect") else None for line in lines]
     tools = [None if command is None else command.tool for command in advised]
@@ -139,9 +194,14 @@ def _commands(
         StepCommand(
             text=line.removeprefix("$ "),
             effect=None if command is None else command.effect,
-            machine=None if command is None else _machine(command, sentence or "", nodes, place),
+            machine=None if command is None else _machine(command, sentence, nodes, place),
             shell=tool if has_both and tool in SHELLS else None,
             side_effect=None if command is None else command.side_effect,
+            blanks=tuple(
+                found.span(1)
+                for found in CAPITALS.finditer(line.removeprefix("$ "))
+                if found[1] in PLACEHOLDERS and found[1] not in nodes and found[1] != resource
+            ),
         )
         for line, command, tool in zip(lines, advised, tools, strict=True)
     )

@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from ha_report.incident.node_answers import ClusterAnswers
 
 SCHEMA = "ha-report/1"  # of report.json, which begins with it
+FIRST_LINES = 3  # of a proof, which are shown without unfolding
 
 
 class EventRow(NamedTuple):
@@ -127,6 +128,14 @@ class ChapterTab(NamedTuple):
     end: datetime | None
     verdict: Verdict
     others: tuple[Finding, ...]  # the other errors of the same time
+
+
+class Proof(NamedTuple):
+    """The lines of a proof, in the order in which they are shown."""
+
+    first: tuple[Evidence, ...]  # at most FIRST_LINES, the deciding line first
+    rest: tuple[Evidence, ...]
+    marked: tuple[str, ...]  # the deciding words
 
 
 class ContextLine(NamedTuple):
@@ -315,6 +324,11 @@ class Report:
     chapters: tuple[ChapterTab, ...] = ()  # the incidents, if there are several; the first has the verdict
     left_over: tuple[NodeState, ...] = ()  # listed by the status, but no nodes of the cluster
     older: tuple[Finding, ...] = ()  # failures from before the logs
+    proofs: Mapping[tuple[Evidence, ...], Proof] = field(default_factory=dict)  # by the lines of a finding or verdict
+
+    def proof(self, evidence: tuple[Evidence, ...]) -> Proof:
+        """Return the lines of a finding or a verdict in the order in which they are shown."""
+        return self.proofs.get(evidence) or Proof(evidence[:FIRST_LINES], evidence[FIRST_LINES:], ())
 
     @property
     def other_findings(self) -> tuple[Finding, ...]:

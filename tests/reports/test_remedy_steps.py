@@ -1,11 +1,14 @@
 """The remedy as numbered steps: each command with its machine and its effect."""
 
+import re
+
 import pytest
 
 from ha_report.diagnosis.advice.command_type import Command
+from ha_report.knowledge.base import commands
 from reports.build_report import build_report
 from reports.html.page import render
-from reports.remedy_steps import all_steps, remedy_steps
+from reports.remedy_steps import PLACEHOLDERS, all_steps, remedy_steps
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, of_rule
 
 NODES = ("node01", "node02")
@@ -61,13 +64,49 @@ def test_a_command_without_an_origin_promises_nothing():
     assert marks("On node01:", "$ rm -rf x") == ()
 
 
-def test_the_verification_says_what_crm_mon_must_show():
-    finding = NO_ROUTE._replace(remedy=(), verify=("It must be free:", Command("ss"), Command("crm_mon -1rf")))
-    _, verification = all_steps(finding, NODES)
-    assert [step.sentence for step in verification] == [
-        "It must be free:",
-        "All resources that should run are started, and no failed action is listed:",
-    ]
+@pytest.mark.parametrize(
+    ("step", "expected"),
+    [
+        ("crm_resource --cleanup --resource r_ip", "r_ip must be running, with no failed action listed:"),
+        ("crm node online node01", "r_ip must be running:"),
+    ],
+)
+def test_the_verification_expects_no_failed_action_only_after_a_clean_up(step, expected):
+    verify = ("It must be free:", Command("ss"), Command("crm_mon -1rf"))
+    _, verification = all_steps(NO_ROUTE._replace(remedy=("Do:", Command(step, "changes")), verify=verify), NODES)
+    assert [step.sentence for step in verification] == ["It must be free:", expected]
+
+
+@pytest.mark.parametrize(("command", "word"), [("corosync-quorumtool -s", "quorate"), ("readlink -f /srv", "fault")])
+def test_a_command_that_comes_alone_gets_a_sentence(command, word):
+    remedy, verification = all_steps(NO_ROUTE._replace(remedy=(Command("df"),), verify=(Command(command),)), NODES)
+    assert remedy[0].sentence
+    assert word in verification[0].sentence
+
+
+@pytest.mark.parametrize(
+    ("command", "placeholders"),
+    [
+        ("ip address add ADDRESS/PREFIX dev INTERFACE", ["ADDRESS", "PREFIX", "INTERFACE"]),
+        ("pcs resource update db pgdata=PGDATA", ["PGDATA"]),
+        ("cat PGDATA/PG_VERSION", ["PGDATA"]),
+        ("TZ=UTC grep -E 'ERROR|NAME' /usr/sap/HA1/KEY/x", []),
+        ("PATH=/sbin crm_resource --resource DISK --node NAME", []),
+    ],
+)
+def test_a_placeholder_is_marked_and_makes_its_command_a_comment(command, placeholders):
+    [step] = remedy_steps(("Do:", Command(command)), ("NAME",), resource="DISK")
+    [found] = step.commands
+    assert found.pieces[1::2] == placeholders
+    assert "".join(found.pieces) == command
+    assert found.guarded == (f"# {command}" if placeholders else command)
+    assert any(mark.startswith("replace ") for mark in found.marks) == bool(placeholders)
+
+
+def test_every_word_that_a_stock_command_has_in_place_of_a_value_is_known_as_a_placeholder():
+    words = {word for shell in commands().values() for word in re.findall(r"\|([A-Z_]+)\}", shell.command)}
+    assert "DEVICE" in words
+    assert words <= PLACEHOLDERS
 
 
 def test_one_switch_chooses_between_crm_and_pcs():

@@ -1,0 +1,79 @@
+"""A finding as all outputs lay it out: a title of at most two lines, and its explanation in labelled parts."""
+
+from __future__ import annotations
+
+from itertools import groupby
+from textwrap import shorten
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.finding import Aspect, Part
+from ha_report.translation import Phrase, with_words
+from reports.report_data import Verdict
+
+if TYPE_CHECKING:
+    from ha_report.incident.finding import Finding
+
+LONGEST_TITLE = 150  # characters: two lines of a terminal, or of the page on a laptop
+SHORTEST_QUOTATION = 30  # characters that a title keeps of a message
+LABELS = {
+    Aspect.CAUSE: Phrase("Cause"),
+    Aspect.SAID: Phrase("The log says"),
+    Aspect.DIFFERS: Phrase("What differs"),
+    Aspect.CHANGED: Phrase("What changed"),
+    Aspect.RULED_OUT: Phrase("Ruled out"),
+    Aspect.OPEN: Phrase("Still open"),
+    Aspect.IMPACT: Phrase("Impact"),
+}
+
+
+class LabelledParts(NamedTuple):
+    """The parts of an explanation that stand under one label."""
+
+    aspect: Aspect
+    label: str
+    parts: tuple[Part, ...]
+
+    @property
+    def text(self) -> str:
+        """The sentences of all parts; of a quotation, the words alone."""
+        return Phrase.joined(part.words or part.sentence for part in self.parts)
+
+
+def labelled_parts(subject: Finding | Verdict) -> list[LabelledParts]:
+    """Return the explanation of a finding or a verdict by label; without parts, all of it is the cause."""
+    finding = subject.finding if isinstance(subject, Verdict) else subject
+    parts = finding.parts if finding and finding.parts else (Part(Aspect.CAUSE, subject.cause or ""),)
+    runs = groupby((part for part in parts if part.sentence), lambda part: (part.aspect, _label(part)))
+    return [LabelledParts(aspect, label, tuple(run)) for (aspect, label), run in runs]
+
+
+def _label(part: Part) -> str:
+    if part.aspect is Aspect.SAID and part.speaker and part.words:
+        return Phrase("{speaker} said", speaker=part.speaker)
+    return LABELS[part.aspect]
+
+
+def without_clue(title: str) -> str:
+    """Return a title without the words of a log that were added to it: "...; the log has: ..."."""
+    if not isinstance(title, Phrase):
+        return title
+    if title.template is None:
+        return Phrase.joined(map(without_clue, title.parts), title.gap)
+    return title.words["title"] if title.words.keys() == {"title", "words"} else title
+
+
+def short_title(title: str) -> str:
+    """Return a title of at most two lines: without a quotation that was added to it, else with its longest message cut.
+
+    Call it on masked data: half a secret has no known look.
+    """
+    if len(title) <= LONGEST_TITLE:
+        return title
+    title = without_clue(title)
+    words: list[str] = []
+    with_words(title, lambda word: words.append(word) or word)  # type: ignore[func-returns-value]
+    longest = max((word for word in words if " " in word), key=len, default="")
+    room = max(len(longest) - (len(title) - LONGEST_TITLE), SHORTEST_QUOTATION)
+    if len(longest) <= room:
+        return title
+    return with_words(title, lambda word: shorten(word, room, placeholder=" …") if word == longest else word)
