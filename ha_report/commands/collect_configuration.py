@@ -10,8 +10,8 @@ from pathlib import Path
 
 from ha_report.files import bundle
 from ha_report.files.bundle import ItemRecord
+from ha_report.incident.crm_shell.syntax import crm_syntax
 from parsers.text.xml_tree import parse
-from reports.crm_shell.syntax import crm_syntax
 
 NAME = "crm_configure.txt"
 CIB = "cib.xml"

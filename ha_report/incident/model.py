@@ -195,6 +195,25 @@ class LastAction(NamedTuple):
     source: Source
 
 
+class Revision(NamedTuple):
+    """What a CIB says of the last change of its configuration."""
+
+    epoch: int  # grows with each change
+    written: str | None  # as worded, in the node's zone
+    node: str | None
+    client: str | None
+    user: str | None
+
+
+class TicketState(NamedTuple):
+    """A ticket as a CIB shows it."""
+
+    name: str
+    is_granted: bool
+    is_standby: bool
+    source: Source
+
+
 @dataclass(frozen=True)
 class ClusterFacts:
     """What a snapshot shows of the cluster as a whole."""
@@ -226,6 +245,8 @@ class Snapshot:
     # By resource and node, of all that the history of a CIB has; None: it was only probed.
     last_actions: dict[tuple[str, str], LastAction | None] = field(default_factory=dict)
     last_operation_us: int | None = None  # the time of the latest entry in its history (CIB)
+    revision: Revision | None = None  # of a CIB that has its configuration
+    tickets: tuple[TicketState, ...] = ()  # CIB
     undecoded: list[Source] = field(default_factory=list)  # lines that no rule of the reader understood
 
     @property

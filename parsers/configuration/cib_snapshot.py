@@ -8,11 +8,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime, timezone
 
-from ha_report.incident.model import ClusterFacts, NodeState, ResourceState, Snapshot
+from ha_report.incident.model import ClusterFacts, NodeState, ResourceState, Revision, Snapshot, Source, TicketState
 from ha_report.incident.resource_names import base_name
 from ha_report.placement.cib.elements import Document
 from ha_report.placement.cib.options import option
 from ha_report.placement.cib.resources import target_role
+from ha_report.placement.cib.values import whole_number
 from ha_report.placement.model import Kind, Moment, Node, Resource, Role
 from ha_report.placement.schedule import read_moment
 from ha_report.times import utc
@@ -53,7 +54,23 @@ def read(root: Element, file: str) -> Snapshot:
     names = {node.id: node.name for node in moment.nodes}
     snapshot.operations = cib_history.failed_operations(root, names, file)
     snapshot.last_actions = cib_history.last_actions(root, names, file)
+    snapshot.revision, snapshot.tickets = _revision(root), tuple(_tickets(root, file))
     return snapshot if next(root.iter("node_state"), None) else _without_state(snapshot)
+
+
+def _revision(root: Element) -> Revision | None:
+    epoch = whole_number(root.get("epoch"))
+    if epoch is None or root.find("configuration") is None:
+        return None
+    return Revision(epoch, *map(root.get, ("cib-last-written", "update-origin", "update-client", "update-user")))
+
+
+def _tickets(root: Element, file: str) -> Iterator[TicketState]:
+    status = root.find("status")
+    tickets = status.find("tickets") if status else None
+    for ticket in tickets.findall("ticket_state") if tickets else ():
+        granted, standby = (is_true(ticket.get(name) or "") for name in ("granted", "standby"))
+        yield TicketState(ticket.get("id") or "", granted, standby, Source(file, ticket.line))
 
 
 def _without_state(snapshot: Snapshot) -> Snapshot:

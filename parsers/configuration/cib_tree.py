@@ -10,7 +10,7 @@ from ha_report.placement.cib.elements import Implied
 from parsers.text import xml_tree
 
 _END = b"</cib>"
-_SECTIONS = ("crm_config", "nodes", "resources", "constraints", "rsc_defaults", "op_defaults", "tags")
+_SECTIONS = ("crm_config", "nodes", "resources", "constraints", "rsc_defaults", "op_defaults", "tags", "fencing-topology", "alerts", "acls")  # fmt: skip
 # Attributes in which Heartbeat 2 has an underscore.
 _RENAMED = {
     name.replace("-", "_"): name

@@ -5,10 +5,10 @@ Findings, settings and resources are matched by their subjects.  Different times
 
 from __future__ import annotations
 
-import re
 from collections import Counter, defaultdict
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.incident.changes.change import differ
 from ha_report.incident.configuration import VersionFacts
 from ha_report.incident.model import RUNNING
 from ha_report.incident.resource_names import base_name
@@ -37,7 +37,6 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import ResourceState
 
-MASK = re.compile(r"\*{4,}")  # as collectors write it in place of a secret
 Values = dict[tuple[str, str], str]  # subject and name -> value
 
 
@@ -118,19 +117,6 @@ def changes(before: Values, after: Values) -> tuple[Change, ...]:
     return tuple(
         Change(*key, before.get(key), after.get(key)) for key in keys if differ(before.get(key), after.get(key))
     )
-
-
-def differ(before: str | None, after: str | None) -> bool:
-    """Return whether two values are known to differ; where only one bundle has a secret masked, it may be the same."""
-    if before is None or after is None or before == after:
-        return before != after
-    return not (may_stand_for(before, after) or may_stand_for(after, before))
-
-
-def may_stand_for(masked: str, value: str) -> bool:
-    """Return whether `value` has the text before the first mask of `masked`, and that behind its last one."""
-    parts = MASK.split(masked)
-    return len(parts) > 1 and value.startswith(parts[0]) and value.endswith(parts[-1])
 
 
 def identity(finding: Finding) -> tuple[str, str | None, str | None, str | None]:

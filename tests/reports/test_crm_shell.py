@@ -13,10 +13,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from ha_report.incident.crm_shell.syntax import crm_syntax
 from parsers.configuration import cib_configuration
 from parsers.configuration import text as configure
 from parsers.text import xml_tree
-from reports.crm_shell.syntax import crm_syntax
 from tests.growth import grows_evenly
 from tests.parsers.configuration.test_all_formats import constraints, resources, settings
 

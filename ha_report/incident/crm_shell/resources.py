@@ -11,8 +11,8 @@ from collections.abc import Callable, Iterator
 from typing import NamedTuple
 from xml.etree.ElementTree import Element
 
-from reports.crm_shell.rules import rule
-from reports.crm_shell.words import (
+from ha_report.incident.crm_shell.rules import rule
+from ha_report.incident.crm_shell.words import (
     RESOURCES,
     NotInWords,
     before_colon,

@@ -6,7 +6,7 @@ Sources: https://crmsh.github.io/man/#topics.Syntax.RuleExpressions, and what cr
 from collections.abc import Set as AbstractSet
 from xml.etree.ElementTree import Element
 
-from reports.crm_shell.words import NotInWords, childless, only, pair, pairs, score, word
+from ha_report.incident.crm_shell.words import NotInWords, childless, only, pair, pairs, score, word
 
 # Parts of a date that crmsh reads; Pacemaker knows more.
 DATE_WORDS = frozenset("hours monthdays weekdays yearsdays months weeks years weekyears moon".split())

@@ -8,9 +8,9 @@ from collections.abc import Iterator
 from itertools import pairwise
 from xml.etree.ElementTree import Element
 
-from reports.crm_shell.resources import Known, Renderer
-from reports.crm_shell.rules import WEIGHTS, rule, weight
-from reports.crm_shell.words import NotInWords, before_colon, childless, only, pair, pairs, score, word
+from ha_report.incident.crm_shell.resources import Known, Renderer
+from ha_report.incident.crm_shell.rules import WEIGHTS, rule, weight
+from ha_report.incident.crm_shell.words import NotInWords, before_colon, childless, only, pair, pairs, score, word
 
 NOT_A_PAIR = "_rsc_set_"  # marks a set that crmsh would read as two resources without a set
 KINDS = ("Mandatory", "Optional", "Serialize")

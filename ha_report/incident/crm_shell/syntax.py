@@ -8,9 +8,9 @@ The result was compared with crmsh 4.4 in Debian; for some CIBs where that versi
 from collections.abc import Iterator
 from xml.etree.ElementTree import Element
 
-from reports.crm_shell import cluster, constraints, resources
-from reports.crm_shell.resources import Known
-from reports.crm_shell.words import GOES_ON, HOLDERS, RESOURCES, NotInWords, xml
+from ha_report.incident.crm_shell import cluster, constraints, resources
+from ha_report.incident.crm_shell.resources import Known
+from ha_report.incident.crm_shell.words import GOES_ON, HOLDERS, RESOURCES, NotInWords, xml
 
 SECTIONS = ("nodes", "constraints", "tags", "acls", "alerts")
 # The keyword of a set, which depends on its section.
@@ -51,6 +51,15 @@ def crm_syntax(cib: Element) -> str:
     known = _known(configuration)
     objects = sorted(_objects(configuration), key=_place)
     return "".join(f"{_statement(kind, element, known)}\n" for kind, element in objects)
+
+
+def in_one_line(element: Element) -> str | None:
+    """Return the statement of one resource, constraint or the like; None if the syntax has no words for it."""
+    renderer = RENDERERS.get(element.tag)
+    try:
+        return None if renderer is None else " ".join(renderer(element, Known(frozenset(), frozenset(), ())))
+    except NotInWords:
+        return None
 
 
 def _known(configuration: Element) -> Known:

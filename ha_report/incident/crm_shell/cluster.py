@@ -8,8 +8,8 @@ from collections.abc import Callable, Iterator
 from itertools import pairwise, takewhile
 from xml.etree.ElementTree import Element
 
-from reports.crm_shell.resources import Known, Renderer, settings, values
-from reports.crm_shell.words import NotInWords, childless, described, identifier, only, value, word
+from ha_report.incident.crm_shell.resources import Known, Renderer, settings, values
+from ha_report.incident.crm_shell.words import NotInWords, childless, described, identifier, only, value, word
 
 SETS_OF_ALERT = {"meta_attributes": "meta", "instance_attributes": "attributes"}
 SELECTED = {"select_nodes": "nodes", "select_fencing": "fencing", "select_resources": "resources"}

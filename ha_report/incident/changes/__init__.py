@@ -1,0 +1,1 @@
+"""What changed: the configuration, tickets, packages, files, commands, reboots.  `listing.changes_of` has the one list."""

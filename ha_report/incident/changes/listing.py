@@ -1,0 +1,127 @@
+"""The one list of changes.  An action that several files show is in it once."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from itertools import islice
+from typing import TYPE_CHECKING
+
+from ha_report.incident.cache import per_incident
+from ha_report.incident.changes.change import (
+    BOOT,
+    COMMAND,
+    CONSTRAINT,
+    FILE,
+    KERNEL,
+    OF_CONFIGURATION,
+    PACKAGE,
+    RULE,
+    TICKET,
+    Change,
+)
+from ha_report.incident.changes.machines import node_changes
+from ha_report.incident.changes.revisions import saved_configurations
+from ha_report.incident.changes.tickets_and_dates import passed_dates, ticket_changes
+from ha_report.incident.configuration_lookups import serves
+from ha_report.incident.event_lookups import events_of
+from ha_report.incident.history.set_up import end_of_set_up
+from ha_report.incident.history.stays import placement
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_CIB_TOOLS = frozenset("crm pcs cibadmin crm_resource crm_attribute crm_standby crm_ticket crm_shadow booth".split())
+_PACKAGE_TOOLS = frozenset("apt apt-get aptitude dpkg dnf yum rpm zypper".split())
+_BOOT_TOOLS = frozenset({"reboot", "shutdown"})
+# From a command to its effect: any, one that the command names, and that of an editor, an upgrade or a reboot.
+_AT_ONCE, _NAMED, _LONG_RUN = 3 * SECOND, 15 * SECOND, 600 * SECOND
+_MOST_ASKED = 20  # commands before a change
+
+
+@per_incident
+def changes_of(incident: Incident) -> tuple[Change, ...]:
+    """Return what changed, in order of time, without the set-up of a new cluster and the cluster's own updates."""
+    configured, first_resources_us = _of_configuration(incident)
+    edited = {change.subject: change.time_us for change in configured if change.kind == CONSTRAINT}
+    dates = [change for change in passed_dates(incident) if change.time_us > edited.get(change.subject, 0)]
+    changes = [*configured, *ticket_changes(incident), *dates, *node_changes(incident)]
+    if not changes:
+        return ()
+    begin_us, set_up_us = _begin_us(incident), _end_of_set_up_us(incident, first_resources_us)
+    told = (
+        change
+        for change in changes
+        if change.time_us > set_up_us and (change.kind != FILE or change.time_us >= begin_us)
+    )
+    return tuple(_with_commands(sorted(told, key=lambda change: change.time_us)))
+
+
+def _of_configuration(incident: Incident) -> tuple[list[Change], int | None]:
+    if not events_of(incident, "cib-diff") and len(saved_configurations(incident)) <= 1:
+        return [], None
+    from ha_report.incident.changes.configuration import followed  # noqa: PLC0415 - a paste needs none of it
+
+    return followed(incident)
+
+
+def _begin_us(incident: Incident) -> int:
+    """Return since when the files know of the cluster: every file was changed at some time before."""
+    times = (incident.window_us[0], *(stay.begin_us for stay in placement(incident)[:1]))
+    return min((time_us for time_us in times if time_us is not None), default=1 << 62)
+
+
+def _end_of_set_up_us(incident: Incident, first_resources_us: int | None) -> int:
+    """Return when the first service of a new cluster started; 0 if the cluster is older than the files."""
+    if first_resources_us is None:
+        return end_of_set_up(incident) or 0
+    first = next((stay for stay in placement(incident) if serves(incident, stay.resource)), None)
+    if first is None:
+        return first_resources_us
+    return first.begin_us if first.begin_us >= first_resources_us - SECOND else 0
+
+
+def _with_commands(changes: Sequence[Change]) -> Iterator[Change]:
+    """Yield the changes with the command that made each, and the other commands by themselves."""
+    commands: dict[str | None, list[Change]] = defaultdict(list)
+    made: list[Change] = []
+    used: set[Change] = set()
+    # Some logs have no fractions of a second, so that an effect can seem older than its command.
+    for change in sorted(changes, key=lambda change: change.time_us - (SECOND if change.kind == COMMAND else 0)):
+        if change.kind == COMMAND:
+            commands[change.node].append(change)
+            made.append(change)
+            continue
+        recent = islice(reversed(commands[change.node]), _MOST_ASKED)
+        causes = [command for command in recent if _made(command, change)]
+        command = next(
+            (command for command in causes if command.time_us <= change.time_us), causes[-1] if causes else None
+        )
+        if command is None:
+            made.append(change)
+        else:
+            used.add(command)
+            sources = (*change.sources, *command.sources)
+            made.append(change._replace(user=command.user, command=command.command, sources=sources))
+    return (change for change in sorted(made, key=lambda change: change.time_us) if change not in used)
+
+
+def _made(command: Change, change: Change) -> bool:
+    """Say whether a command, which ran on the same node before a change, is one that makes such a change."""
+    delay_us, words = change.time_us - command.time_us, (command.command or "").split()
+    if change.since_us is not None or change.kind == RULE or delay_us > _LONG_RUN:
+        return False
+    if change.kind in OF_CONFIGURATION or change.kind == TICKET:
+        is_named = not {change.subject, *change.resources}.isdisjoint(words) or _names_setting(words, change)
+        return command.subject in _CIB_TOOLS and delay_us <= (_NAMED if is_named else _AT_ONCE)
+    if change.kind == PACKAGE:
+        return command.subject in _PACKAGE_TOOLS and not (command.subject.startswith("apt") and "update" in words)
+    if change.kind in (BOOT, KERNEL):
+        return command.subject in _BOOT_TOOLS or words == ["systemctl", "reboot"]
+    return change.subject in words
+
+
+def _names_setting(words: Sequence[str], change: Change) -> bool:
+    name = (change.name or "").rpartition(" ")[2]
+    return any(word.partition("=")[0] == name for word in words)

@@ -1,0 +1,91 @@
+"""What changed on the nodes themselves: packages, files, commands by sudo, reboots and kernels."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.changes.change import BOOT, CHANGED, COMMAND, FILE, KERNEL, PACKAGE, Change
+from ha_report.incident.event_lookups import events_of
+from ha_report.incident.model import Source
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.system_facts import PathStatus, SystemFacts
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_SAME_BOOT = 60 * SECOND  # the journal and a syslog date the kernel's first line differently
+# What running programs write themselves.
+_WRITTEN = when_used(r"/(?:var/(?!www/)|run/|dev/|proc/|sys/|tmp/)|.*(?:\.(?:pid|log|lock|state|sock)$|/logs?/)")
+_PASSING = when_used(r"/(?:(?:var/)?run|dev|proc|sys)/|.*\.(?:pid|lock|state|sock)$")
+# Commands that only read, and shells, as sudo does not log what is typed into them.
+_READS = when_used(
+    r"(?:cat|less|more|head|tail|[ez]?grep|zcat|ls|stat|df|du|ps|top|ss|netstat|lsof|id|true|test|dmesg|journalctl|diff"
+    r"|crm_mon|crm_verify|crm_simulate|crm_report|hb_report|ha-report|sos|sosreport|supportconfig|su|(?:ba|da|z)?sh)(?: |$)"
+    r"|(?:systemctl|service|crm|pcs|drbdadm|booth)(?: \S+){0,2}? (?:status|show|list\S*|is-\w+|cat|config$)(?: |$)"
+    r"|(?:cibadmin|crm_\w+) (?:.* )?(?:-Q\w*|--query|-G|--list|--locate|--why|--info)(?: |$)|corosync-(?:cfg|quorum)tool -s"
+)
+
+
+def node_changes(incident: Incident) -> Iterator[Change]:
+    """Yield the changes of all nodes."""
+    for node in dict.fromkeys(
+        file.node for file in incident.facts if file.node and isinstance(file.facts, SystemFacts)
+    ):
+        facts = system_of(incident, node)
+        changes = (*_packages(facts), *_files(facts), *_commands(facts))
+        # Several logs can have one entry, with and without fractions of a second.
+        distinct = {change._replace(time_us=change.time_us // SECOND, sources=()): change for change in changes}
+        yield from (change._replace(node=node) for change in distinct.values())
+    yield from _boots(incident)
+
+
+def _packages(facts: SystemFacts) -> Iterator[Change]:
+    for time_us, action, package, before, after, source in (entry[:6] for entry in facts.package_changes):
+        if time_us is not None:
+            yield Change(time_us, PACKAGE, action, package, before=before, after=after, sources=(source,))
+
+
+def _files(facts: SystemFacts) -> Iterator[Change]:
+    """Yield the last change of each path; a directory's content and a service's own files change all the time."""
+    for status in facts.paths:
+        modified_us, changed_us = status.modified_us, status.changed_us
+        if modified_us is None or status.kind not in ("file", "directory") or _PASSING.match(status.path):
+            continue
+        if status.kind == "file" and not _WRITTEN.match(status.path):
+            yield Change(modified_us, FILE, "modified", status.path, sources=(status.source,))
+        if changed_us is not None and changed_us > modified_us + SECOND:
+            yield Change(changed_us, FILE, CHANGED, status.path, after=_access(status), sources=(status.source,))
+
+
+def _access(status: PathStatus) -> str:
+    mode = "" if status.mode is None else f" {status.mode:04o}"
+    return f"{status.owner or '?'}:{status.group or '?'}{mode}"
+
+
+def _commands(facts: SystemFacts) -> Iterator[Change]:
+    for entry in facts.sudo_commands:
+        path, blank, arguments = entry.command.partition(" ")
+        program = path.rpartition("/")[2]
+        command = f"{program}{blank}{arguments}"
+        if entry.time_us is not None and not _READS.match(command):
+            yield Change(
+                entry.time_us, COMMAND, "ran", program, user=entry.user, command=command, sources=(entry.source,)
+            )
+
+
+def _boots(incident: Incident) -> Iterator[Change]:
+    latest: dict[str, Change] = {}
+    for event in events_of(incident, "booted"):
+        if event.time_us is None or event.writer is None:
+            continue
+        node, last = event.writer, latest.get(event.writer)
+        if last and last.after == event.value and event.time_us - last.time_us < _SAME_BOOT:
+            continue
+        boot = Change(event.time_us, BOOT, "booted", node, after=event.value, node=node)
+        if last and last.after != event.value:
+            boot = boot._replace(kind=KERNEL, effect=CHANGED, before=last.after)
+        latest[node] = boot
+        yield boot._replace(sources=(Source(event.file, event.line),))

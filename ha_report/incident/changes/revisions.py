@@ -1,0 +1,58 @@
+"""Which epochs of the configuration the files have, and when each was in force."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.cache import per_incident
+from ha_report.times import microseconds
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.model import Revision
+
+_MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
+
+
+class Saved(NamedTuple):
+    """The first file that has an epoch of the configuration."""
+
+    file: str
+    revision: Revision
+    seen_us: int  # when the scheduler saved it, or when it was gathered
+    last_seen_us: int  # the same of the last file that has this epoch
+    written_us: int | None  # of its last change, if the node's zone is that of the logs
+    is_input: bool  # of the scheduler
+
+
+@per_incident
+def saved_configurations(incident: Incident) -> list[Saved]:
+    """Return one whole CIB for each epoch, in order of time."""
+    gathered = {file.file: file.time_us for file in incident.facts}
+    stopped = {file.node for file in incident.inputs if file.marks_stopped_cluster}
+    whole = {file.path: file.node for file in incident.inputs if file.is_whole and file.path in incident.cibs}
+    found: dict[int, Saved] = {}
+    for snapshot in incident.snapshots:
+        revision, is_input = snapshot.revision, snapshot.time_us is not None
+        if revision is None or snapshot.file not in whole:
+            continue
+        is_current = snapshot.shows_state and snapshot.input_name is None and whole[snapshot.file] not in stopped
+        written_us = _written_us(incident, revision)
+        seen_us = snapshot.time_us or (gathered.get(snapshot.file) if is_current else None) or written_us
+        if seen_us is not None:
+            new = Saved(snapshot.file, revision, seen_us, seen_us, written_us, is_input)
+            old = found.get(revision.epoch, new)
+            first = old if old.seen_us <= seen_us else new
+            found[revision.epoch] = first._replace(last_seen_us=max(old.last_seen_us, seen_us))
+    return sorted(found.values(), key=lambda cib: (cib.seen_us, cib.revision.epoch))
+
+
+def _written_us(incident: Incident, revision: Revision) -> int | None:
+    """Return the time in cib-last-written, "Fri Dec 18 23:12:47 2026", which has no zone."""
+    try:
+        _, month, day, clock, year = (revision.written or "").split()
+        written = datetime.fromisoformat(f"{year}-{_MONTHS.index(month) + 1:02}-{day:0>2}T{clock}")
+        return microseconds(written.replace(tzinfo=incident.zone))
+    except (ValueError, OverflowError):
+        return None

@@ -1,0 +1,108 @@
+"""What changes where resources may run although nobody edits the configuration: tickets, and the dates in rules."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from dateutil.parser import isoparse
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.changes.change import RULE, TICKET, Change
+from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.event_lookups import events_of
+from ha_report.incident.model import Source
+from ha_report.times import SECOND, microseconds
+
+if TYPE_CHECKING:
+    from ha_report.incident.configuration import Constraint
+    from ha_report.incident.incident import Incident
+
+_EFFECTS = {("granted", True): "granted", ("granted", False): "revoked", ("standby", True): "standby", ("standby", False): "activated"}  # fmt: skip
+_FLAG = when_used(r"\b(?<!-)(granted|standby)=\"?(true|false)")
+_DATE = when_used(
+    r"(?:date (?P<order>lt|gt) |\b(?P<bound>start|end)=)\"?"
+    r"(?P<day>\d{4}-\d\d-\d\d)(?:[T ](?P<clock>\d\d:\d\d(?::\d\d)?) ?(?P<zone>Z|[+-]\d\d:?\d\d)?)?\"?"
+)
+_ROUNDED = 2 * SECOND  # an input of the scheduler has no fractions of a second
+
+
+def ticket_changes(incident: Incident) -> Iterator[Change]:
+    """Yield how tickets were granted and revoked, by the logs and by the scheduler's inputs."""
+    states: dict[tuple[str, str | None], Change] = {}
+    needs = _resources_by_ticket(incident)
+    seen = [(change.time_us, change) for change in _logged_tickets(incident)]
+    logged = {change.subject for _, change in seen}
+    seen += [(change.time_us + _ROUNDED, change) for change in _saved_tickets(incident)]
+    for _, change in sorted(seen, key=lambda entry: entry[0]):
+        key, is_logged = (change.subject, change.name), change.since_us is None
+        last = states.get(key)
+        if last and not is_logged and change.subject in logged and change.time_us < last.time_us + _ROUNDED:
+            continue
+        states[key] = change
+        if last.after != change.after if last else is_logged:
+            since_us = None if is_logged or last is None else last.time_us
+            before = last.after if last else None
+            yield change._replace(before=before, since_us=since_us, resources=tuple(needs[change.subject]))
+
+
+def _ticket(time_us: int, ticket: str, flag: str, source: Source, *, is_set: bool) -> Change:
+    after = "true" if is_set else "false"
+    return Change(time_us, TICKET, _EFFECTS[flag, is_set], ticket, flag, after=after, sources=(source,))
+
+
+def _logged_tickets(incident: Incident) -> Iterator[Change]:
+    events = [event for event in events_of(incident, "ticket-changed") if event.time_us is not None]
+    if not events:
+        return
+    from ha_report.incident.changes.patches import diff_at, read_ahead  # noqa: PLC0415 - few clusters have tickets
+
+    ahead = read_ahead(incident, events)
+    for event in events:
+        origin = diff_at(incident, event, is_ahead=event.file in ahead)[1]
+        for flag, value in _FLAG.findall(event.text) if origin.operation != "cib_replace" else ():
+            source = Source(event.file, event.line)
+            change = _ticket(event.time_us or 0, event.value or "", flag, source, is_set=value == "true")
+            yield change._replace(node=origin.node, command=origin.client)
+
+
+def _saved_tickets(incident: Incident) -> Iterator[Change]:
+    """Yield the state of each ticket in each input of the scheduler."""
+    for snapshot in incident.snapshots:
+        for ticket in snapshot.tickets if snapshot.time_us is not None else ():
+            for flag, is_set in (("granted", ticket.is_granted), ("standby", ticket.is_standby)):
+                yield _ticket(snapshot.time_us or 0, ticket.name, flag, ticket.source, is_set=is_set)._replace(
+                    since_us=0
+                )
+
+
+def _constraints(incident: Incident) -> tuple[Constraint, ...]:
+    return next((found.constraints for found in configurations(incident) if found.constraints or found.is_whole), ())
+
+
+def _resources_by_ticket(incident: Incident) -> dict[str, list[str]]:
+    found: dict[str, list[str]] = defaultdict(list)
+    for constraint in _constraints(incident):
+        words = constraint.text.split() if constraint.kind == "ticket" else ()
+        for word in words:
+            found[word.removeprefix("ticket=").removesuffix(":")] += constraint.resources
+    return found
+
+
+def passed_dates(incident: Incident) -> Iterator[Change]:
+    """Yield the dates in the rules of constraints that passed while the files were written."""
+    begin_us, end_us = incident.window_us
+    for constraint in _constraints(incident) if begin_us and end_us else ():
+        for found in _DATE.finditer(constraint.text):
+            try:
+                date = isoparse(f"{found['day']}T{found['clock'] or '00:00'}{found['zone'] or ''}")
+                time_us = microseconds(date if date.tzinfo else date.replace(tzinfo=incident.zone))
+            except (ValueError, OverflowError):
+                continue
+            if (begin_us or 0) <= time_us <= (end_us or 0):
+                effect = "ended" if found["order"] == "lt" or found["bound"] == "end" else "began"
+                name, sources = constraint.id or constraint.text, (constraint.source,)
+                yield Change(
+                    time_us, RULE, effect, name, after=found[0], resources=constraint.resources, sources=sources
+                )

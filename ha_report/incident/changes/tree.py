@@ -1,0 +1,295 @@
+"""The configuration as far as it is known at one moment, and what a diff or a later CIB changes in it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from typing import TYPE_CHECKING, NamedTuple
+from xml.etree.ElementTree import Element
+
+from ha_report.incident.changes.change import (
+    ADDED,
+    CHANGED,
+    CONSTRAINT,
+    DELETED,
+    OBJECT,
+    RESOURCE,
+    SETTING,
+    Change,
+    differ,
+    quoted,
+)
+from ha_report.incident.changes.patches import CREATE, DELETE, Edit, Path
+from ha_report.incident.crm_shell.syntax import SECTIONS, SETTINGS, in_one_line
+from ha_report.incident.crm_shell.words import RESOURCES
+from ha_report.incident.model import Source
+
+if TYPE_CHECKING:
+    from ha_report.incident.cib_tree import Element as CibElement
+
+_Key = tuple[str, str | None]  # tag and id
+_RESOURCES = frozenset({*RESOURCES, "template"})
+_CONSTRAINTS = {"rsc_location": "location", "rsc_colocation": "colocation", "rsc_order": "order", "rsc_ticket": "rsc_ticket"}  # fmt: skip
+_SETS = {"instance_attributes": "params", "meta_attributes": "meta", "utilization": "utilization"}
+_HOLD_OBJECTS = frozenset({*SECTIONS, "fencing-topology"})
+_NAMING = ("name", "uname", "role", "rsc", "with-rsc", "first", "then")  # what an element keeps all its life
+# How crmsh, pcs and Pacemaker's tools name a setting after its set.
+_USUAL_ID = re.compile(r"(?P<set>cib-bootstrap-options|(?P<owner>.+?)-(?P<tag>(?:meta|instance)_attributes))-.+")
+_DEEPEST = 30  # elements; real ones are nested less than ten deep
+
+
+class _Value(NamedTuple):
+    text: str | None  # None: it is set, to an unknown value
+    element: Element
+
+
+class _View(NamedTuple):
+    """An object at one moment."""
+
+    element: Element
+    kind: str
+    subject: str
+    values: dict[str, _Value]  # by name; "" is the whole statement of an object that has no settings
+
+
+class Tree:
+    """The elements of a configuration.  Those that only the path of a diff names are partial."""
+
+    def __init__(self, later: Tree | None = None) -> None:
+        """Begin with nothing; `later` has the names and places of elements of which a diff has only the id."""
+        self.is_whole = False
+        self._later = later
+        self._root = Element("configuration")
+        self._elements: dict[_Key, Element] = {}
+        self._parents: dict[Element, Element] = {}
+        self._sources: dict[Element, Source] = {}
+        self._partial: set[Element] = set()
+
+    @classmethod
+    def of(cls, cib: CibElement, file: str) -> Tree:
+        """Return the whole configuration of a CIB."""
+        tree = cls()
+        tree.is_whole = True
+        sections = (section for part in cib.children if part.tag == "configuration" for section in part.children)
+        waiting = [(tree._root, section, 0) for section in sections]
+        for parent, element, depth in waiting:
+            copy = Element(element.tag, dict(element.attrib))
+            tree._attach(parent, copy, Source(file, element.line))
+            waiting += [(copy, child, depth + 1) for child in element.children if depth < _DEEPEST]
+        return tree
+
+    @property
+    def has_resources(self) -> bool:
+        """Whether it has any resource."""
+        return self._root.find("resources/*") is not None
+
+    def changes_until(self, later: Tree) -> Iterator[Change]:
+        """Yield what another configuration has changed, without times."""
+        old, new = self._views(self._root), later._views(later._root)
+        for key in old | new:
+            for change, element in _differences(old.get(key), new.get(key)):
+                source = later._sources.get(element) or self._sources.get(element)
+                yield change._replace(sources=(source,) if source else ())
+
+    def apply(self, edits: Iterable[Edit]) -> Iterator[Change]:
+        """Make the edits of one diff, and yield what they change, without times."""
+        old: dict[_Key, _View | None] = {}
+        lines: dict[_Key, Source] = {}
+        for edit in edits:
+            for key, view in self._edit(edit).items():
+                old.setdefault(key, view)
+                lines.setdefault(key, edit.source)
+        for key, view in old.items():
+            now = self._elements.get(key)
+            for change, element in _differences(view, None if now is None else self._view(now)):
+                is_gone = change.effect == DELETED or change.kind != SETTING
+                yield change._replace(sources=(lines[key] if is_gone else self._sources.get(element, lines[key]),))
+
+    def _edit(self, edit: Edit) -> dict[_Key, _View | None]:
+        """Make an edit, and return the objects that it touches as they were before."""
+        known = self._elements.get(_key(edit.element))
+        path = edit.path if edit.path is not None else self._path_of(edit.element)
+        if path is None or len(path) > _DEEPEST:
+            return {}
+        is_new = edit.action == CREATE and (edit.path is not None or known is None)
+        target = self._reached(path[:-1] if is_new and edit.path is None else path)
+        if is_new:
+            return self._create(target, edit)
+        if edit.action == DELETE:
+            return self._delete(target, edit)
+        target.attrib |= {name: value for name, value in edit.old.items() if value is not None}
+        if target in self._partial:
+            target.attrib |= {name: edit.element.attrib[name] for name in ("name", "uname") if edit.element.get(name)}
+        before = self._owner_view(target)
+        kept = {name: value for name, value in target.attrib.items() if name not in edit.old}
+        target.attrib = (target.attrib if edit.old.keys() <= edit.element.attrib.keys() else kept) | edit.element.attrib
+        self._sources[target] = edit.source
+        return before
+
+    def _create(self, parent: Element, edit: Edit) -> dict[_Key, _View | None]:
+        before = self._owner_view(parent)
+        if (known := self._elements.get(_key(edit.element))) is not None:
+            before = self._views(known) | self._owner_view(known) | before
+            self._detach(known)
+        self._attach(parent, edit.element, edit.source)
+        return dict.fromkeys(self._views(edit.element)) | before
+
+    def _delete(self, target: Element, edit: Edit) -> dict[_Key, _View | None]:
+        if target in self._partial and edit.element.tag:  # the log has what was deleted
+            parent = self._parents[target]
+            self._detach(target)
+            self._attach(parent, target := edit.element, edit.source)
+        before = self._owner_view(self._parents[target]) | self._views(target)
+        self._detach(target)
+        return before
+
+    def _attach(self, parent: Element, element: Element, source: Source | None) -> None:
+        parent.append(element)
+        self._parents[element] = parent
+        for inner in element.iter():
+            self._elements[_key(inner)] = inner
+            self._parents |= dict.fromkeys(inner, inner)
+            if source:
+                self._sources[inner] = source
+
+    def _detach(self, element: Element) -> None:
+        self._parents[element].remove(element)
+        for inner in element.iter():
+            if self._elements.get(_key(inner)) is inner:
+                del self._elements[_key(inner)]
+
+    def _reached(self, path: Path) -> Element:
+        """Return the element at a path; those that are not known are added as partial ones."""
+        parent = self._root
+        for tag, name in path:
+            element = self._elements.get((tag, name)) if name else parent.find(tag)
+            if element is None:
+                element = Element(tag, self._naming(tag, name, parent))
+                self._attach(parent, element, None)
+                self._partial.add(element)
+            parent = element
+        return parent
+
+    def _naming(self, tag: str, name: str | None, parent: Element) -> dict[str, str]:
+        """Return the attributes that name an element of which a diff has only the id."""
+        if name is None:
+            return {}
+        later = self._later._elements.get((tag, name)) if self._later else None  # noqa: SLF001 - the same class
+        if later is not None:
+            return {"id": name} | {key: value for key, value in later.attrib.items() if key in _NAMING}
+        return {"id": name, "name": name.removeprefix(f"{parent.get('id')}-")} if tag == "nvpair" else {"id": name}
+
+    def _path_of(self, element: Element) -> Path | None:
+        """Return the place of an element that was logged without its parents."""
+        for tree in (self, self._later):
+            if tree is not None and (known := tree._elements.get(_key(element))) is not None:  # noqa: SLF001 - as above
+                return tuple(map(_key, reversed([*tree._ancestors(known)])))  # noqa: SLF001 - as above
+        return _usual_path(element)
+
+    def _ancestors(self, element: Element) -> Iterator[Element]:
+        while element in self._parents:
+            yield element
+            element = self._parents[element]
+
+    def _owner_view(self, element: Element) -> dict[_Key, _View | None]:
+        """Return the object that an element is or belongs to."""
+        owner = next(filter(self._is_object, self._ancestors(element)), None)
+        return {} if owner is None else {_key(owner): self._view(owner)}
+
+    def _views(self, top: Element) -> dict[_Key, _View | None]:
+        return {_key(element): self._view(element) for element in top.iter() if self._is_object(element)}
+
+    def _is_object(self, element: Element) -> bool:
+        section = self._parents.get(element, self._root).tag
+        return element.tag in _RESOURCES or section in _HOLD_OBJECTS or (section, element.tag) in SETTINGS
+
+    def _view(self, element: Element) -> _View:
+        name = element.get("id", "")
+        if keyword := SETTINGS.get((self._parents[element].tag, element.tag)):
+            return _View(element, SETTING, "", dict(_pairs(element, keyword)))
+        if element.tag in _RESOURCES:
+            return _View(element, RESOURCE, name, dict(_resource_values(element, is_partial=element in self._partial)))
+        if element.tag == "node":
+            pairs = (_pairs(part, "utilization" if part.tag == "utilization" else "attributes") for part in element)
+            return _View(element, OBJECT, element.get("uname") or name, dict(pair for part in pairs for pair in part))
+        is_known = element not in self._partial
+        is_named_only = not is_known and all(inner.attrib.keys() <= {"id", *_NAMING} for inner in element.iter())
+        text = None if is_named_only else _statement(element, is_known=is_known)
+        return _View(element, CONSTRAINT if element.tag in _CONSTRAINTS else OBJECT, name, {"": _Value(text, element)})
+
+
+def _key(element: Element) -> _Key:
+    return element.tag, element.get("id")
+
+
+def _usual_path(element: Element) -> Path | None:
+    if element.tag in _RESOURCES or element.tag in _CONSTRAINTS:
+        return ("resources" if element.tag in _RESOURCES else "constraints", None), _key(element)
+    found = _USUAL_ID.fullmatch(element.get("id", "")) if element.tag == "nvpair" else None
+    if found and found["owner"]:
+        return ("resources", None), ("primitive", found["owner"]), (found["tag"], found["set"]), _key(element)
+    return (("crm_config", None), ("cluster_property_set", found["set"]), _key(element)) if found else None
+
+
+def _pairs(holder: Element, keyword: str) -> Iterator[tuple[str, _Value]]:
+    """Yield the settings of a set; of two with one name, the first counts."""
+    for pair in reversed([*holder.iter("nvpair")]):
+        yield f"{keyword} {pair.get('name') or pair.get('id-ref') or pair.get('id')}", _Value(pair.get("value"), pair)
+
+
+def _resource_values(resource: Element, *, is_partial: bool) -> Iterator[tuple[str, _Value]]:
+    if agent := ":".join(resource.attrib[name] for name in ("class", "provider", "type") if name in resource.attrib):
+        yield "agent", _Value(agent, resource)
+    if resource.tag == "group" and not is_partial:
+        yield "members", _Value(" ".join(inner.get("id", "") for inner in resource.iterfind("primitive")), resource)
+    for part in reversed(resource):
+        if part.tag in _SETS:
+            yield from _pairs(part, _SETS[part.tag])
+    names: set[str] = set()
+    for operation in resource.iterfind("operations/op"):
+        name = f"op {operation.get('name') or operation.get('id')}"
+        name += f" role={operation.get('role')}" if operation.get("role") else ""
+        name += f" id={operation.get('id')}" if name in names else ""
+        names.add(name)
+        yield name, _Value(_attributes(operation, "name", "role") or None, operation)
+
+
+def _attributes(element: Element, *but: str) -> str:
+    """Return the attributes of an element and of those in it, in the order of their names."""
+    values = {name: value for name, value in element.attrib.items() if name not in but}
+    for inner in element.iterfind(".//*"):
+        values |= {inner.get("name", ""): inner.get("value", "")} if inner.tag == "nvpair" else inner.attrib
+    return " ".join(f"{name}={quoted(value)}" for name, value in sorted(values.items()) if name != "id")
+
+
+def _statement(element: Element, *, is_known: bool = True) -> str:
+    keyword = _CONSTRAINTS.get(element.tag, element.tag)
+    return (is_known and in_one_line(element)) or f"{keyword} {element.get('id')} {_attributes(element)}".strip()
+
+
+def _differences(old: _View | None, new: _View | None) -> Iterator[tuple[Change, Element]]:
+    """Yield what changed in an object, each with the element that shows it."""
+    view = new or old
+    if view is None:
+        return
+    resources = _resources_in(view)
+    whole = Change(0, view.kind, CHANGED, view.subject, _CONSTRAINTS.get(view.element.tag, view.element.tag))
+    if view.kind != SETTING and not (old and new):
+        text = view.values[""].text if "" in view.values else in_one_line(view.element)
+        change = whole._replace(effect=ADDED, after=text) if new else whole._replace(effect=DELETED, before=text)
+        yield change._replace(resources=resources), view.element
+        return
+    before, after = old.values if old else {}, new.values if new else {}
+    for name in before | after:
+        was, now = (values[name].text if name in values else None for values in (before, after))
+        if differ(was, now) or name not in after:
+            effect = DELETED if name not in after else CHANGED if name in before else ADDED
+            change = whole._replace(kind=SETTING, effect=effect, name=name) if name else whole
+            yield change._replace(before=was, after=now, resources=resources), (after.get(name) or before[name]).element
+
+
+def _resources_in(view: _View) -> tuple[str, ...]:
+    if view.kind != CONSTRAINT:
+        return (view.subject,) if view.kind == RESOURCE else ()
+    named = [view.element.get(name) for name in ("rsc", "with-rsc", "first", "then")]
+    return tuple(filter(None, [*named, *(inner.get("id") for inner in view.element.iter("resource_ref"))]))
