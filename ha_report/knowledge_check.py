@@ -10,6 +10,8 @@ from ha_report.diagnosis.advice.command_type import filled_in
 from ha_report.diagnosis.advice.symptom_steps import command_of
 from ha_report.diagnosis.engine import rules
 from ha_report.diagnosis.evidence.lines.daemon_problems import symptom_of
+from ha_report.diagnosis.investigation.candidate_tests import TESTS, Line
+from ha_report.diagnosis.investigation.candidates import found_words
 from ha_report.diagnosis.symptom_match import symptom_in_messages
 from ha_report.knowledge.base import built_in_symptoms, site
 from ha_report.knowledge.model import INDEXED, Advice, Step, Symptom
@@ -56,6 +58,9 @@ def check(file: SymptomFile, *, speed: bool = True) -> Checked:
 def _slow(row: Symptom) -> Iterator[tuple[Place, str]]:
     if row.regex and (line := slow_line(row.pattern, row.examples)) is not None:
         yield ("regex",), f"regex takes too long for a long line like {line!r}; avoid repetitions that overlap"
+    for number, each in enumerate(row.candidates):
+        if each.words and (line := slow_line(each.pattern, [each.example])) is not None:
+            yield ("candidates", number, "words"), f"words takes too long for a long line like {line!r}"
 
 
 def _in_id(row: Symptom, *, built_in: bool) -> Iterator[tuple[Place, str]]:
@@ -78,6 +83,13 @@ def _in_examples(row: Symptom) -> Iterator[tuple[Place, str]]:
     for number, line in enumerate(row.near_misses):
         if _row_for(row, line) == row.id:
             yield ("near_misses", number), "the row matches this near miss"
+    for number, each in enumerate(row.candidates):
+        first = next(
+            (other for other in row.candidates if other.words and found_words(other, [Line(each.example)]).holds), None
+        )
+        if each.words and first is not each:
+            why = f"the candidate {first.say!r} comes first for" if first else "words does not match"
+            yield ("candidates", number, "example"), f"{why} this example"
 
 
 def _row_for(row: Symptom, line: str) -> str | None:
@@ -102,8 +114,8 @@ def _why_not(row: Symptom, line: str, found: str | None) -> str:
 
 
 def _in_names(row: Symptom) -> Iterator[tuple[Place, str]]:
-    known = dict.fromkeys(_known_names(row), "x")
     for place, text in _texts(row):
+        known = dict.fromkeys(_known_names(row, place), "x")
         names = _NAME.findall(text)
         if text in row.sentences and "{" in (filled_in(text, dict.fromkeys(names, "x")) or ""):
             yield place, "a { does not begin a name such as {node} or {node|the node}"
@@ -115,15 +127,20 @@ def _in_names(row: Symptom) -> Iterator[tuple[Place, str]]:
 def _notes(row: Symptom) -> Iterator[tuple[Place, str]]:
     if any(other.id == row.id for other in built_in_symptoms()):
         yield ("id",), "replaces the built-in row with this id"
-    known = _known_names(row)
+    noted: set[str] = set()
     for place, text in _texts(row) if row.agents else ():
-        for name in (name for name in _NAME.findall(text) if name not in known):
+        known = _known_names(row, place)
+        for name in (name for name in _NAME.findall(text) if name not in known | noted):
             yield place, f"{{{name}}} is taken for a parameter of the resource{suggestion(name, [*known])}"
-            known.add(name)
+            noted.add(name)
 
 
-def _known_names(row: Symptom) -> set[str]:
-    groups = set(row.pattern.groupindex)
+def _known_names(row: Symptom, place: Place) -> set[str]:
+    """Return the names that a text can have; those of a confirmed candidate also have the values that confirmed it."""
+    groups = {*row.pattern.groupindex, *(["subject"] if row.subject else [])}
+    if len(place) > 2 and isinstance(place[1], int) and place[2] in ("title", "cause", "fix"):  # noqa: PLR2004
+        each = row.candidates[place[1]]
+        groups |= {*each.pattern.groupindex, *(TESTS[each.test].names if each.test else ())}
     if row.agents:
         return {*OF_AGENTS, *(_GROUP_NUMBER.sub("", group) for group in groups)}
     return {*OF_DAEMONS, *groups, *(["peer"] if "nodeid" in groups else [])} if row.programs else set(OF_EVENTS)
@@ -133,6 +150,10 @@ def _texts(row: Symptom) -> Iterator[tuple[Place, str]]:
     yield from ((("title",), row.title), (("cause",), row.cause))
     for key, steps in (("remedy", row.remedy), ("verify", row.verify)):
         yield from (((key, number), _text_of(step)) for number, step in enumerate(steps))
+    for at, each in enumerate(row.candidates):
+        yield from ((("candidates", at, key), getattr(each, key)) for key in ("say", "title", "cause"))
+        for key, steps in (("fix", each.fix), ("check", each.check)):
+            yield from ((("candidates", at, key, number), _text_of(step)) for number, step in enumerate(steps))
 
 
 def _text_of(step: Step) -> str:

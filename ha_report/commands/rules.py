@@ -138,9 +138,17 @@ def meant(row: Symptom) -> Iterator[str]:
         yield f"File: {row.file}"
     if row.source:
         yield f"Source: {row.source}"
-    yield ""
-    yield "Remedy:"
-    yield from (f"  {line}" for line in steps(row.remedy))
+    for candidate in row.candidates:
+        yield ""
+        yield textwrap.fill(f"Possible cause: {in_short(candidate.say)}", 100)
+        yield from (
+            f"  {name}: {value}" for name, value in (("Words", candidate.words), ("Test", candidate.test)) if value
+        )
+        yield from (f"  {line}" for line in steps((*candidate.check, *candidate.fix)))
+    if row.remedy:
+        yield ""
+        yield "Remedy:"
+        yield from (f"  {line}" for line in steps(row.remedy))
     yield ""
     yield "Verify:"
     yield from (f"  {line}" for line in steps(row.verify))

@@ -12,7 +12,7 @@ from ha_report.knowledge.base import cached_by_site, site, symptoms
 from ha_report.knowledge.model import OF_FAMILY, OF_ONE_AGENT, Symptom
 from ha_report.translation import Phrase
 
-_SEARCHED = 2048  # characters of a message: longer than a stack trace; only a crafted line is longer
+SEARCHED = 2048  # characters of a message: longer than a stack trace; only a crafted line is longer
 # An error of the shell begins with the script that it runs: an OCF agent, or one of haresources or init.d.
 _SHELL_ERROR = re.compile(r"/(?:resource\.d/+(?:[\w.-]+/+)?|init\.d/+)([\w.-]+): (?:line )?\d+: ")
 _SHORTEST_MATCH = 10  # characters: if the agent is not known, less can be the words of any program
@@ -36,6 +36,7 @@ class FoundSymptom(NamedTuple):
     agent_known: bool  # if not, the message can be of another agent
     message: str
     of_service: bool = False  # the service wrote the message, not its agent
+    confirmed: str | None = None  # the confidence in a candidate of the symptom that the files confirm
 
     @property
     def key(self) -> tuple[str, str]:
@@ -45,7 +46,7 @@ class FoundSymptom(NamedTuple):
     @property
     def proof(self) -> str:
         """Return the confidence in the cause."""
-        proof = self.symptom.confidence_with(self.groups)
+        proof = self.confirmed or self.symptom.confidence_with(self.groups)
         return proof if self.agent_known or proof == "possible" else "likely"
 
 
@@ -61,7 +62,7 @@ def symptom_in_messages(
     If the agent is not known, an error of the shell names it by its script.  Else see `_without_agent`; the name of its
     `resource` then tells which rows cannot be meant.
     """
-    messages = tuple(dict.fromkeys(clean(text)[:_SEARCHED] for text in texts if text))
+    messages = tuple(dict.fromkeys(clean(text)[:SEARCHED] for text in texts if text))
     agent = agent or next((match[1] for text in messages if (match := _SHELL_ERROR.search(text))), None)
     found = _seen_in(agent, messages, operation, rc, None if agent else resource)
     if agent is not None and (found is None or found.symptom.restates) and _may_be_copy(agent):
@@ -146,12 +147,16 @@ def _first_match(row: Symptom, messages: tuple[str, ...]) -> re.Match[str] | Non
 
 
 def _seen(row: Symptom, match: re.Match[str], *, known: bool) -> FoundSymptom:
-    groups = {
+    return FoundSymptom(row, values_in(match), known, match.string)
+
+
+def values_in(match: re.Match[str]) -> dict[str, str]:
+    """Return the named groups of a match, as texts use them."""
+    return {
         _GROUP_NUMBER.sub("", name): tidy
         for name, value in match.groupdict().items()
         if value and "{" not in value and (tidy := without_loose_end(value))
     }
-    return FoundSymptom(row, groups, known, match.string)
 
 
 def _applies(row: Symptom, agent: str | None, operation: str | None, rc: int | None) -> bool:

@@ -19,6 +19,8 @@ from ha_report.diagnosis.evidence.lines.original_words import original_words
 from ha_report.diagnosis.evidence.lines.pasted_symptoms import pasted_symptom
 from ha_report.diagnosis.evidence.machines.path_users import named, path_users
 from ha_report.diagnosis.evidence.machines.port_holder import port_holder
+from ha_report.diagnosis.investigation.candidate_tests import Line, Scene
+from ha_report.diagnosis.investigation.candidates import Verdict, verdict_on
 from ha_report.diagnosis.investigation.conclusions import with_lead
 from ha_report.diagnosis.investigation.excerpts import lines_pasted_with
 from ha_report.diagnosis.investigation.leads import beside_the_point
@@ -33,7 +35,7 @@ from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message, lines_of_agent
 from ha_report.incident.phrases import clock, listed
-from ha_report.knowledge.model import Symptom
+from ha_report.knowledge.model import Candidate, Symptom
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -42,6 +44,7 @@ if TYPE_CHECKING:
 # Kinds of an agent's lines, the most reliable first.
 _RANKS = (("agent-error", "fence-agent-output", "unexplained"), ("agent-warning",), ("agent-output",))
 _MOST_SYSTEM_LINES = 3
+_MOST_AGENT_LINES = 30
 _MOST_USERS = 3  # lines of lsof or fuser that are quoted
 _DEFAULTS = {"pgdata": "/var/lib/pgsql/data"}  # of agents; they hold only if it is known that nothing else is set
 _SCRIPT = re.compile(r"/resource\.d/+[\w.-]+/+([\w.-]+)")
@@ -121,15 +124,18 @@ def findings_by_cause(
 
 
 def by_cause(incident: Incident, failures: list[Failure]) -> list[list[Failure]]:
-    """Return the failures in groups by symptom; one without a symptom joins the first group with its return code."""
+    """Return the failures in groups by symptom and confirmed candidate; one without a symptom joins the first group with its return code."""
     parts: dict[object, list[Failure]] = {}
     silent: list[Failure] = []
+    confirmed: dict[object, Candidate | None] = {}  # by the first failure on each node
     for failure in failures:
         found_symptom = symptom_of_failure(incident, failure)
         if found_symptom is None:
             silent.append(failure)
         else:
-            parts.setdefault(found_symptom.key, []).append(failure)
+            if (key := (found_symptom.key, failure.node)) not in confirmed:
+                confirmed[key] = confirmed_cause(incident, failure, found_symptom)
+            parts.setdefault((found_symptom.key, confirmed[key]), []).append(failure)
     for failure in silent:
         same_rc = next((part for part in parts.values() if part[0].rc == failure.rc), None)
         parts.setdefault(None, []).append(failure) if same_rc is None else same_rc.append(failure)
@@ -138,6 +144,34 @@ def by_cause(incident: Incident, failures: list[Failure]) -> list[list[Failure]]
         (sorted(part, key=lambda failure: order[id(failure)]) for part in parts.values()),
         key=lambda part: order[id(part[0])],
     )
+
+
+def confirmed_cause(incident: Incident, failure: Failure, found: FoundSymptom) -> Candidate | None:
+    """Return the candidate of a failure's symptom that the files confirm."""
+    if not found.symptom.candidates:
+        return None
+    names = names_of(incident, found, failure.resource, failure.node, failure.operation)
+    return verdict_on(incident, found.symptom, _scene(incident, failure, found, names)).confirmed
+
+
+def _scene(incident: Incident, failure: Failure, found: FoundSymptom, names: Mapping[str, str]) -> Scene:
+    """Return what candidates are tested on: the agent's last lines, and not the errors of the service's other clients."""
+    own = lines_of_agent(incident, failure)[-_MOST_AGENT_LINES:]
+    lines = (
+        Line(found.message),
+        *(Line(agent_message(line), Source(line.file, line.line)) for line in own),
+        *(
+            Line(words_of(line), Source(line.file, line.line))
+            for line in proof_in_system_log(incident, found.symptom, [failure])
+        ),
+    )
+    return Scene(names, lines, failure.resource, failure.node, failure.time_us)
+
+
+def examined(incident: Incident, found: FoundSymptom, scene: Scene) -> tuple[FoundSymptom, Verdict]:
+    """Return a symptom with the confidence and the message of its confirmed candidate, and the texts for it."""
+    verdict = verdict_on(incident, found.symptom, scene._replace(lines=scene.lines or (Line(found.message),)))
+    return found._replace(confirmed=verdict.confidence, message=verdict.outcome.message or found.message), verdict
 
 
 def with_symptom(incident: Incident, failures: list[Failure], why: Conclusion) -> Conclusion:
@@ -155,11 +189,13 @@ def with_symptom(incident: Incident, failures: list[Failure], why: Conclusion) -
     }
     if len({failure.node for failure in failures}) > 1:
         names.pop("end_holder", None)  # on the other nodes another process can have the port
-    fault = sentence(found_symptom.symptom.title, names)
+    found_symptom, verdict = examined(incident, found_symptom, _scene(incident, first, found_symptom, names))
+    fault = verdict.title
     lines = proof_in_system_log(incident, found_symptom.symptom, failures)
     users = _users(incident, found_symptom.symptom, names, first.resource, first.node)
     proof = "likely" if users and found_symptom.proof == OPEN_CAUSE else found_symptom.proof
-    only_waited = first.timed_out and found_symptom.symptom.time_helps and not found_symptom.of_service
+    time_helps = found_symptom.symptom.time_helps and (verdict.confirmed is None or verdict.confirmed.time_helps)
+    only_waited = first.timed_out and time_helps and not found_symptom.of_service
     title = failure_title(failures, fault)
     if only_waited:
         title = Phrase("{title}: {why}", title=why.title, why=fault)
@@ -171,8 +207,10 @@ def with_symptom(incident: Incident, failures: list[Failure], why: Conclusion) -
         claim=why.claim._replace(depth=Depth.CAUSE),
         confidence=_confidence(why.confidence, proof) if only_waited else proof,
         title=title,
-        cause=Phrase.joined(cause_of(found_symptom, names, lines, with_message=False)),
+        cause=Phrase.joined(cause_of(found_symptom, verdict, lines, with_message=False)),
+        parts=(*why.parts, *verdict.parts),
         sources=(
+            *verdict.outcome.sources,
             *_matching_agent_lines(incident, found_symptom, failures),
             *_matching_service_lines(incident, found_symptom, failures),
             *(used.source for used in users[:_MOST_USERS]),
@@ -180,7 +218,7 @@ def with_symptom(incident: Incident, failures: list[Failure], why: Conclusion) -
             *why.sources,
         ),
         circumstances=why.circumstances if only_waited else (),
-        remedy=(*lines_of(incident, found_symptom.symptom.remedy, names), *lift),
+        remedy=(*verdict.remedy, *lift),
         verify=tuple(dict.fromkeys([*lines_of(incident, found_symptom.symptom.verify, names), watch(incident)])),
         references=references_of(found_symptom.symptom),
     )
@@ -210,14 +248,13 @@ def _waited_in_vain(incident: Incident, failure: Failure) -> Iterator[Phrase]:
 
 
 def cause_of(
-    found_symptom: FoundSymptom, names: Mapping[str, str], lines: Iterable[Evidence] = (), *, with_message: bool = True
+    found_symptom: FoundSymptom, verdict: Verdict, lines: Iterable[Evidence] = (), *, with_message: bool = True
 ) -> Iterator[str]:
-    """Yield the sentences on the cause."""
-    cause, proof = sentence(found_symptom.symptom.cause, names), [*lines][:1]
-    yield cause
+    """Yield the sentences on the cause, without the parts of the verdict."""
+    proof = [*lines][:1]
+    yield verdict.cause
     if with_message and not found_symptom.symptom.restates:
-        title = sentence(found_symptom.symptom.title, names)
-        yield from original_words(found_symptom.message, title, cause, *(line.text for line in proof))
+        yield from original_words(found_symptom.message, verdict.title, verdict.cause, *(line.text for line in proof))
     for line in proof:
         yield Phrase("The log has at that time: {line}.", line=words_of(line))
 

@@ -108,6 +108,11 @@ def commands() -> Mapping[str, Shell]:
     return {name: Shell(command, effect) for name, command, effect in _index()["commands"]}
 
 
+def needs_service(command: str) -> bool:
+    """Say whether one of `commands` works only while the resource's service runs."""
+    return command in _index()["needs_service"]
+
+
 @cache
 def links() -> tuple[Link, ...]:
     """Return which findings cause which."""

@@ -40,6 +40,11 @@ def _with_parts(regex: str, parts: Table) -> str:
 
 def index_text() -> str:
     """Return the index of the files as they are."""
+    commands = {
+        f"{path.stem}.{name}": row
+        for path in sorted(DATA.glob("commands/*.toml"))
+        for name, row in built_in(f"commands/{path.name}").items()
+    }
     parts = {
         "events": (row for name in event_files() for row in events_in(name)),
         "symptoms": (
@@ -47,11 +52,8 @@ def index_text() -> str:
             for name in symptom_files()
             for row in built_in_rows(name).values()
         ),
-        "commands": (
-            [f"{path.stem}.{name}", row["command"], row["effect"]]
-            for path in sorted(DATA.glob("commands/*.toml"))
-            for name, row in built_in(f"commands/{path.name}").items()
-        ),
+        "commands": ([name, row["command"], row["effect"]] for name, row in commands.items()),
+        "needs_service": (name for name, row in commands.items() if row.get("needs_service")),
         "links": built_in("links.toml")["link"],
         "harmless": built_in("harmless.toml")["regexes"],
         "known_issues": built_in("known_issues.toml")["issue"],

@@ -13,7 +13,7 @@ from functools import cached_property
 from typing import Literal, NamedTuple
 
 from ha_report.files.safe_regex import from_run_start
-from ha_report.knowledge.toml_files import Table, built_in_rows
+from ha_report.knowledge.toml_files import Table, built_in_rows, shared_candidates
 
 # The worst that a command can cause, with what the cluster does in response: it reads; reads, but has side effects;
 # changes a setting, a file or the list of failures; interrupts a service; can destroy data; powers a node off.
@@ -62,6 +62,27 @@ class Advice(NamedTuple):
 
 
 Step = str | Run | Shell | Advice  # a `str` is a sentence
+
+
+@dataclass(frozen=True)
+class Candidate:
+    """A possible cause of a symptom, which `words` or a `test` can confirm."""
+
+    say: str  # a clause
+    words: str = ""  # regex for the lines of the failure
+    test: str = ""  # the name of a function that looks at the facts
+    title: str = ""  # these two replace those of the row if it is confirmed
+    cause: str = ""
+    confidence: str = "certain"
+    time_helps: bool = True
+    fix: tuple[Step, ...] = ()  # if it is confirmed
+    check: tuple[Step, ...] = ()  # if it is open
+    example: str = ""
+
+    @cached_property
+    def pattern(self) -> re.Pattern[str]:
+        """Return `words` as a compiled expression."""
+        return re.compile(from_run_start(self.words))
 
 
 @dataclass(eq=False)  # a row is equal to itself alone; frozen rows take several times as long to make at each start
@@ -127,6 +148,22 @@ class Symptom:
         """The steps that show whether the remedy worked."""
         return tuple(map(_step, self._written.get("verify", ())))
 
+    @cached_property
+    def candidates(self) -> tuple[Candidate, ...]:
+        """The possible causes, in the order in which they are tested."""
+        written = self._written.get("candidates", ())
+        return tuple(map(_candidate, shared_candidates()[written] if isinstance(written, str) else written))
+
+    @property
+    def subject(self) -> str:
+        """The template for the path or name that the tests of its candidates look at."""
+        return str(self._written.get("subject", ""))
+
+    @property
+    def steps(self) -> tuple[Step, ...]:
+        """All steps, also those of its candidates."""
+        return (*self.remedy, *self.verify, *(step for each in self.candidates for step in (*each.fix, *each.check)))
+
     @property
     def versions(self) -> str:
         """The versions that have the message."""
@@ -155,7 +192,8 @@ class Symptom:
     @property
     def sentences(self) -> tuple[str, ...]:
         """All sentences, which are to be translated."""
-        return (self.title, self.cause, *(step for step in (*self.remedy, *self.verify) if isinstance(step, str)))
+        of_candidates = (text for each in self.candidates for text in (each.say, each.title, each.cause) if text)
+        return (self.title, self.cause, *of_candidates, *(step for step in self.steps if isinstance(step, str)))
 
     @cached_property
     def pattern(self) -> re.Pattern[str]:
@@ -204,6 +242,13 @@ def symptom_from(row: Table, table: Table | None = None) -> Symptom:
 
 def _spelt_out(names: Iterable[str]) -> tuple[str, ...]:
     return tuple(member for name in names for member in _GROUPS.get(name, (name,)))
+
+
+def _candidate(written: Table) -> Candidate:
+    values = dict(written)
+    for key in ("fix", "check"):
+        values[key] = tuple(map(_step, written.get(key, ())))
+    return Candidate(**values)
 
 
 def _step(written: str | Table) -> Step:

@@ -12,7 +12,7 @@ from ha_report.files.safe_regex import always_has, from_run_start, needed
 from ha_report.knowledge.base import commands
 from ha_report.knowledge.model import INDEXED, Symptom, symptom_from
 from ha_report.knowledge.schema import Place, departures, suggestion
-from ha_report.knowledge.toml_files import DATA, Table, parsed, rows_in
+from ha_report.knowledge.toml_files import DATA, Table, parsed, rows_in, shared_candidates
 
 # The functions of `ha_report.diagnosis.advice` that a site's rows may name, with their arguments.
 ADVICE = {
@@ -30,7 +30,8 @@ ADVICE = {
     "validate": ("resource",),
     "watch": (),
 }
-_OF_MESSAGES = "regex anchors examples near_misses confidence stated_in verify versions references"
+_CHANGING = ("cleanup", "delete_parameter", "set_meta", "set_parameter", "start_cluster", "validate")
+_OF_MESSAGES = "regex anchors examples near_misses confidence stated_in verify versions references candidates subject"
 # The kinds of rows, by the key that makes one, with the keys that not all kinds have.
 _KEYS = {
     "agents": frozenset(f"{_OF_MESSAGES} operations rcs system_log waits time_helps in_use".split()),
@@ -41,6 +42,7 @@ _KEYS = {
 }
 _SHORTEST_ANCHOR = 3
 _ROW = re.compile(r"\s*\[\[\s*symptom\s*\]\]")
+_CANDIDATE = re.compile(r"\s*\[\[\s*symptom\.candidates\s*\]\]")
 _POSITION = re.compile(r" \(at (?:line (\d+), column \d+|end of document)\)$")
 _QUOTED = re.compile(r"""\\.|'([^']*)'|"((?:[^"\\]|\\.)*)"|`([^`]*)`""")
 _NAME = re.compile(r"\{\w+[|}]")
@@ -93,7 +95,11 @@ class SymptomFile:
     def _in_rows(self) -> Iterator[tuple[Place, str]]:
         ids: set[str] = set()
         for number, row in enumerate(rows_in(self._content)):
-            found = [*_in_keys(row)] or [*_in_expressions(row), *_in_steps(row, any_advice=self.is_built_in)]
+            found = [*_in_keys(row)] or [
+                *_in_expressions(row),
+                *_in_steps(row, ("remedy", "verify"), any_advice=self.is_built_in),
+                *_in_candidates(row, any_advice=self.is_built_in),
+            ]
             found += [(("id",), f"an earlier row has the id {row['id']}, too")] if row["id"] in ids else []
             yield from ((("symptom", number, *place), words) for place, words in found)
             ids.add(row["id"])
@@ -105,6 +111,10 @@ class SymptomFile:
             (at, end), within = (*self._rows, end)[place[1] : place[1] + 2], place[2:]
         else:
             within = place
+        if within[:1] == ("candidates",) and len(within) > 1 and isinstance(within[1], int):
+            heads = [number for number in range(at, end) if _CANDIDATE.match(lines[number])]
+            if within[1] < len(heads):
+                (at, end), within = (*heads, end)[within[1] : within[1] + 2], within[2:]
         if within:
             key = re.compile(rf"\s*(?:\[+\s*)?{re.escape(str(within[0]))}\s*[=\]]")
             at = next((number for number in range(at, end) if key.match(lines[number])), at)
@@ -156,8 +166,42 @@ def _in_expressions(row: Table) -> Iterator[tuple[Place, str]]:
         yield ("regex",), "each alternative of regex needs literal text outside groups, without (?i); or give anchors"
 
 
-def _in_steps(row: Table, *, any_advice: bool) -> Iterator[tuple[Place, str]]:
-    for key in ("remedy", "verify"):
+def _in_candidates(row: Table, *, any_advice: bool) -> Iterator[tuple[Place, str]]:
+    written = row.get("candidates", ())
+    if isinstance(written, str):
+        if written not in shared_candidates():
+            yield ("candidates",), f"the built-in lists of candidates are: {', '.join(shared_candidates())}"
+        return
+    for number, candidate in enumerate(written):
+        found = [*_in_candidate(candidate), *_in_steps(candidate, ("fix", "check"), any_advice=any_advice)]
+        yield from ((("candidates", number, *place), words) for place, words in found)
+
+
+def _in_candidate(candidate: Table) -> Iterator[tuple[Place, str]]:
+    try:
+        re.compile(candidate.get("words", ""))
+        re.compile(from_run_start(candidate.get("words", "")))
+    except (re.error, OverflowError, FutureWarning) as problem:
+        yield ("words",), f"words is not a regular expression: {problem}"
+    deciders = candidate.keys() & {"words", "test"}
+    if len(deciders) > 1:
+        yield ("test",), "a candidate has either words or a test"
+    elif not deciders:
+        yield from (((key,), f"{key} needs words or a test") for key in ("title", "cause", "fix") if key in candidate)
+    for number, step in enumerate(candidate.get("check", ())):
+        if not isinstance(step, str) and _changes(step):
+            yield ("check", number), "a check must only read: its cause is not confirmed"
+
+
+def _changes(step: Table) -> bool:
+    if "advice" in step:
+        return step["advice"] in _CHANGING
+    known = commands().get(step.get("run", ""))
+    return bool((known.effect if known else step.get("effect", "reads")) != "reads")
+
+
+def _in_steps(row: Table, keys: tuple[str, ...], *, any_advice: bool) -> Iterator[tuple[Place, str]]:
+    for key in keys:
         for number, step in enumerate(row.get(key, ())):
             if (words := _in_step(step, any_advice=any_advice)) is not None:
                 yield (key, number), words

@@ -40,3 +40,9 @@ def built_in(name: str) -> dict[str, Any]:
 def built_in_rows(name: str) -> dict[str, Table]:
     """Return the symptoms of a file of `data/`, by id."""
     return {row["id"]: row for row in rows_in(built_in(name))}
+
+
+@cache
+def shared_candidates() -> dict[str, list[Table]]:
+    """Return the lists of candidates that several rows have, by name."""
+    return built_in("candidates.toml")

@@ -98,6 +98,7 @@ CALLS = {
     "show_scores": [()],
     "show_utilization": [()],
     "start": [("r_app",)],
+    "start_after": [("r_app", "r_st", "order"), ("r_app", "r_st", "colocation")],
     "start_cluster": [()],
     "stop": [("r_app",)],
     "stop_cluster": [("node02",)],

@@ -87,7 +87,7 @@ def test_every_function_of_the_advice_is_called_here():
 
 def test_rows_of_symptoms_have_no_command_of_their_own():
     """The tests of this file see those of data/commands/."""
-    steps = [(row.id, step) for row in built_in_symptoms() for step in (*row.remedy, *row.verify)]
+    steps = [(row.id, step) for row in built_in_symptoms() for step in row.steps]
     assert [name for name, step in steps if isinstance(step, Shell) or str(step).startswith("$ ")] == []
 
 

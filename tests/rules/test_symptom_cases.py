@@ -64,7 +64,7 @@ def test_a_title_holds_for_all_nodes_and_every_name_in_a_sentence_reads(row):
 
 
 def sentences(row):
-    return [step for step in (*row.remedy, *row.verify) if isinstance(step, str)]
+    return [step for step in row.steps if isinstance(step, str)]
 
 
 def test_the_words_of_an_agent_that_nothing_names_prove_nothing():

@@ -87,6 +87,7 @@ from ha_report.diagnosis.advice.resources import (
     set_parameter,
     show_resource,
     start,
+    start_after,
     stop,
 )
 from ha_report.diagnosis.advice.this_cluster import for_this_cluster
@@ -169,6 +170,7 @@ __all__ = [
     "show_scores",
     "show_utilization",
     "start",
+    "start_after",
     "start_cluster",
     "stop",
     "stop_cluster",

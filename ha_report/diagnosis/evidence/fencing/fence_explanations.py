@@ -7,10 +7,11 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import fence_devices_now, try_fence_device
-from ha_report.diagnosis.advice.symptom_steps import lines_of
+from ha_report.diagnosis.investigation.candidate_tests import Line, Scene
+from ha_report.diagnosis.investigation.candidates import Verdict
 from ha_report.diagnosis.rules.fencing.fencing_by_others import PASSES_ON, steps_in_pacemaker
-from ha_report.diagnosis.symptom_match import FoundSymptom, sentence, symptom_in_messages
-from ha_report.diagnosis.symptom_search import cause_of, names_of, references_of
+from ha_report.diagnosis.symptom_match import FoundSymptom, symptom_in_messages
+from ha_report.diagnosis.symptom_search import cause_of, examined, names_of, references_of
 from ha_report.incident.configuration_lookups import agent_of, agent_type
 from ha_report.incident.lines.message_clarity import clearest_message
 from ha_report.incident.model import Event
@@ -56,11 +57,12 @@ class Explanation(NamedTuple):
     names: Mapping[str, str]
     words: str | None  # the agent's message
     lines: tuple[Event, ...]  # that prove it
+    verdict: Verdict | None = None  # the texts of `seen`
 
     @property
     def reason(self) -> str | None:
         """Return the reason in the words of the symptom, or else of the agent."""
-        return sentence(self.seen.symptom.title, self.names) if self.seen else self.words
+        return self.verdict.title if self.verdict else self.words
 
     @property
     def symptom(self) -> str | None:
@@ -69,8 +71,8 @@ class Explanation(NamedTuple):
 
     def causes(self) -> Iterator[str]:
         """Yield the sentences on the cause."""
-        if self.seen:
-            yield from cause_of(self.seen, self.names)
+        if self.seen and self.verdict:
+            yield from (*cause_of(self.seen, self.verdict), *(part.sentence for part in self.verdict.parts))
 
     def remedy(self, incident: Incident, target: str | None = None) -> tuple[str, ...]:
         """Return the steps to repair the device, first those that change nothing."""
@@ -78,15 +80,15 @@ class Explanation(NamedTuple):
             return steps_in_pacemaker(incident)
         if self.device is None:
             devices = fence_devices_now(incident)
-            if self.seen is None:
+            if self.verdict is None:
                 return (
                     Phrase("Repair the fence device: its address, credentials or network. See which there are:"),
                     devices,
                 )
             which = Phrase("Find out which device it is, and put its name in place of DEVICE below:")
-            return (which, devices, *lines_of(incident, self.seen.symptom.remedy, self.names))
-        if self.seen:
-            return tuple(lines_of(incident, self.seen.symptom.remedy, self.names))
+            return (which, devices, *self.verdict.remedy)
+        if self.verdict:
+            return self.verdict.remedy
         first = Phrase("Repair the fence device {device}: its address, credentials or network.", device=self.device)
         return (first, *try_fence_device(incident, self.device, target))
 
@@ -113,13 +115,17 @@ def explain(
     longest_first = sorted(texts, key=len, reverse=True)  # a longer text has more names
     found_symptom = symptom_in_messages(_agent(program, device), longest_first)
     names: dict[str, str] = {}
+    verdict = None
     if found_symptom is not None:
         names = names_of(incident, found_symptom, device, node, "fencing")
         names |= {"agent": program} if program else {}
         names |= {} if device else {"resource": "DEVICE"}
         names |= {"plug": target} if target else {}
-        lines = tuple(sorted(lines, key=lambda event: found_symptom.symptom.search(words_of_agent(event)) is None))
-    return Explanation(device, program, found_symptom, names, _best_message(lines), lines)
+        row = found_symptom.symptom
+        lines = tuple(sorted(lines, key=lambda event: row.search(words_of_agent(event)) is None))
+        scene = Scene(names, tuple(map(Line, (found_symptom.message, *texts))), device, node)
+        found_symptom, verdict = examined(incident, found_symptom, scene)
+    return Explanation(device, program, found_symptom, names, _best_message(lines), lines, verdict)
 
 
 def _agent(program: str | None, device: str | None) -> str:

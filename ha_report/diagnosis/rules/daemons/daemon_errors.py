@@ -14,6 +14,8 @@ from ha_report.diagnosis.evidence.fencing.sbd_timeouts import watchdog_verdict
 from ha_report.diagnosis.evidence.lines.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.evidence.lines.original_words import original_words, with_clue
 from ha_report.diagnosis.evidence.machines.network_cards import card_fault
+from ha_report.diagnosis.investigation.candidate_tests import Line, Scene
+from ha_report.diagnosis.investigation.candidates import verdict_on
 from ha_report.diagnosis.investigation.excerpts import Clue, clearest_before, named_resources
 from ha_report.diagnosis.investigation.leads import companion_of
 from ha_report.diagnosis.rule import Rule
@@ -75,18 +77,22 @@ def _is_explained(incident: Incident, resource: str | None) -> bool:
 def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
     symptom, node = problem.symptom, problem.node or Phrase("this node")
     names = {"node": node, "time": clock(problem.first_us), "writer": problem.events[0].program or "", **problem.names}
-    verdict = watchdog_verdict(incident, problem)
-    names |= {"watchdog": verdict[0]} if verdict else {}
-    title = sentence(symptom.title, _at_start(symptom.title, names, problem))
-    cause = sentence(symptom.cause, _at_start(symptom.cause, names, problem))
-    clue = _clue(incident, problem)
-    is_open = symptom.confidence_with(problem.names) != "certain"
+    watchdog = watchdog_verdict(incident, problem)
+    names |= {"watchdog": watchdog[0]} if watchdog else {}
+    scene = Scene(names, (Line(problem.events[0].text),), None, problem.node, problem.first_us)
+    verdict = verdict_on(
+        incident, symptom, scene, lambda text, values: sentence(text, _at_start(text, values, problem))
+    )
+    title, cause = verdict.title, verdict.cause
+    confidence = verdict.confidence or symptom.confidence_with(problem.names)
+    clue = None if verdict.confidence == "certain" else _clue(incident, problem)
+    is_open = confidence != "certain"
     companion = companion_of(incident, problem.node, problem.first_us, problem.last_us) if is_open else None
     card = card_fault(incident, problem.node, problem.first_us) if symptom.needs_network else None
     return Finding(
         rule="daemon-error",
         severity=problem.severity,
-        confidence=symptom.confidence_with(problem.names),
+        confidence=confidence,
         title=with_clue(title, clue.words) if clue else title,
         cause=Phrase.joined(
             [
@@ -112,12 +118,14 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
                 incident, (problem.events[0], *(line.source for line in (clue, companion) if line), *_proof(problem))
             ),
             *(card.lines if card else ()),
-            *(verdict[1:] if verdict else ()),
+            *(watchdog[1:] if watchdog else ()),
+            *quotes(incident, verdict.outcome.sources),
         ),
-        remedy=(*(card.remedy if card else ()), *lines_of(incident, symptom.remedy, names)),
+        remedy=(*(card.remedy if card else ()), *verdict.remedy),
         verify=tuple(lines_of(incident, symptom.verify, names)),
         references=(f"{symptom.id}: {symptom.versions}", *symptom.references),
         symptom=symptom.id,
+        parts=verdict.parts,
     )
 
 

@@ -5,14 +5,14 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.evidence.lines.original_words import bare_message, with_clue
 from ha_report.diagnosis.evidence.lines.pasted_lines import (
     PastedLine,
     pasted_lines,
 )
-from ha_report.diagnosis.symptom_match import FoundSymptom, sentence, symptom_in_messages
-from ha_report.diagnosis.symptom_search import cause_of
+from ha_report.diagnosis.investigation.candidate_tests import Scene
+from ha_report.diagnosis.symptom_match import FoundSymptom, symptom_in_messages
+from ha_report.diagnosis.symptom_search import cause_of, examined
 from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.finding import Finding
 from ha_report.incident.lines.message_clarity import Clarity
@@ -129,7 +129,8 @@ def _explained_line(incident: Incident, lines: list[PastedLine], seen: FoundSymp
     """Return the finding on errors of which a row of an agent knows the meaning, though no failed operation is known."""
     node = lines[0].node
     names = {"node": node or Phrase("the node"), "nodes": node or Phrase("the node"), **seen.groups}
-    writer, fault = _writer(lines[0], Phrase("A service")), sentence(seen.symptom.title, names)
+    seen, verdict = examined(incident, seen, Scene(names))
+    writer, fault = _writer(lines[0], Phrase("A service")), verdict.title
     title = Phrase("{writer} reports a problem: {fault}", writer=writer, fault=fault)
     if seen.symptom.restates and (clues := [line for line in lines[1:] if line.clarity >= Clarity.EVENT]):
         title = with_clue(title, bare_message(clues[0].message))
@@ -138,9 +139,10 @@ def _explained_line(incident: Incident, lines: list[PastedLine], seen: FoundSymp
         severity="error",
         confidence="likely",
         title=title,
-        cause=Phrase.joined(cause_of(seen, names)),
+        cause=Phrase.joined(cause_of(seen, verdict)),
+        parts=verdict.parts,
         node=node,
         evidence=tuple(line.line for line in lines[:_SHOWN]),
-        remedy=tuple(lines_of(incident, seen.symptom.remedy, names)),
+        remedy=verdict.remedy,
         symptom=seen.symptom.id,
     )

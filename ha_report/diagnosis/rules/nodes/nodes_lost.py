@@ -11,7 +11,6 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import boot_history, journal, look_for_node, watch
-from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.fencing.fate_of_lost_nodes import how_it_was_fenced, moves_from
@@ -25,12 +24,13 @@ from ha_report.diagnosis.evidence.machines.stalls import (
     look_at_stall,
     stall_of,
 )
+from ha_report.diagnosis.investigation.candidate_tests import Scene
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.network.contradicting_snapshots import separated_nodes
 from ha_report.diagnosis.rules.nodes.lonely_nodes import cut_off, lonely_nodes
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_nodes
-from ha_report.diagnosis.symptom_match import FoundSymptom, sentence, symptom_in_messages
-from ha_report.diagnosis.symptom_search import cause_of, names_of
+from ha_report.diagnosis.symptom_match import FoundSymptom, symptom_in_messages
+from ha_report.diagnosis.symptom_search import cause_of, examined, names_of
 from ha_report.incident.claim import Claim, Depth, Topic
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, quotes, written_by
 from ha_report.incident.finding import Finding
@@ -105,11 +105,14 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
     lines = [line for failure in remote for line in result_lines(incident, failure)]
     reset = system_lines(incident, departure.node, departure.time_us, _SBD)[:3]
     found_symptom = symptom_in_messages("sbd", [line.text for line in reset])
-    names = names_of(incident, found_symptom, None, departure.node) if found_symptom else {}
+    verdict = None
+    if found_symptom:
+        scene = Scene(names_of(incident, found_symptom, None, departure.node), node=departure.node)
+        found_symptom, verdict = examined(incident, found_symptom, scene)
     card = None if found_symptom or frozen else card_fault(incident, departure.node, departure.time_us)
     fault = (
-        sentence(found_symptom.symptom.title, names)
-        if found_symptom
+        verdict.title
+        if verdict
         else Phrase("it was frozen {length}", length=frozen.length)
         if frozen
         else card.fault
@@ -128,7 +131,7 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
         title=blind_title(departure, blind, fence) if blind and not fault else _lost_title(incident, departure, fault),
         cause=Phrase.joined(
             [
-                *(cause_of(found_symptom, names, reset) if found_symptom else ()),
+                *(cause_of(found_symptom, verdict, reset) if found_symptom and verdict else ()),
                 *(blind_cause(departure, blind) if blind else ()),
                 *_lost_cause(incident, departure, fence, last),
                 *moved,
@@ -158,10 +161,11 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
             boot_history(incident).on(departure.node),
             journal(incident, departure.time_us).on(departure.node),
             *(card.remedy if card else ()),
-            *(lines_of(incident, found_symptom.symptom.remedy, names) if found_symptom else ()),
+            *(verdict.remedy if verdict else ()),
         ),
         verify=(Phrase("The node must be online again, and fencing must work before the next time:"), watch(incident)),
         references=('corosync: "Failed to receive the leave message" means that the node did not say that it leaves',),
+        parts=verdict.parts if verdict else (),
         symptom=found_symptom.symptom.id if found_symptom else None,
         claim=Claim(
             depth=Depth.CAUSE if fault or blind or corosync or departure.kind == "left" else Depth.FAILURE,

@@ -9,9 +9,10 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.investigation.candidate_tests import Line, Scene
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.symptom_match import sentence, symptom_in_messages
-from ha_report.diagnosis.symptom_search import cause_of
+from ha_report.diagnosis.symptom_match import symptom_in_messages
+from ha_report.diagnosis.symptom_search import cause_of, examined
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.lines.message_clarity import clarity, clearest_message
@@ -110,19 +111,23 @@ def _reason(incident: Incident, failed: FailedScript, node: str) -> _Reason:
         )
     if any(event.kind == "resource-script-not-compliant" for event in failed.results):
         return _stopped_already(failed, node)
-    return _by_symptom(failed, node) or _other(incident, failed, node)
+    return _by_symptom(incident, failed, node) or _other(incident, failed, node)
 
 
-def _by_symptom(failed: FailedScript, node: str) -> _Reason | None:
+def _by_symptom(incident: Incident, failed: FailedScript, node: str) -> _Reason | None:
     """Return the known meaning of a script's errors: most scripts run the OCF agent of the same name."""
     found = symptom_in_messages(failed.name, [event.text for event in failed.complaints])
     if found is None or found.symptom.restates:
         return None
     names = {"node": node, "nodes": node, "resource": failed.name, **found.groups}
-    title = Phrase(
-        "{what} failed on {node}: {reason}", what=_what(failed), node=node, reason=sentence(found.symptom.title, names)
+    found, verdict = examined(incident, found, Scene(names, tuple(Line(event.text) for event in failed.complaints)))
+    title = Phrase("{what} failed on {node}: {reason}", what=_what(failed), node=node, reason=verdict.title)
+    return _Reason(
+        title,
+        Phrase.joined([*cause_of(found, verdict), *(part.sentence for part in verdict.parts)]),
+        _read_log(node),
+        found.proof,
     )
-    return _Reason(title, Phrase.joined(cause_of(found, names)), _read_log(node), found.proof)
 
 
 def _read_log(node: str) -> tuple[str, ...]:
