@@ -23,6 +23,7 @@ from parsers.logs.log_file import EXAMPLE_LENGTH, EXAMPLES
 from parsers.machine import (
     disks,
     drbd,
+    drbd_conf,
     firewall,
     manifest,
     open_files,
@@ -78,6 +79,7 @@ READERS: dict[str, Callable[[Sequence[str], str], Facts]] = {
     "sbd-slots": sbd_slots.read,
     "sbd-settings": sbd_settings.read,
     "drbd": drbd.read,
+    "drbd.conf": drbd_conf.read,
     units.FORMAT: units.read,
     "manifest": manifest.read,
     "hosts": tables.hosts,

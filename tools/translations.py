@@ -21,8 +21,10 @@ from babel.messages.pofile import read_po, write_po
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from ha_report import translation
+from ha_report.diagnosis.checks.run import SUBJECTS
 from ha_report.incident.story import step as story_step
 from ha_report.knowledge.base import built_in_symptoms, known_issues
+from ha_report.knowledge.checks import check_texts
 from reports import formatting, markdown_details, mermaid_gantt, no_failure, terminal
 from reports.language import DOMAIN, LANGUAGES, LOCALE
 from reports.timeline import terminal_plot
@@ -56,7 +58,10 @@ def texts_in_tables() -> Iterator[tuple[str, str | tuple[str, str]]]:
 
 
 def texts_of_diagnosis() -> Iterator[tuple[str, str | tuple[str, str]]]:
-    """Yield the file and the text of each sentence in the rows of symptoms and known issues."""
+    """Yield the file and the text of each sentence in the rows of symptoms, checks and known issues."""
+    for subject in SUBJECTS:
+        texts = (text for check in check_texts(subject).values() for text in check.sentences())
+        yield from ((f"ha_report/knowledge/data/checks/{subject}.toml", text) for text in texts)
     for row in built_in_symptoms():
         yield from ((f"ha_report/knowledge/data/{row.file}", text) for text in row.sentences)
     yield from (("ha_report/knowledge/data/known_issues.toml", issue.what) for issue in known_issues())

@@ -45,6 +45,7 @@ class CheckResult(NamedTuple):
     why: str = ""  # what follows from it, in whole sentences
     proof: tuple[Evidence, ...] = ()
     fix: tuple[str, ...] = ()  # sentences and `Command`s, like the remedy of a finding
+    verify: tuple[str, ...] = ()  # commands that show whether the fix worked
 
     @property
     def subject(self) -> str | None:

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from ha_report.incident.model import Source
+from ha_report.incident.system_facts import Setting
 
 
 class Interface(NamedTuple):
@@ -204,6 +205,8 @@ class StackFacts:
     wait_for_all: bool | None = None
     logfile: str | None = None
     shared_settings: dict[str, str] = field(default_factory=dict)  # of corosync.conf, which all nodes must have alike
+    settings: tuple[Setting, ...] = ()  # all of corosync.conf, by their keys in corosync-cmapctl: "totem.token"
+    loaded: tuple[Setting, ...] = ()  # those that corosync runs with, from corosync-cmapctl
     members_seen: tuple[MembersSeen, ...] = ()  # a text can have the outputs of several nodes
     sources: dict[str, Source] = field(default_factory=dict)
     undecoded: tuple[Source, ...] = ()
@@ -289,6 +292,16 @@ class SbdSlot(NamedTuple):
     message: str  # "clear", "reset", "off", ...
     sender: str | None
     source: Source
+    disk: str | None = None  # None: the output does not name it
+
+
+class SbdHeader(NamedTuple):
+    """The timeouts in the header of an sbd disk."""
+
+    disk: str | None  # None: the output does not name it
+    watchdog_s: int
+    msgwait_s: int
+    sources: tuple[Source, Source]  # of the two timeouts
 
 
 class SbdSetting(NamedTuple):
@@ -308,6 +321,14 @@ class DrbdConnection(NamedTuple):
     disk: str | None  # of this node: "UpToDate", "Outdated", "Inconsistent", ...
     source: Source
     host: str | None = None  # in the shell's prompt
+
+
+class DrbdResource(NamedTuple):
+    """A resource in drbd.conf, or the section that all resources have in common."""
+
+    name: str | None  # None: common
+    options: tuple[Setting, ...]  # those on replication and fencing
+    source: Source
 
 
 class EndedUnit(NamedTuple):
@@ -332,4 +353,7 @@ class MachineFacts(NamedTuple):
     drbd_connections: tuple[DrbdConnection, ...] = ()
     ended_units: tuple[EndedUnit, ...] = ()
     nodes: tuple[CollectedNode, ...] = ()
+    sbd_headers: tuple[SbdHeader, ...] = ()
+    watchdogs: tuple[Setting, ...] = ()  # each device with the name of its driver
+    drbd_resources: tuple[DrbdResource, ...] = ()
     undecoded: tuple[Source, ...] = ()

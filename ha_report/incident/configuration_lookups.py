@@ -166,6 +166,17 @@ def is_disabled(incident: Incident, name: str) -> bool:
     return next((level.meta["target-role"] for level in levels if "target-role" in level.meta), "").lower() == "stopped"
 
 
+def is_promotable(incident: Incident, name: str) -> bool:
+    """Say whether a resource is a promotable clone, or is inside one."""
+    levels = filter(None, (resource_of(incident, name), *parents_of(incident, name)))
+    return any(
+        level.kind == "master"
+        or level.meta.get("promotable", "").lower() in ("true", "yes", "on", "y", "1")
+        or any(level.parameters.get(count, "0") != "0" for count in ("promoted-max", "masters"))  # of a bundle
+        for level in levels
+    )
+
+
 def serves(incident: Incident, resource: str) -> bool:
     """Say whether users need the resource: fence devices and connections to remote nodes serve only the cluster."""
     agent = agent_of(incident, resource)

@@ -275,6 +275,7 @@ _NOT_LOGS = (
     "quorum",
     "cfgtool",
     "corosync.conf",
+    "drbd.conf",
     "hosts",
     "system-",
     "firewall",

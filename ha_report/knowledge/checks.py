@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from functools import cache
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from ha_report.knowledge.toml_files import Table, built_in
 
@@ -26,6 +26,7 @@ class CheckText(NamedTuple):
     title: str
     sources: tuple[str, ...]
     faults: Mapping[str, FaultText]
+    values: Mapping[str, Any]  # what the check has to know of agents, and the numbers in the guides of vendors
 
     def sentences(self) -> Iterator[str | tuple[str, str]]:
         """Yield all that is translated."""
@@ -44,5 +45,5 @@ def check_texts(subject: str) -> dict[str, CheckText]:
 
 
 def _check_text(topic: str, row: Table) -> CheckText:
-    faults = {name: FaultText(**fault) for name, fault in row.items() if isinstance(fault, dict)}
-    return CheckText(topic, row["title"], tuple(row["sources"]), faults)
+    faults = {name: FaultText(**fault) for name, fault in row.items() if isinstance(fault, dict) and name != "values"}
+    return CheckText(topic, row["title"], tuple(row["sources"]), faults, row.get("values", {}))

@@ -18,11 +18,13 @@
 `two_node: 1` also sets wait_for_all, unless that is set itself.  Source: corosync.conf(5), votequorum(5).
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
+from itertools import count
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Link, Member, StackFacts
+from ha_report.incident.system_facts import Setting
 from parsers.membership.builder import FactsBuilder, Line, boolean, number
 
 _BLOCK = when_used(r"(?P<name>[A-Za-z_]+)\s*\{")
@@ -67,7 +69,18 @@ def read_corosync_conf(lines: Sequence[Line], file: str) -> StackFacts:
             "links", tuple(_link(block, index, facts) for index, block in enumerate(interfaces)), interfaces[0].line
         )
     _take_shared(blocks, facts)
+    facts.values["settings"] = tuple(_settings(blocks, facts))
     return facts.build(lines[0])
+
+
+def _settings(blocks: Sequence[_Block], facts: FactsBuilder) -> Iterator[Setting]:
+    """Yield all settings but the secret key; nodes and interfaces are numbered in their order."""
+    numbers = {"nodelist.node": count(), "totem.interface": count(), "totem.interface.member": count()}
+    for block in blocks:
+        path = f"{block.name}.{next(numbers[block.name])}" if block.name in numbers else block.name
+        for name, (value, line) in block.values.items():
+            if name != "key":
+                yield Setting(f"{path}.{name}", value, facts.source(line))
 
 
 def _take_shared(blocks: Sequence[_Block], facts: FactsBuilder) -> None:

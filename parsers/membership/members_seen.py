@@ -14,6 +14,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Member, MembersSeen, StackFacts
 from ha_report.incident.lines.shell_prompt import LONGEST, prompt_in
 from ha_report.incident.model import Source
+from ha_report.incident.system_facts import Setting
 from parsers.membership.builder import Line, boolean
 from parsers.membership.corosync_tools import DEVICE_ROW
 
@@ -24,6 +25,9 @@ _ROW = when_used(
 _DEVICE = ("0", "0x00000000")  # in place of the quorum device's id
 _QUORATE = when_used(r"Quorate:\s*(?P<value>\w+)")
 _KEY = when_used(r"runtime\.(?:totem\.pg\.mrp\.srp\.)?members\.(?P<id>\d{1,10})\.status\b[^=]{0,20}=\s*(?P<status>\w+)")
+_LOADED = when_used(
+    r"(?P<name>(?:runtime\.config\.)?(?:totem|quorum|nodelist)\.[\w.]+) \((?:str|[ui]\d+)\) = (?P<value>.*)"
+)
 _PARTITION = when_used(r"\bcrm_node\s.{0,80}?(?:-p\b|--partition\b)")
 _KNOWN = when_used(r"(?P<id>\d{1,10}) (?P<name>[\w.-]{1,255}) (?P<state>member|lost)")  # crm_node -l
 _NAMES = when_used(r"[\w.-]{1,255}(?: [\w.-]{1,255}){0,99}")
@@ -87,7 +91,7 @@ def members_seen(lines: Sequence[Line], file: str) -> tuple[MembersSeen, ...]:
 
 
 def read_members(lines: Sequence[Line], file: str) -> StackFacts:
-    """Return the nodes that Pacemaker knows, with their ids, and the votes of a quorum device."""
+    """Return the nodes that Pacemaker knows, with their ids, the votes of a quorum device, and corosync's settings."""
     found = [
         (known["state"], Member(known["name"], int(known["id"]), (), None, Source(file, line.number)))
         for line in _without_long(lines)
@@ -100,6 +104,11 @@ def read_members(lines: Sequence[Line], file: str) -> StackFacts:
         lost_nodes=tuple(member for state, member in found if state == "lost"),
         device_votes=int(device[0]["votes"]) if device else None,
         sources={"device_votes": Source(file, device[1].number)} if device else {},
+        loaded=tuple(
+            Setting(key["name"], key["value"], Source(file, line.number))
+            for line in _without_long(lines)
+            if (key := _LOADED.fullmatch(line.text)) and key["name"] != "totem.key"
+        ),
     )
 
 

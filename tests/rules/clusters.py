@@ -47,7 +47,9 @@ CIB = f"""<configuration><crm_config><cluster_property_set id="p">
 <constraints><rsc_location id="l_app" rsc="r_app" node="node01" score="10"/></constraints></configuration>"""
 # What rules ask for, by the name of the function: what it is given besides the incident.
 CALLS = {
+    "add_colocation": [("r_app", "r_alone"), ("r_app", "c_st")],
     "add_fence_devices": [()],
+    "add_order": [("r_alone", "r_app"), ("c_st", "r_app")],
     "add_monitor": [("r_st",)],
     "agent_log": [("r_app",)],
     "allow_more_time": [("st_apc", "power_timeout", "40"), ("r_app", "op_sleep", "60", "2min")],

@@ -5,6 +5,7 @@ name either.  If the cluster's shell (crm or pcs) is not known, the commands are
 """
 
 from ha_report.diagnosis.advice.command_type import Command, Tool, is_command
+from ha_report.diagnosis.advice.constraints import add_colocation, add_order
 from ha_report.diagnosis.advice.failed_primary import keep_newest_data
 from ha_report.diagnosis.advice.fencing import (
     add_fence_devices,
@@ -106,8 +107,10 @@ __all__ = [
     "Command",
     "Effect",
     "Tool",
+    "add_colocation",
     "add_fence_devices",
     "add_monitor",
+    "add_order",
     "agent_log",
     "allow_more_time",
     "boot_history",

@@ -68,6 +68,11 @@ def is_debian(incident: Incident) -> bool:
     return _DEBIAN.search(_releases(incident)) is not None
 
 
+def is_suse(incident: Incident) -> bool:
+    """Say whether the nodes are known to run SUSE Linux."""
+    return _SUSE.search(_releases(incident)) is not None
+
+
 def has_systemd(incident: Incident) -> bool:
     """Say whether the nodes run systemd; True unless the distribution or the cluster's software is older than that."""
     corosync = _numbers(incident.cluster.versions.get("corosync") or "") or package_version(incident, "corosync")

@@ -2,25 +2,233 @@
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import turn_on_fencing
-from ha_report.diagnosis.checks.verdicts import PASSED, Fault, Lacks, Verdicts
-from ha_report.incident.configuration_lookups import fencing_option, properties_of, property_source
-from ha_report.incident.nodes.fence_devices import fencing_is_off
+from ha_report.diagnosis.advice import (
+    add_fence_devices,
+    constraints_of,
+    enable_fence_device,
+    set_parameter,
+    set_property,
+    show_resource,
+    try_fence_device,
+    turn_on_fencing,
+)
+from ha_report.diagnosis.checks.cluster import (
+    REMOTE,
+    TWO,
+    allowed_nodes,
+    configuration_of,
+    corosync_number,
+    devices,
+    full_nodes,
+    has_quorum_device,
+    instances_of,
+    is_whole,
+    needs_configuration,
+    node_count,
+    primitives,
+    scheduled,
+)
+from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, failing_if
+from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration import ConfiguredResource
+from ha_report.incident.configuration_lookups import (
+    agent_type,
+    fencing_option,
+    is_disabled,
+    properties_of,
+    property_source,
+    states_of,
+)
+from ha_report.incident.model import Source
+from ha_report.incident.nodes.fence_devices import (
+    STORAGE_AGENTS,
+    failed_devices,
+    fence_devices,
+    fences_by_watchdog,
+    fencing_is_off,
+)
+from ha_report.incident.phrases import listed
+from ha_report.incident.resource_names import base_name
+from ha_report.placement.cib.values import boolean, milliseconds, score_of
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
+_NAME = re.compile(r"[^\s,;]+")
+_HOST_LISTS = {"pcmk_host_list": _NAME, "pcmk_host_map": re.compile(r"(?:^|[\s;])([^\s;:=]+)[:=]")}
+_PLUGIN_LISTS = {"hostname": _NAME}  # the node of a management board, for the plugins of cluster-glue
+_RANDOM_DELAY = "15s"
+
 
 def _fencing_enabled(incident: Incident) -> Verdicts:
     name, value = fencing_option(incident, "enabled")
-    if not properties_of(incident):
-        yield Lacks("cib.xml")
-    elif fencing_is_off(incident):
+    if fencing_is_off(incident):
         yield Fault("off", [property_source(incident, name)], turn_on_fencing(incident), setting=f"{name}={value}")
+    else:
+        yield PASSED if is_whole(incident) else NO_CIB
+
+
+@needs_configuration
+def _fencing_action(incident: Incident) -> Verdicts:
+    name, value = fencing_option(incident, "action")
+    if fencing_is_off(incident) or not fence_devices(incident):
+        return
+    if value in ("off", "poweroff"):
+        steps = set_property(incident, name, "reboot")
+        yield Fault("off", [property_source(incident, name)], steps, setting=f"{name}={value}")
     else:
         yield PASSED
 
 
-CHECKS = {"fencing-enabled": _fencing_enabled}
+@needs_configuration
+def _startup_fencing(incident: Incident) -> Verdicts:
+    if fencing_is_off(incident):
+        return
+    if boolean(properties_of(incident).get("startup-fencing")) is False:
+        steps = set_property(incident, "startup-fencing", "true")
+        yield Fault("off", [property_source(incident, "startup-fencing")], steps)
+    else:
+        yield PASSED if is_whole(incident) else NO_CIB
+
+
+@per_incident
+def _targets(incident: Incident) -> dict[str, set[str] | None]:
+    """Return the nodes of each device, in lower case; None if the device is asked for them, or takes any."""
+    found: dict[str, set[str] | None] = {}
+    for device in devices(incident):
+        lists = _host_lists(device)
+        hosts = {host.lower() for name, regex in lists.items() for host in regex.findall(device.parameters[name])}
+        is_static = device.parameters.get("pcmk_host_check", "static-list") == "static-list"
+        found[device.id] = hosts if hosts and is_static and not device.by_rule else None
+    return found
+
+
+def _host_lists(device: ConfiguredResource) -> dict[str, re.Pattern[str]]:
+    lists = {name: regex for name, regex in _HOST_LISTS.items() if name in device.parameters}
+    is_board = device.agent == "stonith:external/ipmi" and "hostname" in device.parameters
+    return lists or (_PLUGIN_LISTS if is_board else {})
+
+
+def _devices_for(incident: Incident, node: str) -> list[ConfiguredResource]:
+    """Return the enabled devices that may be able to fence a node."""
+    targets = _targets(incident)
+    return [
+        device
+        for device in devices(incident)
+        if node.lower() in (targets[device.id] or {node.lower()}) and not is_disabled(incident, device.id)
+    ]
+
+
+@needs_configuration
+def _device_for_each_node(incident: Incident) -> Verdicts:
+    if fencing_is_off(incident):
+        return
+    if fences_by_watchdog(incident):
+        yield PASSED
+    elif not is_whole(incident) or not full_nodes(incident):
+        yield NO_CIB
+    elif not devices(incident):
+        name, _ = fencing_option(incident, "enabled")
+        # A configuration that was never loaded does not show whether sbd runs.
+        level = failing_if(not milliseconds(fencing_option(incident, "watchdog-timeout")[1]))
+        yield Fault("none", [property_source(incident, name, "dc-version")], add_fence_devices(incident), at_most=level)
+    else:
+        remote = [resource.id for resource in primitives(incident) if resource.agent == REMOTE]
+        for node in (*full_nodes(incident), *remote):
+            yield PASSED if _devices_for(incident, node) else _uncovered(incident, node, is_remote=node in remote)
+
+
+def _uncovered(incident: Incident, node: str, *, is_remote: bool) -> Fault:
+    sources = [
+        next((device.parameter_sources.get(name) for name in _host_lists(device)), device.source)
+        for device in devices(incident)
+    ]
+    steps = [show_resource(incident, device.id) for device in devices(incident)[:3]]
+    return Fault("uncovered", sources, steps, at_most=failing_if(not is_remote), node=node)
+
+
+@needs_configuration
+def _device_state(incident: Incident) -> Verdicts:
+    failed = {*failed_devices(incident), *(base_name(row.resource) for row in incident.fail_counts if row.value != "0")}
+    for device in devices(incident) if not fencing_is_off(incident) else ():
+        if is_disabled(incident, device.id):
+            yield Fault("disabled", [device.source], [enable_fence_device(incident, device.id)], resource=device.id)
+        elif device.id in failed:
+            sources = [*_failures(incident, device.id), device.source]
+            yield Fault("failed", sources, try_fence_device(incident, device.id), resource=device.id)
+        else:
+            yield PASSED if any(state.role for state in states_of(incident, device.id)) else Lacks("crm_mon.txt")
+
+
+def _failures(incident: Incident, device: str) -> tuple[Source, ...]:
+    """Return a line on the last failure of a device."""
+    failures = [row for row in incident.failed_operations if base_name(row.resource) == device]
+    return failures[-1].sources[:1] if failures else ()
+
+
+@needs_configuration
+def _device_placement(incident: Incident) -> Verdicts:
+    if fencing_is_off(incident) or fences_by_watchdog(incident) or not devices(incident):
+        return
+    cib, instances = scheduled(incident), instances_of(incident)
+    if cib is None or any(device.id not in instances for device in devices(incident)):
+        yield NO_CIB
+        return
+    for node in full_nodes(incident) if len(full_nodes(incident)) > 1 else ():
+        able = [instances[device.id][0] for device in _devices_for(incident, node)]
+        if any(other != node for device in able for other in allowed_nodes(incident, device)):
+            yield PASSED
+        elif able:
+            lines = [location.line for device in able for location in device.locations] or [able[0].element.line]
+            name = base_name(able[0].id)
+            steps = [constraints_of(incident, name)]
+            yield Fault("only-target", map(cib.source, lines), steps, resource=name, node=node)
+
+
+@needs_configuration
+def _fence_delay(incident: Incident) -> Verdicts:
+    switches = [device for device in devices(incident) if agent_type(device.agent) not in STORAGE_AGENTS]
+    is_decided = has_quorum_device(incident) or corosync_number(incident, "quorum.auto_tie_breaker")
+    if fencing_is_off(incident) or not switches or is_decided or node_count(incident) not in (0, TWO):
+        return
+    if _has_priorities(incident) or any(_has_own_delays(device) for device in switches):
+        yield PASSED
+    elif len(full_nodes(incident)) != TWO or not is_whole(incident):
+        yield NO_CIB
+    elif len({_fixed_delay_ms(incident, node) for node in full_nodes(incident)}) > 1:
+        yield PASSED
+    else:
+        steps = [step for row in switches for step in set_parameter(incident, row.id, "pcmk_delay_max", _RANDOM_DELAY)]
+        yield Fault("none", [device.source for device in switches], steps, devices=listed(row.id for row in switches))
+
+
+def _has_priorities(incident: Incident) -> bool:
+    configuration = configuration_of(incident)
+    priorities = [configuration.rsc_defaults, *(resource.meta for resource in configuration.resources)]
+    is_set = milliseconds(properties_of(incident).get("priority-fencing-delay")) > 0
+    return is_set and any(score_of(meta.get("priority")) for meta in priorities)
+
+
+def _has_own_delays(device: ConfiguredResource) -> bool:
+    """Say whether a device has a random delay, or one for each node."""
+    base = device.parameters.get("pcmk_delay_base", "")
+    return ":" in base or milliseconds(device.parameters.get("pcmk_delay_max")) > milliseconds(base)
+
+
+def _fixed_delay_ms(incident: Incident, node: str) -> int:
+    parameters = (device.parameters for device in _devices_for(incident, node))
+    return sum(milliseconds(values.get(name)) for values in parameters for name in ("pcmk_delay_base", "delay"))
+
+
+CHECKS = {
+    "fencing-enabled": _fencing_enabled,
+    "device-for-each-node": _device_for_each_node,
+    "device-state": _device_state,
+    "device-placement": _device_placement,
+    "fence-delay": _fence_delay,
+    "startup-fencing": _startup_fencing,
+    "fencing-action": _fencing_action,
+}

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 # Each is a module of this package and a file of texts.  A module is imported when one of its checks runs.
-SUBJECTS = ("fencing",)
+SUBJECTS = ("failover", "spares", "machines", "fencing", "sbd", "corosync", "resources", "storage", "measurements")
 _MOST_LINES = 8  # of proof
 
 
@@ -53,6 +53,11 @@ def results_of(incident: Incident, subject: str, check: str) -> Iterator[CheckRe
         yield _result(subject, check, Outcome.PASSED if verdicts else Outcome.NOT_APPLICABLE)
 
 
+def faults_of(incident: Incident, subject: str, check: str) -> list[Fault]:
+    """Return the faults that one check finds, without reading its texts."""
+    return [verdict for verdict in checks_in(subject)[check](incident) if isinstance(verdict, Fault)]
+
+
 def in_words(incident: Incident, subject: str, check: str, fault: Fault) -> CheckResult:
     """Return the result that a fault makes with the texts of its check."""
     text, words = check_texts(subject)[check].faults[fault.kind], fault.words
@@ -63,13 +68,14 @@ def in_words(incident: Incident, subject: str, check: str, fault: Fault) -> Chec
         sentence = Phrase(text.sentence, **words)
     introduction = [Phrase(text.fix, **words)] if text.fix else []
     return _result(subject, check, Outcome.FAILED)._replace(
-        level=Level(text.level),
+        level=max(Level(text.level), fault.at_most, key=list(Level).index),
         resource=fault.resource,
         node=fault.node,
         sentence=sentence,
         why=Phrase(text.why, **words),
         proof=quotes(incident, fault.sources)[:_MOST_LINES],
         fix=for_this_cluster(incident, [*introduction, *fault.steps]),
+        verify=for_this_cluster(incident, fault.verify),
     )
 
 

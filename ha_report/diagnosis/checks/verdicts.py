@@ -3,15 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
+from ha_report.incident.check_result import Level
 from ha_report.incident.model import Source
+
+Words = dict[str, Any]
 
 
 class Fault:
     """Something is wrong.  `kind` names a table of the check's texts, and `words` fill these in.
 
     `resource` and `node` are words, too.  The word `count` chooses between the singular and the plural.
+    `at_most` lowers the level of the texts, as where the files do not prove that a failover fails.
     """
 
     def __init__(
@@ -23,10 +27,12 @@ class Fault:
         *,
         resource: str | None = None,
         node: str | None = None,
+        at_most: Level = Level.WILL_FAIL,
+        verify: Iterable[str] = (),
         **words: object,
     ) -> None:
         self.kind, self.sources, self.steps = kind, tuple(sources), tuple(steps)
-        self.resource, self.node = resource, node
+        self.resource, self.node, self.at_most, self.verify = resource, node, at_most, tuple(verify)
         self.words = {"resource": resource, "node": node, **words}
 
 
@@ -43,3 +49,9 @@ class Passed:
 PASSED = Passed()
 Verdict = Fault | Lacks | Passed
 Verdicts = Iterator[Verdict]
+NO_CIB = Lacks("cib.xml")
+
+
+def failing_if(is_proven: object) -> Level:
+    """Return the highest level of a fault that makes a failover fail only under a further condition."""
+    return Level.WILL_FAIL if is_proven else Level.AT_RISK

@@ -1,0 +1,48 @@
+"""Commands that add constraints.  A constraint on a promotable clone is for its promoted instance.
+
+Sources: crm(8); pcs(8).
+"""
+
+from __future__ import annotations
+
+from shlex import quote
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice.command_type import Command
+from ha_report.diagnosis.advice.shell_syntax import for_each_shell
+from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version
+from ha_report.incident.configuration_lookups import is_promotable
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_PROMOTED = (0, 11)  # pcs: the role is "Promoted", and was "master"
+
+
+def add_colocation(incident: Incident, resource: str, primary: str) -> tuple[Command, ...]:
+    """Return the commands with which a resource runs only where `primary` does."""
+    crm_role, pcs_role = "", ""
+    if is_promotable(incident, primary):
+        is_new, version = has_pacemaker(incident, 2, 1), package_version(incident, "pcs")
+        crm_role = ":Promoted" if is_new else ":Master"
+        pcs_role = "Promoted " if (version >= _PROMOTED if version else is_new) else "master "
+    name = quote(f"{resource}-with-{primary}")
+    return for_each_shell(
+        incident,
+        f"crm configure colocation {name} inf: {quote(resource)} {quote(primary + crm_role)}",
+        f"pcs constraint colocation add {quote(resource)} with {pcs_role}{quote(primary)} INFINITY",
+        Phrase("This moves {resource} if it runs elsewhere.", resource=resource),
+    )
+
+
+def add_order(incident: Incident, first: str, then: str) -> tuple[Command, ...]:
+    """Return the commands with which a resource starts only after `first`."""
+    action = "promote" if is_promotable(incident, first) else "start"
+    name = quote(f"{first}-before-{then}")
+    return for_each_shell(
+        incident,
+        f"crm configure order {name} Mandatory: {quote(f'{first}:{action}')} {quote(f'{then}:start')}",
+        f"pcs constraint order {action} {quote(first)} then start {quote(then)}",
+        Phrase("This stops {resource} if {first} does not run.", resource=then, first=first),
+    )

@@ -1,0 +1,307 @@
+"""What several checks ask about the cluster: its nodes, its resources, where these may run, and corosync's settings."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable
+from functools import wraps
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from ha_report.diagnosis.advice.tools_and_versions import package_version
+from ha_report.diagnosis.checks.verdicts import NO_CIB, Verdicts
+from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration import Configuration, ConfiguredResource, MachineFacts, StackFacts
+from ha_report.incident.configuration_lookups import (
+    CLONES,
+    agent_type,
+    configurations,
+    known_nodes,
+    node_list,
+    parents_of,
+)
+from ha_report.incident.model import Source
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.phrases import listed
+from ha_report.incident.resource_names import base_name
+from ha_report.incident.system_facts import Setting, UnitFile
+from ha_report.placement.cib.options import is_on
+from ha_report.placement.cib.values import INFINITY, added, milliseconds, whole_number
+from ha_report.placement.model import Kind, Moment, Resource, Role
+from ha_report.placement.moments import latest
+from ha_report.placement.reasons.reason import holders
+from ha_report.placement.schedule import evaluate
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+TWO = 2
+REMOTE = "ocf:pacemaker:remote"
+LEFT_BY_MOVES = ("cli-ban-", "cli-prefer-", "cli-standby-")  # how crm_resource begins the ids of its constraints
+_DEFAULT_TIMEOUT_MS = 20_000  # of operations
+_TOKEN_COEFFICIENT_MS = 650  # corosync.conf(5)
+
+
+def configuration_of(incident: Incident) -> Configuration:
+    """Return the latest configuration; an empty one if there is none."""
+    return next(configurations(incident), Configuration("none"))
+
+
+def needs_configuration(check: Callable[[Incident], Verdicts]) -> Callable[[Incident], Verdicts]:
+    """Return a check that is not made if no file has the configuration."""
+
+    @wraps(check)
+    def guarded(incident: Incident) -> Verdicts:
+        return check(incident) if any(configurations(incident)) else iter([NO_CIB])
+
+    return guarded
+
+
+@per_incident
+def is_whole(incident: Incident) -> bool:
+    """Say whether the configuration proves that what it lacks is not configured."""
+    configuration = configuration_of(incident)
+    return configuration.is_whole and bool(configuration.properties) and not is_cut_off(incident)
+
+
+def is_cut_off(incident: Incident) -> bool:
+    """Say whether the end of the configuration's file is missing."""
+    incomplete = {entry.path for entry in incident.inputs if not entry.is_whole}
+    return any(file.facts is configuration_of(incident) and file.file in incomplete for file in incident.facts)
+
+
+@per_incident
+def primitives(incident: Incident) -> list[ConfiguredResource]:
+    """Return the primitives other than fence devices."""
+    return [resource for resource in _all_primitives(incident) if not _is_device(resource)]
+
+
+@per_incident
+def devices(incident: Incident) -> list[ConfiguredResource]:
+    """Return the fence devices."""
+    return [resource for resource in _all_primitives(incident) if _is_device(resource)]
+
+
+def _all_primitives(incident: Incident) -> list[ConfiguredResource]:
+    return [resource for resource in configuration_of(incident).resources if resource.kind == "primitive"]
+
+
+def _is_device(resource: ConfiguredResource) -> bool:
+    return (resource.agent or "").startswith("stonith:")
+
+
+def using(incident: Incident, *agents: str) -> list[ConfiguredResource]:
+    """Return the primitives and fence devices with these agents, which are named without class and provider."""
+    return [resource for resource in _all_primitives(incident) if agent_type(resource.agent) in agents]
+
+
+def clone_of(incident: Incident, name: str) -> ConfiguredResource | None:
+    """Return the clone or bundle that holds a resource."""
+    return next((parent for parent in parents_of(incident, name) if parent.kind in CLONES), None)
+
+
+def meta_of(incident: Incident, resource: ConfiguredResource, name: str) -> tuple[str | None, Source | None]:
+    """Return a meta attribute that a resource has, inherits or gets by default, and where it is set."""
+    for level in (resource, *parents_of(incident, resource.id)):
+        if name in level.meta:
+            return level.meta[name], level.source
+    configuration = configuration_of(incident)
+    return configuration.rsc_defaults.get(name), configuration.rsc_default_sources.get(name)
+
+
+def timeout_ms(incident: Incident, resource: ConfiguredResource, operation: str, interval_ms: int | None = None) -> int:
+    """Return the timeout of an operation; of several monitors the longest, unless one has this interval."""
+    configuration = configuration_of(incident)
+    default = configuration.op_defaults.get("timeout") or configuration.properties.get("default-action-timeout")
+    default_ms = milliseconds(default) or _DEFAULT_TIMEOUT_MS
+    named = [configured for configured in resource.operations if configured.name == operation]
+    chosen = [configured for configured in named if configured.interval_ms == interval_ms] or named
+    return max((configured.timeout_ms or default_ms for configured in chosen), default=default_ms)
+
+
+def seconds(duration_ms: float) -> str:
+    """Return a duration in seconds as a sentence has it: "20", "0.8"."""
+    return f"{duration_ms / 1000:.1f}".removesuffix(".0")
+
+
+@per_incident
+def full_nodes(incident: Incident) -> list[str]:
+    """Return the nodes that run corosync or Heartbeat: no remote and guest nodes."""
+    others = {node.name for node in incident.nodes if {"remote", "guest", "ping"} & set(node.roles)}
+    for resource in primitives(incident):
+        others.add(resource.id if resource.agent == REMOTE else resource.meta.get("remote-node", ""))
+    names = [name for name in known_nodes(incident) if name not in others]
+    return names or [member.name for member in node_list(incident) if member.name]
+
+
+def machines(incident: Incident) -> list[tuple[str | None, MachineFacts]]:
+    """Return the facts of machines with their nodes, the newest last."""
+    return [(file.node, file.facts) for file in incident.facts if isinstance(file.facts, MachineFacts)]
+
+
+def on_each(values: dict[str, str]) -> str:
+    """Return "eth0 on node01 and ens3 on node02"; of the nodes with the same value the first."""
+    firsts = {value: node for node, value in reversed(values.items())}
+    return listed(
+        Phrase("{devices} on {node}", devices=value, node=node)
+        for node, value in values.items()
+        if firsts[value] == node
+    )
+
+
+@per_incident
+def rows_of_node(incident: Incident, node: str, field: str) -> dict[str, Any]:
+    """Return one kind of a node's facts by their names or paths."""
+    return {row[0]: row for row in getattr(system_of(incident, node), field)}
+
+
+def unit_file(incident: Incident, node: str, resource: ConfiguredResource) -> UnitFile | None:
+    """Return the unit that a resource of the class systemd, service or lsb stands for."""
+    standard, _, name = (resource.agent or "").partition(":")
+    units = rows_of_node(incident, node, "unit_files") if standard in ("systemd", "service", "lsb") else {}
+    unit: UnitFile | None = units.get(f"{name}.service") or units.get(name)
+    return unit
+
+
+class Scheduled(NamedTuple):
+    """The latest CIB as the scheduler reads it."""
+
+    file: str
+    moment: Moment
+    has_state: bool
+
+    def source(self, line: int | None) -> Source | None:
+        """Return a line of its file."""
+        return Source(self.file, line) if line else None
+
+
+@per_incident
+def scheduled(incident: Incident) -> Scheduled | None:
+    """Return the latest CIB, if possible one with the state of the nodes; None if there is none."""
+    if state := latest(incident):
+        return Scheduled(state.file, state.situation.moment, has_state=True)
+    for file, read in reversed(incident.cibs.items()):
+        if (root := read()) is not None:
+            return Scheduled(file, evaluate(root)[0], has_state=False)
+    return None
+
+
+class Service(NamedTuple):
+    """A primitive that is meant to run, with its nodes."""
+
+    configured: ConfiguredResource
+    instances: list[Resource]
+    runs_on: list[str]
+    spares: list[str]  # the other nodes that the constraints allow; those left by moves do not count
+
+    def has_no_spare_but(self, nodes: Iterable[str]) -> bool:
+        """Say whether the loss of one node leaves it none, if it cannot start on `nodes`."""
+        return len(self.runs_on) <= 1 and set(self.spares) <= set(nodes)
+
+
+@per_incident
+def services(incident: Incident) -> list[Service]:
+    """Return the primitives that are not disabled and not inside a bundle; none without a CIB."""
+    found = []
+    for resource in primitives(incident):
+        instances = instances_of(incident).get(resource.id)
+        if instances and instances[0].meta.get("target-role", "").lower() != "stopped":
+            runs_on = list(dict.fromkeys(node.name for instance in instances for node in instance.active_on))
+            allowed = _allowed_with_companions(incident, instances[0])
+            found.append(Service(resource, instances, runs_on, [node for node in allowed if node not in runs_on]))
+    return found
+
+
+@per_incident
+def instances_of(incident: Incident) -> dict[str, list[Resource]]:
+    """Return the instances of each primitive outside bundles."""
+    cib = scheduled(incident)
+    found = defaultdict(list)
+    for outer in cib.moment.resources if cib else ():
+        for inner in outer.walk() if outer.kind != Kind.BUNDLE else ():
+            if inner.kind == Kind.PRIMITIVE and not inner.removed:
+                found[base_name(inner.id)].append(inner)
+    return dict(found)
+
+
+def _allowed_with_companions(incident: Incident, resource: Resource) -> list[str]:
+    """Return the nodes that are allowed for a resource and for all that it must run with."""
+    allowed = allowed_nodes(incident, resource, LEFT_BY_MOVES)
+    waiting, seen = [resource], {resource}
+    while waiting:
+        for holder in holders(waiting.pop()):
+            for colocation in holder.this_with:
+                primary = colocation.primary
+                if colocation.score >= INFINITY and colocation.attribute == "#uname" and primary not in seen:
+                    seen.add(primary)
+                    waiting.append(primary)
+    others = {frozenset(allowed_nodes(incident, other, LEFT_BY_MOVES)) for other in seen}
+    return [node for node in allowed if all(node in nodes for nodes in others)]
+
+
+@per_incident
+def allowed_nodes(incident: Incident, resource: Resource, ignored: tuple[str, ...] = ()) -> list[str]:
+    """Return the nodes that location constraints allow, without the constraints whose ids begin with `ignored`."""
+    cib = scheduled(incident)
+    nodes = [node for node in cib.moment.nodes if not node.is_in_bundle] if cib else []
+    is_symmetric = cib is not None and is_on(cib.moment.options, "symmetric-cluster")
+    is_exclusive = any(holder.exclusive_probes for holder in holders(resource))
+    scores = {node.id: 0 for node in nodes if is_symmetric and not is_exclusive}
+    for location in (location for holder in holders(resource) for location in holder.locations):
+        if location.role != Role.PROMOTED and not location.id.startswith(ignored):
+            for node_id, score in location.scores.items():
+                scores[node_id] = added(scores.get(node_id, 0), score)
+    only_full = resource.is_fence_device or resource.is_connection
+    return [node.name for node in nodes if scores.get(node.id, -1) >= 0 and not (only_full and node.is_remote)]
+
+
+@per_incident
+def corosync_files(incident: Incident, field: str) -> dict[str | None, dict[str, Setting]]:
+    """Return for each node the newest "settings" of corosync.conf, or those that corosync has "loaded"."""
+    files = ((file.node, file.facts) for file in incident.facts if isinstance(file.facts, StackFacts))
+    return {node: {row.name: row for row in rows} for node, facts in files if (rows := getattr(facts, field))}
+
+
+@per_incident
+def corosync_settings(incident: Incident) -> dict[str, Setting]:
+    """Return the settings that corosync runs with, else those of its file; empty if neither is known."""
+    loaded = (rows for rows in corosync_files(incident, "loaded").values() if "totem.version" in rows)
+    return next(loaded, None) or max(corosync_files(incident, "settings").values(), key=len, default={})
+
+
+def corosync_number(incident: Incident, name: str) -> int | None:
+    """Return a setting of corosync that is a number."""
+    setting = corosync_settings(incident).get(name)
+    return whole_number(setting.value) if setting else None
+
+
+def corosync_source(incident: Incident, *names: str) -> Source | None:
+    """Return the line of the first of these settings that corosync has."""
+    settings = corosync_settings(incident)
+    return next((settings[name].source for name in names if name in settings), None)
+
+
+def node_count(incident: Incident) -> int:
+    """Return the number of nodes that have a vote."""
+    numbers = {name.split(".")[2] for name in corosync_settings(incident) if name.startswith("nodelist.node.")}
+    return len(numbers) or len(full_nodes(incident))
+
+
+def has_quorum_device(incident: Incident) -> bool:
+    """Say whether any file shows a quorum device."""
+    stacks = (file.facts for file in incident.facts if isinstance(file.facts, StackFacts))
+    return "quorum.device.model" in corosync_settings(incident) or any(
+        facts.device_votes is not None for facts in stacks
+    )
+
+
+def token_ms(incident: Incident) -> int | None:
+    """Return the token timeout in effect; None if it is not known.  Its default was 1 s before corosync 3.1."""
+    if running := corosync_number(incident, "runtime.config.totem.token"):
+        return running
+    version = package_version(incident, "corosync")
+    default = (3000 if version >= (3, 1) else 1000) if version and corosync_settings(incident) else None
+    token = corosync_number(incident, "totem.token") or default
+    coefficient = corosync_number(incident, "totem.token_coefficient")
+    further_nodes = max(0, len(node_list(incident)) - TWO) if not version or version >= (2,) else 0
+    return token and token + further_nodes * (_TOKEN_COEFFICIENT_MS if coefficient is None else coefficient)

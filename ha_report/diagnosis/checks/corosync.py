@@ -1,0 +1,222 @@
+"""Checks of corosync and of quorum."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Callable, Mapping
+from functools import wraps
+from typing import TYPE_CHECKING, Any
+
+from ha_report.diagnosis.advice import (
+    COROSYNC_FILES,
+    QUORUM,
+    cluster_daemons,
+    require_quorum,
+    show_links,
+    turn_on_fencing,
+)
+from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat, is_suse
+from ha_report.diagnosis.checks.cluster import (
+    TWO,
+    corosync_files,
+    corosync_number,
+    corosync_settings,
+    corosync_source,
+    full_nodes,
+    has_quorum_device,
+    is_whole,
+    needs_configuration,
+    node_count,
+    on_each,
+    token_ms,
+    using,
+)
+from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, Words, failing_if
+from ha_report.incident.configuration import Link, StackFacts
+from ha_report.incident.configuration_lookups import node_list, properties_of, property_source
+from ha_report.incident.history.last_state import is_node_up
+from ha_report.incident.nodes.fence_devices import fencing_is_off
+from ha_report.incident.system_facts import Setting
+from ha_report.knowledge.checks import check_texts
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_SHARED = ("totem.", "quorum.", "nodelist.")
+_OF_NODE = re.compile(r"nodelist\.node\.(\d+)\.(.+)")
+# Corosync adds keys of its own, so only of these is it known that they came from a file.
+_FROM_FILE = re.compile(r"totem\.(?:token|consensus)|quorum\.(?:two_node|auto_tie_breaker)|nodelist\..*_addr")
+_DOWN = re.compile(r"^disconnected|FAULTY|^dead")
+_MOST_SETTINGS = 3  # that get a fault of their own
+
+
+def _with_corosync(check: Callable[[Incident], Verdicts]) -> Callable[[Incident], Verdicts]:
+    """Return a check that needs corosync's settings, and does not apply to Heartbeat."""
+
+    @wraps(check)
+    def guarded(incident: Incident) -> Verdicts:
+        if corosync_settings(incident):
+            return check(incident)
+        return iter([] if is_heartbeat(incident) else [Lacks("corosync.conf")])
+
+    return guarded
+
+
+def _comparable(settings: Mapping[str, Setting]) -> dict[str, Setting]:
+    """Return the settings that all nodes must have alike, with nodes under their ids: their order does not matter."""
+    found = {}
+    for name, setting in settings.items():
+        if node := _OF_NODE.fullmatch(name):
+            keys = (settings.get(f"nodelist.node.{node[1]}.{key}") for key in ("nodeid", "ring0_addr"))
+            found[f"nodelist.node[{next((key.value for key in keys if key), node[1])}].{node[2]}"] = setting
+        elif name.startswith(_SHARED) and not name.startswith("totem.interface.") and name != "totem.nodeid":
+            found[name] = setting
+    return found
+
+
+def _value(setting: Setting | None) -> str:
+    return setting.value if setting else Phrase("not set")
+
+
+def _same_files(incident: Incident) -> Verdicts:
+    files = {node: _comparable(rows) for node, rows in corosync_files(incident, "settings").items() if node}
+    yield PASSED if len(files) >= min(TWO, node_count(incident)) else Lacks("corosync.conf")
+    names = dict.fromkeys(name for rows in files.values() for name in rows)
+    different = [name for name in names if len({_value(rows.get(name)) for rows in files.values()}) > 1]
+    for name in different[:_MOST_SETTINGS]:
+        sources = [rows[name].source for rows in files.values() if name in rows]
+        told = on_each({node: _value(rows.get(name)) for node, rows in files.items()})
+        yield Fault("differ", sources, [COROSYNC_FILES], setting=name, told=told)
+
+
+def _loaded(incident: Incident) -> Verdicts:
+    dumps = {node: rows for node, rows in corosync_files(incident, "loaded").items() if "totem.version" in rows}
+    files = corosync_files(incident, "settings")
+    yield PASSED if dumps.keys() & files.keys() else Lacks("corosync.dump" if files else "corosync.conf")
+    for node in (node for node in dumps if node in files):
+        file, running = _comparable(files[node]), _comparable(dumps[node])
+        names = [*file, *(name for name in running if name not in file and _FROM_FILE.fullmatch(name))]
+        different = [name for name in names if _value(file.get(name)) != _value(running.get(name))]
+        for name in different[:_MOST_SETTINGS]:
+            sources = [rows[name].source for rows in (file, running) if name in rows]
+            values: Words = {"written": _value(file.get(name)), "running": _value(running.get(name))}
+            yield Fault("differs", sources, node=node, setting=name, **values)
+
+
+def _token(incident: Incident) -> Verdicts:
+    guide = _guide(incident, check_texts("corosync")["token"].values["guides"])
+    token = token_ms(incident)
+    if guide is None:
+        return
+    if token is None:
+        yield Lacks("corosync.dump")
+    elif token >= guide["token"]:
+        yield PASSED
+    else:
+        source = corosync_source(incident, "runtime.config.totem.token", "totem.token", "totem.version")
+        words = {name: guide[name] for name in ("vendor", "platform", "date")}
+        yield Fault("guide", [source], [cluster_daemons.COROSYNC_TIMES], token=token, advised=guide["token"], **words)
+
+
+def _guide(incident: Incident, guides: list[dict[str, Any]]) -> dict[str, Any] | None:
+    """Return the first guide for this platform: a cloud shows in the agents, and one without agents is for SUSE Linux."""
+    return next(
+        (row for row in guides if (using(incident, *row["agents"]) if row["agents"] else is_suse(incident))), None
+    )
+
+
+def _consensus(incident: Incident) -> Verdicts:
+    consensus, token = corosync_number(incident, "totem.consensus"), token_ms(incident)
+    if consensus is not None and token is None:
+        yield Lacks("corosync.dump")
+    elif consensus is None or token is None or consensus >= token * 6 // 5:
+        yield PASSED
+    else:
+        yield Fault(
+            "below-token" if consensus < token and node_count(incident) > TWO else "short",
+            [corosync_source(incident, name) for name in ("totem.consensus", "totem.token")],
+            [cluster_daemons.COROSYNC_TIMES],
+            consensus=consensus,
+            token=token,
+        )
+
+
+def _links(incident: Incident) -> Verdicts:
+    names = {str(member.id): member.name for member in node_list(incident)}
+    states: dict[tuple[str | None, str], dict[str | None, Link]] = defaultdict(dict)
+    for file in incident.facts:
+        for link in file.facts.links if isinstance(file.facts, StackFacts) else ():
+            if link.state and link.peer != str(getattr(file.facts, "local_id", "")):
+                states[file.node, link.name][link.peer] = link
+    yield PASSED if states else Lacks("cl_status.txt" if is_heartbeat(incident) else "corosync_status.txt")
+    for (node, name), links in states.items():
+        # All links to a node are down while that node is.
+        down = [
+            link
+            for peer, link in links.items()
+            if _DOWN.search(link.state or "") and (peer is None or is_node_up(incident, names.get(peer) or peer))
+        ]
+        if down:
+            yield Fault("down", [link.source for link in down], [show_links(incident).on(node)], node=node, link=name)
+
+
+def _has_votequorum(incident: Incident) -> bool:
+    provider = corosync_settings(incident).get("quorum.provider")
+    return provider is not None and provider.value == "corosync_votequorum"
+
+
+def _two_node(incident: Incident) -> Verdicts:
+    count, is_set = node_count(incident), corosync_number(incident, "quorum.two_node")
+    sources = [corosync_source(incident, "quorum.two_node", "quorum.provider")]
+    steps = [cluster_daemons.COROSYNC_QUORUM]
+    if not _has_votequorum(incident) or not count:
+        return
+    if is_set and has_quorum_device(incident):
+        yield Fault("with-device", sources, steps, verify=[QUORUM])
+    elif is_set and count > TWO:
+        yield Fault("more-nodes", sources, steps, verify=[QUORUM], nodes=count)
+    elif count == TWO and not is_set and not has_quorum_device(incident):
+        if properties_of(incident).get("no-quorum-policy") == "ignore":
+            return
+        is_plain = corosync_number(incident, "quorum.expected_votes") in (None, TWO)
+        yield Fault("unset", sources, steps, at_most=failing_if(is_plain and is_whole(incident)), verify=[QUORUM])
+    elif count == TWO:
+        yield PASSED
+
+
+def _even_nodes(incident: Incident) -> Verdicts:
+    count = node_count(incident)
+    if count <= TWO or not _has_votequorum(incident):
+        return
+    votes = sum(member.votes if member.votes is not None else 1 for member in node_list(incident)) or count
+    if votes % 2 or has_quorum_device(incident) or corosync_number(incident, "quorum.auto_tie_breaker"):
+        yield PASSED
+    else:
+        yield Fault("even", [corosync_source(incident, "quorum.provider")], verify=[QUORUM], votes=votes)
+
+
+@needs_configuration
+def _quorum_policy(incident: Incident) -> Verdicts:
+    has_more = len(full_nodes(incident)) > TWO
+    if properties_of(incident).get("no-quorum-policy") != "ignore":
+        yield PASSED if is_whole(incident) else NO_CIB
+    elif has_more or fencing_is_off(incident):
+        steps = tuple(require_quorum(incident)) or turn_on_fencing(incident)
+        sources = [property_source(incident, "no-quorum-policy")]
+        yield Fault("more-nodes" if has_more else "two-nodes", sources, steps, verify=[QUORUM])
+    else:
+        yield PASSED  # fencing decides which of the two goes on
+
+
+CHECKS = {
+    "corosync-same-files": _with_corosync(_same_files),
+    "corosync-loaded": _with_corosync(_loaded),
+    "token": _with_corosync(_token),
+    "consensus": _with_corosync(_consensus),
+    "links": _links,
+    "two-node": _with_corosync(_two_node),
+    "even-nodes": _with_corosync(_even_nodes),
+    "quorum-policy": _quorum_policy,
+}

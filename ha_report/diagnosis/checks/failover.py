@@ -1,0 +1,198 @@
+"""Checks of what keeps resources from moving: old constraints, old failures, maintenance, absent nodes, capacity."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import (
+    CLEAN_UP,
+    cleanup,
+    clear_bans,
+    manage,
+    node_command,
+    set_meta,
+    set_property,
+    show_utilization,
+    start_cluster,
+)
+from ha_report.diagnosis.checks.cluster import (
+    LEFT_BY_MOVES,
+    TWO,
+    Scheduled,
+    Service,
+    allowed_nodes,
+    configuration_of,
+    full_nodes,
+    is_whole,
+    needs_configuration,
+    scheduled,
+    services,
+)
+from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, failing_if
+from ha_report.diagnosis.rules.held_back.start_refused import line_of as status_line
+from ha_report.incident.configuration import Constraint
+from ha_report.incident.configuration_lookups import primitives_in, properties_of, property_source, states_of
+from ha_report.incident.model import Source
+from ha_report.incident.phrases import listed
+from ha_report.placement.assignment.assign import reaches_threshold
+from ha_report.placement.assignment.capacity import strategy
+from ha_report.placement.cib.fail_counts import fail_count
+from ha_report.placement.cib.values import boolean, is_true, line_of
+from ha_report.placement.model import Kind, Resource
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+
+@needs_configuration
+def _leftover_constraints(incident: Incident) -> Verdicts:
+    yield PASSED if is_whole(incident) else NO_CIB
+    for constraint in configuration_of(incident).constraints:
+        if (constraint.id or "").startswith(LEFT_BY_MOVES) and constraint.resources:
+            yield from _leftover(incident, constraint, constraint.resources[0])
+
+
+def _leftover(incident: Incident, constraint: Constraint, name: str) -> Verdicts:
+    cib = scheduled(incident)
+    resource = cib.moment.resource(name) if cib else None
+    if resource and not any(row.scores for row in resource.locations if row.id.startswith(LEFT_BY_MOVES)):
+        return  # its lifetime has ended
+    is_ban = not (constraint.id or "").startswith("cli-prefer-")
+    is_last = is_ban and resource is not None and len(allowed_nodes(incident, resource)) < TWO
+    yield Fault(
+        "last-node" if is_last else "ban" if is_ban else "preference",
+        [constraint.source],
+        [clear_bans(incident, name)],
+        at_most=failing_if("date" not in constraint.text.split()),  # one with a lifetime ends by itself
+        resource=name,
+        constraint=constraint.id,
+        target=constraint.node or _node_in(incident, constraint),
+    )
+
+
+def _node_in(incident: Incident, constraint: Constraint) -> str | None:
+    """Return the node that the rule of a constraint names."""
+    return next((node for node in full_nodes(incident) if node in constraint.text.split()), None)
+
+
+def _fail_counts(incident: Incident) -> Verdicts:
+    cib = scheduled(incident)
+    if cib is None or not cib.has_state:
+        yield NO_CIB
+        return
+    failed = [node for node in cib.moment.nodes if any(name.startswith("fail-count") for name in node.attributes)]
+    for service in services(incident):
+        name, instance = service.configured.id, service.instances[0]
+        barred = [
+            node for node in failed if node.name in service.spares and reaches_threshold(cib.moment, instance, node)
+        ]
+        if not barred:
+            yield PASSED
+            continue
+        names = [node.name for node in barred]
+        yield Fault(
+            "barred",
+            [cib.source(fail_count(cib.moment, instance, node).line) for node in barred],
+            [CLEAN_UP, *(cleanup(incident, name, node) for node in names)],
+            at_most=failing_if(service.has_no_spare_but(names) and not instance.failure_timeout_ms),
+            resource=name,
+            nodes=listed(names),
+        )
+
+
+@needs_configuration
+def _maintenance(incident: Incident) -> Verdicts:
+    configuration = configuration_of(incident)
+    if is_true(properties_of(incident).get("maintenance-mode")):
+        steps = set_property(incident, "maintenance-mode", "false")
+        yield Fault("cluster", [property_source(incident, "maintenance-mode")], steps)
+        return
+    yield PASSED if is_whole(incident) else NO_CIB
+    for node, attributes in configuration.nodes.items():
+        if is_true(attributes.get("maintenance")):
+            steps = node_command(incident, "unmaintenance", node)
+            yield Fault("node", _node_lines(incident, node, "maintenance"), steps, node=node)
+    for resource in configuration.resources:
+        is_held = is_true(resource.meta.get("maintenance"))
+        if is_held or boolean(resource.meta.get("is-managed")) is False:
+            states = (state for name in primitives_in(incident, resource.id) for state in states_of(incident, name))
+            yield Fault(
+                "resource",
+                [resource.source],
+                set_meta(incident, resource.id, "maintenance", "false") if is_held else manage(incident, resource.id),
+                at_most=failing_if(any(state.runs for state in states)),
+                resource=resource.id,
+                setting="maintenance=true" if is_held else "is-managed=false",
+            )
+
+
+def _node_lines(incident: Incident, name: str, attribute: str) -> list[Source | None]:
+    """Return the line of the CIB with an attribute or the state of a node, else that of a status."""
+    cib = scheduled(incident)
+    if cib and (node := cib.moment.node(name)):
+        return [cib.source(line_of(node.attributes.get(attribute)) or node.state_line or node.line)]
+    return [Source(line.file, line.line) for line in status_line(incident, name)]
+
+
+def _spare_node(incident: Incident) -> Verdicts:
+    states = {node.name: (node.state or "").lower() for node in incident.nodes if node.name in full_nodes(incident)}
+    if not states or not all(states.values()):
+        yield Lacks("crm_mon.txt")
+        return
+    absent = [name for name, state in states.items() if "standby" in state or "offline" in state]
+    remote = [node for node in incident.nodes if "remote" in node.roles and node.state == "online"]
+    if len(states) > 1:
+        yield PASSED
+    for name in absent:
+        is_offline = "offline" in states[name]
+        yield Fault(
+            "offline" if is_offline else "standby",
+            _node_lines(incident, name, "" if is_offline else "standby"),
+            [start_cluster(incident).on(name)] if is_offline else node_command(incident, "unstandby", name),
+            at_most=failing_if(len(states) - len(absent) + len(remote) < TWO),
+            node=name,
+        )
+
+
+def _capacity(incident: Incident) -> Verdicts:
+    cib = scheduled(incident)
+    if cib is None or (strategy(cib.moment) != "default" and not cib.has_state):
+        yield NO_CIB
+    elif strategy(cib.moment) != "default":
+        moving: dict[str, list[Resource]] = defaultdict(list)
+        for service in filter(_moves, services(incident)):
+            moving[service.runs_on[0]].append(service.instances[0])
+        for node, resources in moving.items():
+            yield _room_for(incident, cib, node, resources) or PASSED
+
+
+def _moves(service: Service) -> bool:
+    """Say whether a service needs room on another node when its own is lost."""
+    instance = service.instances[0]
+    stays = instance.assigned_to is not None and service.runs_on == [instance.assigned_to.name]
+    return stays and bool(service.spares) and instance.outermost.kind != Kind.CLONE
+
+
+def _room_for(incident: Incident, cib: Scheduled, lost: str, resources: list[Resource]) -> Fault | None:
+    """Return the first kind of capacity of which the other nodes together have too little left."""
+    others = [node for node in cib.moment.nodes if node.is_available and node.name != lost]
+    needs: Counter[str] = Counter()
+    for resource in resources:
+        needs.update(resource.utilization)
+    for kind, need in needs.items() if others else ():
+        free = sum(max(0, node.capacity.get(kind, 0)) for node in others)
+        if need > free:
+            lines = [resource.element.line for resource in resources if kind in resource.utilization]
+            sources = map(cib.source, [*lines, *(node.line for node in others)])
+            return Fault("short", sources, [show_utilization(incident)], node=lost, kind=kind, need=need, free=free)
+    return None
+
+
+CHECKS = {
+    "leftover-constraints": _leftover_constraints,
+    "fail-counts": _fail_counts,
+    "maintenance": _maintenance,
+    "spare-node": _spare_node,
+    "capacity": _capacity,
+}

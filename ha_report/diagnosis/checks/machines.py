@@ -1,0 +1,166 @@
+"""Checks of the nodes' operating systems: names, free space, what starts at boot, and versions."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator
+from pathlib import PurePosixPath
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import cluster_daemons, system
+from ha_report.diagnosis.checks.cluster import (
+    clone_of,
+    full_nodes,
+    machines,
+    needs_configuration,
+    on_each,
+    primitives,
+    rows_of_node,
+    unit_file,
+    using,
+)
+from ha_report.diagnosis.checks.verdicts import PASSED, Fault, Lacks, Verdict, Verdicts
+from ha_report.incident.check_result import Level
+from ha_report.incident.configuration import ConfiguredResource, FileSystem, Version, VersionFacts
+from ha_report.incident.configuration_lookups import agent_type, node_list
+from ha_report.incident.nodes.node_network import ip_of
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.phrases import listed
+from ha_report.incident.system_facts import HostEntry, UnitFile
+from ha_report.knowledge.checks import check_texts
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_FULL_PERCENT = 90
+_CLUSTER_FOLDERS = ("/", "/var/lib/pacemaker", "/var/log", "/run", "/dev/shm", "/tmp")  # noqa: S108 - only names
+
+
+def _hosts_file(incident: Incident) -> Verdicts:
+    nodes = full_nodes(incident)
+    files = {node: rows for node in nodes if (rows := system_of(incident, node).hosts)}
+    yield PASSED if nodes and len(files) == len(nodes) else Lacks("hosts")
+    links = [address for member in node_list(incident) for address in member.addresses]
+    names = [link for link in links if ip_of(link) is None]
+    for name in dict.fromkeys([*nodes, *names]):
+        entries = {node: _entries(rows, name) for node, rows in files.items()}
+        if lacking := [node for node, found in entries.items() if not found]:
+            level = Level.AT_RISK if name in names else Level.ADVICE
+            sources = [files[node][0].source for node in lacking]
+            steps = [cluster_daemons.HOSTS_FILE.on(node) for node in lacking]
+            yield Fault("missing", sources, steps, at_most=level, node=name, nodes=listed(lacking))
+        yield from _other_addresses(name, entries)
+
+
+def _entries(rows: tuple[HostEntry, ...], name: str) -> list[HostEntry]:
+    return [row for row in rows if name.lower() in map(str.lower, row.names)]
+
+
+def _other_addresses(name: str, entries: dict[str, list[HostEntry]]) -> Verdicts:
+    """Yield a fault if two nodes have no address of a name in common.  Debian gives a node's own name 127.0.1.1."""
+    public = {
+        node: [row for row in rows if not row.address.startswith(("127.", "::1"))] for node, rows in entries.items()
+    }
+    known = {node: rows for node, rows in public.items() if rows}
+    if known and not set.intersection(*({row.address for row in rows} for rows in known.values())):
+        told = on_each({node: rows[0].address for node, rows in known.items()})
+        sources = [rows[0].source for rows in known.values()]
+        yield Fault("differs", sources, [cluster_daemons.HOSTS_FILE], node=name, told=told)
+
+
+def _free_space(incident: Incident) -> Verdicts:
+    disks: dict[str | None, dict[tuple[str, bool], FileSystem]] = defaultdict(dict)
+    for node, facts in machines(incident):
+        for row in facts.file_systems:
+            disks[node][row.mount, row.of_inodes] = row
+    yield PASSED if disks and disks.keys() >= set(full_nodes(incident)) else Lacks("disks.txt")
+    managed = {resource.parameters.get("directory", "").rstrip("/") for resource in using(incident, "Filesystem")}
+    for node, rows in disks.items():
+        used = managed | {_mount_of(folder, {mount for mount, _ in rows}) for folder in _CLUSTER_FOLDERS}
+        for row in rows.values():
+            if row.used_percent > _FULL_PERCENT and row.mount in used:
+                steps = [(system.FREE_INODES if row.of_inodes else system.FREE_SPACE).on(node)]
+                kind = "inodes" if row.of_inodes else "blocks"
+                yield Fault(kind, [row.source], steps, node=node, mount=row.mount, percent=row.used_percent)
+
+
+def _mount_of(folder: str, mounts: set[str]) -> str | None:
+    path = PurePosixPath(folder)
+    return next((str(outer) for outer in (path, *path.parents) if str(outer) in mounts), None)
+
+
+@needs_configuration
+def _started_at_boot(incident: Incident) -> Verdicts:
+    usual = check_texts("machines")["started-at-boot"].values
+    for resource in primitives(incident):
+        names = usual.get(agent_type(resource.agent) or "", []) if (resource.agent or "").startswith("ocf:") else []
+        if names or (resource.agent or "").startswith(("systemd:", "service:", "lsb:")):
+            yield from _units_of(incident, resource, names)
+
+
+def _units_of(incident: Incident, resource: ConfiguredResource, usual: list[str]) -> Verdicts:
+    nodes = full_nodes(incident)
+    yield PASSED if nodes and all(system_of(incident, node).unit_files for node in nodes) else Lacks("unit_files.txt")
+    enabled: dict[str, dict[str, UnitFile]] = defaultdict(dict)
+    for node in nodes:
+        units = [rows_of_node(incident, node, "unit_files").get(f"{name}.service") for name in usual]
+        for unit in filter(None, [*units, unit_file(incident, node, resource)]):
+            if unit.state == "enabled":
+                enabled[unit.name][node] = unit
+    for name, rows in enabled.items():
+        yield Fault(
+            "usual" if usual else "enabled",
+            [row.source for row in rows.values()],
+            [system.NOT_AT_BOOT.given(unit=name).on(node) for node in rows],
+            at_most=Level.ADVICE if clone_of(incident, resource.id) else Level.AT_RISK,
+            resource=resource.id,
+            unit=name,
+            nodes=listed(rows),
+        )
+
+
+@needs_configuration
+def _mounted_at_boot(incident: Incident) -> Verdicts:
+    nodes = full_nodes(incident)
+    for resource in using(incident, "Filesystem"):
+        if clone_of(incident, resource.id) is None:
+            yield from (_in_fstab(incident, node, resource) for node in nodes) if nodes else [Lacks("fstab")]
+
+
+def _in_fstab(incident: Incident, node: str, resource: ConfiguredResource) -> Verdict:
+    fstab = system_of(incident, node).fstab
+    directory, device = resource.parameters.get("directory", "").rstrip("/"), resource.parameters.get("device", "")
+    for row in fstab:
+        is_same = row.directory.rstrip("/") == directory != "" or (device.startswith("/dev/") and row.device == device)
+        if is_same and "noauto" not in row.options:
+            steps = [system.MOUNTS_AT_BOOT.given(directory=row.directory).on(node)]
+            return Fault("listed", [row.source], steps, resource=resource.id, node=node, directory=row.directory)
+    return PASSED if fstab else Lacks("fstab")
+
+
+def _same_versions(incident: Incident) -> Verdicts:
+    compared = list(_versions(incident))
+    yield PASSED if compared else Lacks("versions.txt")
+    different = {package: rows for package, rows in compared if len({row.version for row in rows.values()}) > 1}
+    for package, rows in different.items():
+        told = on_each({node: row.version for node, row in rows.items()})
+        yield Fault("differ", [row.source for row in rows.values()], package=package, told=told)
+
+
+def _versions(incident: Incident) -> Iterator[tuple[str, dict[str, Version]]]:
+    """Yield the versions of each package on several nodes.  Only files of the same name write them in the same way."""
+    found: dict[tuple[str, str], dict[str, Version]] = defaultdict(dict)
+    for file in incident.facts:
+        if file.node and isinstance(file.facts, VersionFacts):
+            for package, version in file.facts.packages.items():
+                found[package, PurePosixPath(file.file).name][file.node] = version
+    yield from ((package, rows) for (package, _), rows in found.items() if len(rows) > 1)
+
+
+CHECKS = {
+    "hosts-file": _hosts_file,
+    "free-space": _free_space,
+    "started-at-boot": _started_at_boot,
+    "mounted-at-boot": _mounted_at_boot,
+    "same-versions": _same_versions,
+}

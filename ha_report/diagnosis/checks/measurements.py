@@ -1,0 +1,215 @@
+"""Checks of what the logs measured: durations of operations against their timeouts, and pauses against the token.
+
+The tables are DataFrames.  pandas is slow to load, so it is imported when one is made.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from importlib.util import find_spec
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.diagnosis.advice import cluster_daemons, set_timeout, system
+from ha_report.diagnosis.checks.cluster import devices, primitives, scheduled, seconds, timeout_ms, token_ms
+from ha_report.diagnosis.checks.verdicts import PASSED, Fault, Lacks, Verdicts, Words
+from ha_report.diagnosis.evidence.machines.stalls import milliseconds
+from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration import StackFacts
+from ha_report.incident.event_lookups import between, distinct_events, events_of
+from ha_report.incident.model import Event, Source
+from ha_report.incident.resource_names import base_name
+from ha_report.placement.cib.elements import children
+from ha_report.placement.cib.values import whole_number
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+    from ha_report.incident.incident import Incident
+
+NEAR = 0.75  # of its limit; corosync warns at this share of the token timeout, too
+_DURATION = re.compile(r"(?:exec-time:|execution time )((?:[\d.]{1,15}(?:ms|s|m|h)?){1,4})")
+_PART = re.compile(r"(\d+(?:\.\d+)?)(ms|s|m|h)?")
+_UNITS_MS = {"ms": 1, "s": 1000, "": 1000, "m": 60_000, "h": 3_600_000}
+_THRESHOLD = re.compile(r"threshold is (\d{1,9}(?:\.\d+)?) ms")  # 80 % of the token timeout: exec/main.c of corosync
+_NO_PAUSE = re.compile("consensus|Dispatch function")
+_OPERATIONS = ("start", "stop", "monitor", "promote", "demote", "migrate_to", "migrate_from")
+
+
+class _Run(NamedTuple):
+    """An operation that has ended."""
+
+    time_us: int | None
+    node: str | None
+    resource: str
+    operation: str
+    call: int | None
+    duration_ms: float
+    interval_ms: int | None
+    source: Source
+
+
+def has_pandas() -> bool:
+    """Say whether the tables can be made: the single file comes without pandas."""
+    return find_spec("pandas") is not None
+
+
+@per_incident
+def durations_of(incident: Incident) -> pd.DataFrame:
+    """Return a row for each operation of a configured resource whose duration a log or the CIB has.
+
+    The columns: time, node, resource, operation, seconds, limit_s (its timeout now), file, line, share (of the limit).
+    """
+    configured = {resource.id: resource for resource in (*primitives(incident), *devices(incident))}
+    runs: dict[tuple[object, ...], _Run] = {}
+    for run in (*_logged(incident), *_recorded(incident)):
+        if run.resource in configured and run.operation in _OPERATIONS:
+            runs.setdefault((run.node, run.resource, run.operation, run.call, run.duration_ms // 1000), run)
+    rows = (
+        (*run[:4], run.duration_ms / 1000, timeout_ms(incident, configured[run.resource], run.operation, run.interval_ms) / 1000, *run.source)
+        for run in runs.values()
+    )  # fmt: skip
+    return _table(rows, "resource", "operation")
+
+
+def _logged(incident: Incident) -> Iterator[_Run]:
+    """Yield the runs in the logs.  Pacemaker 1.0 logs no duration, but the beginning and the end."""
+    begun: dict[tuple[object, ...], int | None] = {}
+    for event in events_of(incident, "operation-started", "operation-ended"):
+        key = event.node, event.resource, event.operation, event.call
+        if event.kind == "operation-started":
+            begun[key] = event.time_us
+        elif (
+            event.resource
+            and event.operation
+            and (duration_ms := _duration_ms(event, begun.pop(key, None))) is not None
+        ):
+            name, source = base_name(event.resource), Source(event.file, event.line)
+            yield _Run(event.time_us, event.node, name, event.operation, event.call, duration_ms, None, source)
+
+
+def _duration_ms(event: Event, begin_us: int | None) -> float | None:
+    if found := _DURATION.search(event.text):
+        return round(sum(float(number) * _UNITS_MS[unit] for number, unit in _PART.findall(found[1])))
+    is_timed = event.operation != "monitor" and event.rc is not None  # a monitor has one call for all its runs
+    return (event.time_us - begin_us) / 1000 if is_timed and event.time_us and begin_us else None
+
+
+def _recorded(incident: Incident) -> Iterator[_Run]:
+    """Yield the last runs in the history of the CIB."""
+    cib = scheduled(incident)
+    for (node, name), history in cib.moment.histories.items() if cib else ():
+        for entry in children(history, "lrm_rsc_op"):
+            call, duration_ms, interval_ms, changed = (
+                whole_number(entry.attrib.get(key)) for key in ("call-id", "exec-time", "interval", "last-rc-change")
+            )
+            if cib and duration_ms is not None and duration_ms >= 0:
+                time_us = changed * SECOND if changed and 0 < changed < 1 << 32 else None
+                operation, source = entry.attrib.get("operation", ""), Source(cib.file, entry.line)
+                yield _Run(time_us, node, base_name(name), operation, call, duration_ms, interval_ms, source)
+
+
+@per_incident
+def pauses_of(incident: Incident) -> pd.DataFrame:
+    """Return a row for each time that a node stood still or waited for the others, if the limit is known.
+
+    The columns: time, node, seconds, limit_s (the token timeout, or Heartbeat's deadtime), file, line, share (of the limit).
+    """
+    rows = (
+        (event.time_us, event.writer, milliseconds(event) / 1000, limit_ms / 1000, event.file, event.line)
+        for event in _pauses(incident)
+        if (limit_ms := _limit_ms(incident, event))
+    )
+    return _table(rows)
+
+
+def _pauses(incident: Incident) -> list[Event]:
+    events = events_of(incident, "process-paused", "token-lost", "late-heartbeat")
+    measured = [event for event in events if milliseconds(event) > 0 and not _NO_PAUSE.search(event.text)]
+    return distinct_events(event for event in measured if not _ends_in_loss(incident, event))
+
+
+def _ends_in_loss(incident: Incident, event: Event) -> bool:
+    """Say whether a node waited for the token because another one was gone."""
+    if event.kind != "token-lost" or event.time_us is None:
+        return False
+    end_us = event.time_us + round(milliseconds(event) * 1000) + SECOND
+    after = between(events_of(incident, "token-lost"), event.time_us, end_us)
+    return any("processor failed" in other.text for other in after)
+
+
+def _limit_ms(incident: Incident, event: Event) -> float | None:
+    if event.kind == "late-heartbeat":
+        return _deadtime_ms(incident)
+    threshold = _THRESHOLD.search(event.text)
+    return _token_ms(incident) or (float(threshold[1]) / 0.8 if threshold else None)
+
+
+_token_ms = per_incident(token_ms)
+
+
+@per_incident
+def _deadtime_ms(incident: Incident) -> float | None:
+    stacks = (file.facts for file in reversed(incident.facts) if isinstance(file.facts, StackFacts))
+    return next((facts.deadtime_s * 1000 for facts in stacks if facts.deadtime_s), None)
+
+
+def _table(rows: Iterable[tuple[object, ...]], *names: str) -> pd.DataFrame:
+    import pandas as pd  # noqa: PLC0415 - see above
+
+    # Strings stay in Python's memory: pyarrow, if installed, accepts no bytes that are not text.
+    with pd.option_context("mode.string_storage", "python"):
+        columns = ["time", "node", *names, "seconds", "limit_s", "file", "line"]
+        table: pd.DataFrame = pd.DataFrame.from_records(list(rows), columns=columns)
+        table["time"] = pd.to_datetime(table["time"].astype("Int64"), unit="us", utc=True)
+        table = table.astype({"seconds": float, "limit_s": float}).sort_values("time", kind="stable", ignore_index=True)
+        table["share"] = table["seconds"] / table["limit_s"]
+    return table
+
+
+def _near_their_limit(table: pd.DataFrame, *names: str) -> Iterator[tuple[pd.Series, list[Source], int]]:
+    """Yield for each group with rows near the limit: the worst row, the lines of the worst ones, and their number."""
+    near = table[table["share"] >= NEAR].sort_values("share", ascending=False, kind="stable")
+    for _, rows in near.groupby(list(names), sort=False, dropna=False):
+        sources = [Source(file, int(line)) for file, line in zip(rows["file"][:3], rows["line"][:3], strict=True)]
+        yield rows.iloc[0], sources, len(rows)
+
+
+def _durations(incident: Incident) -> Verdicts:
+    if not has_pandas():
+        yield Lacks("pandas")
+        return
+    table = durations_of(incident)
+    yield PASSED if len(table) else Lacks("pacemaker.log" if primitives(incident) else "cib.xml")
+    for worst, sources, _ in _near_their_limit(table, "resource", "operation"):
+        name, operation = worst["resource"], worst["operation"]
+        enough_s = round(2 * max(worst["seconds"], worst["limit_s"]))
+        yield Fault(
+            "near" if worst["share"] < 1 else "over",
+            sources,
+            set_timeout(incident, name, operation, None if operation == "monitor" else 0, enough_s),
+            resource=name,
+            operation=operation,
+            seconds=seconds(worst["seconds"] * 1000),
+            timeout=seconds(worst["limit_s"] * 1000),
+        )
+
+
+def _pauses_near_token(incident: Incident) -> Verdicts:
+    if not has_pandas():
+        yield Lacks("pandas")
+        return
+    table = pauses_of(incident)
+    has_log = any((event.program or "").startswith(("corosync", "heartbeat")) for event in incident.event_rows)
+    yield (
+        Lacks("corosync.conf") if len(table) < len(_pauses(incident)) else PASSED if has_log else Lacks("corosync.log")
+    )
+    for worst, sources, count in _near_their_limit(table, "node"):
+        node = worst["node"] if isinstance(worst["node"], str) else None
+        steps = [system.UPTIME.on(node), cluster_daemons.KERNEL_MESSAGES.on(node)]
+        times: Words = {"seconds": seconds(worst["seconds"] * 1000), "limit": seconds(worst["limit_s"] * 1000)}
+        yield Fault("near", sources, steps, node=node, count=count, **times)
+
+
+CHECKS = {"durations": _durations, "pauses": _pauses_near_token}

@@ -1,0 +1,321 @@
+"""Checks of resources: monitors, timeouts, parameters, constraints, stickiness and thresholds."""
+
+from __future__ import annotations
+
+from difflib import get_close_matches
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import (
+    add_colocation,
+    add_monitor,
+    add_order,
+    forget_failures,
+    move_monitor,
+    set_meta,
+    set_timeout,
+    show_resource,
+)
+from ha_report.diagnosis.checks.cluster import (
+    LEFT_BY_MOVES,
+    REMOTE,
+    clone_of,
+    configuration_of,
+    full_nodes,
+    is_cut_off,
+    is_whole,
+    meta_of,
+    needs_configuration,
+    primitives,
+    rows_of_node,
+    seconds,
+    timeout_ms,
+    using,
+)
+from ha_report.diagnosis.checks.relations import is_colocated, is_ordered, mandatory_pairs
+from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, Words
+from ha_report.incident.cache import per_incident
+from ha_report.incident.check_result import Level
+from ha_report.incident.configuration import ConfiguredOperation, ConfiguredResource
+from ha_report.incident.configuration_lookups import (
+    CLONES,
+    agent_of,
+    agent_type,
+    is_promotable,
+    primitives_in,
+    properties_of,
+    resource_of,
+)
+from ha_report.incident.model import PROMOTED
+from ha_report.incident.phrases import listed
+from ha_report.incident.system_facts import Agent
+from ha_report.knowledge.checks import check_texts
+from ha_report.placement.cib.values import INFINITY, boolean, milliseconds, score_of, total
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_SHORT_MS = 20_000  # Pacemaker's own default; agents of resource-agents advise as much or more
+_NEVER_MONITORED = ("ping", "pingd", "SysInfo", "ClusterMon", "MailTo")
+_TIMED = ("start", "stop", "monitor", "promote", "demote")
+_NEVER_REACHED = 1000  # a migration-threshold from here on only says that the resource is not to move
+_STORAGE = ("Filesystem", "LVM", "LVM-activate", "drbd", "Raid1", "mdraid", "ZFS", "crypt", "iscsi")
+_ADDRESSES = ("IPaddr2", "IPaddr", "IPv6addr")
+_READ_BY_LIBRARY = ("trace_ra", "trace_file", "trace_dir", "OCF_CHECK_LEVEL")  # of all agents: ocf-shellfuncs
+_MOST_NAMED = 4
+
+
+def _monitors_of(resource: ConfiguredResource) -> list[ConfiguredOperation]:
+    monitors = (row for row in resource.operations if row.name == "monitor" and row.interval_ms)
+    return [row for row in monitors if boolean(row.more.get("enabled")) is not False]
+
+
+def _complete(incident: Incident) -> list[ConfiguredResource]:
+    """Return the primitives of which the file has all operations."""
+    return primitives(incident)[:-1] if is_cut_off(incident) else primitives(incident)
+
+
+@needs_configuration
+def _monitors(incident: Incident) -> Verdicts:
+    watched = [resource for resource in _complete(incident) if agent_type(resource.agent) not in _NEVER_MONITORED]
+    if bare := [resource for resource in watched if not _monitors_of(resource)]:
+        names, sources = listed(resource.id for resource in bare), [resource.source for resource in bare[:3]]
+        steps = add_monitor(incident, bare[0].id)
+        yield Fault("none", sources, steps, resource=bare[0].id, resources=names, count=len(bare))
+    elif watched:
+        yield PASSED
+
+
+@needs_configuration
+def _monitor_intervals(incident: Incident) -> Verdicts:
+    for resource in primitives(incident):
+        monitors = _monitors_of(resource)
+        first = {row.interval_ms: row for row in reversed(monitors)}
+        if twice := next((row for row in monitors if first[row.interval_ms] is not row), None):
+            sources, steps = [first[twice.interval_ms].source, twice.source], move_monitor(incident, resource.id, twice)
+            yield Fault("same", sources, steps, resource=resource.id, seconds=seconds(twice.interval_ms or 0))
+        elif monitors:
+            yield PASSED
+
+
+@needs_configuration
+def _monitors_of_roles(incident: Incident) -> Verdicts:
+    for resource in _complete(incident):
+        promoted = {row.role in PROMOTED for row in _monitors_of(resource)}
+        if promoted and is_promotable(incident, resource.id):
+            kind = "promoted" if True not in promoted else "unpromoted" if False not in promoted else None
+            sources, steps = [row.source for row in _monitors_of(resource)], [show_resource(incident, resource.id)]
+            yield Fault(kind, sources, steps, resource=resource.id) if kind else PASSED
+
+
+@per_incident
+def _described(incident: Incident, agent: str) -> list[Agent]:
+    """Return an agent on each node that has its meta-data."""
+    rows = (rows_of_node(incident, node, "agents").get(agent) for node in full_nodes(incident))
+    return [row for row in rows if row and row.parameters is not None]
+
+
+def _advised_ms(incident: Incident, resource: ConfiguredResource, operation: str) -> int | None:
+    """Return the shortest timeout that the agent's meta-data advises for an operation."""
+    actions = (action for agent in _described(incident, resource.agent or "") for action in agent.actions)
+    return min((row.timeout_ms for row in actions if row.name == operation and row.timeout_ms), default=None)
+
+
+@needs_configuration
+def _short_timeouts(incident: Incident) -> Verdicts:
+    operations = [(resource, operation) for resource in primitives(incident) for operation in resource.operations]
+    short = [(resource, operation) for resource, operation in operations if _is_short(incident, resource, operation)]
+    if short:
+        told = listed(
+            Phrase(
+                "{operation} of {resource} {seconds} s",
+                operation=operation.name,
+                resource=resource.id,
+                seconds=seconds(operation.timeout_ms or 0),
+            )
+            for resource, operation in short[:_MOST_NAMED]
+        )
+        yield Fault("short", [operation.source for _, operation in short[:3]], resource=short[0][0].id, told=told)
+    elif operations:
+        yield PASSED
+
+
+def _is_short(incident: Incident, resource: ConfiguredResource, operation: ConfiguredOperation) -> bool:
+    if operation.name not in _TIMED or not 0 < (operation.timeout_ms or 0) < _SHORT_MS:
+        return False
+    # Other makers advise less, such as SUSE for SAPHanaFilesystem.
+    provider = (resource.agent or "").split(":")[1:-1]
+    advised = _advised_ms(incident, resource, operation.name)
+    return (operation.timeout_ms or 0) < advised if advised else provider in ([], ["heartbeat"], ["pacemaker"])
+
+
+def _of_ocf(incident: Incident) -> list[ConfiguredResource]:
+    """Return the primitives whose agents have meta-data of their own."""
+    found = (resource for resource in _complete(incident) if resource.agent != REMOTE)
+    return [resource for resource in found if (resource.agent or "").startswith("ocf:")]
+
+
+@needs_configuration
+def _advised_timeouts(incident: Incident) -> Verdicts:
+    for resource in _of_ocf(incident):
+        described = _described(incident, resource.agent or "")
+        yield PASSED if described else Lacks("agents.txt")
+        used = ["start", "stop", *(["monitor"] if _monitors_of(resource) else [])]
+        used += ["promote", "demote"] if is_promotable(incident, resource.id) else []
+        for name in used if described else ():
+            advised, timeout = _advised_ms(incident, resource, name) or 0, timeout_ms(incident, resource, name)
+            if _SHORT_MS <= timeout < advised:  # shorter ones have their own check
+                configured = [row.source for row in resource.operations if row.name == name] or [resource.source]
+                yield Fault(
+                    "stop" if name == "stop" else "other",
+                    [*configured, described[0].source],
+                    set_timeout(incident, resource.id, name, None if name == "monitor" else 0, advised // 1000),
+                    resource=resource.id,
+                    operation=name,
+                    timeout=seconds(timeout),
+                    advised=seconds(advised),
+                )
+
+
+@needs_configuration
+def _parameters(incident: Incident) -> Verdicts:
+    for resource in _of_ocf(incident):
+        described = _described(incident, resource.agent or "")
+        yield PASSED if described else Lacks("agents.txt")
+        known = {row.name: row for agent in described for row in agent.parameters or ()}
+        given, steps = {**resource.by_rule, **resource.parameters}, [show_resource(incident, resource.id)]
+        for name in (name for name in given if known and name not in known and name not in _READ_BY_LIBRARY):
+            similar = next(iter(get_close_matches(name, known.keys() - given.keys(), 1)), None)
+            sources = [resource.parameter_sources.get(name), described[0].source]
+            words: Words = {"parameter": name, "agent": resource.agent, "similar": similar}
+            yield Fault("misspelt" if similar else "unknown", sources, steps, resource=resource.id, **words)
+        for name in (name for name, row in known.items() if row.required and not row.default and name not in given):
+            words = {"parameter": name, "agent": resource.agent}
+            yield Fault("required", [resource.source, described[0].source], steps, resource=resource.id, **words)
+
+
+def _is_only(incident: Incident, name: str, agents: tuple[str, ...]) -> bool:
+    return all(agent_type(agent_of(incident, inner)) in agents for inner in primitives_in(incident, name))
+
+
+def _is_everywhere(incident: Incident, name: str) -> bool:
+    """Say whether a resource is a clone with the same role on all nodes, or serves only the cluster."""
+    resource = resource_of(incident, name)
+    if resource is None or resource.agent == REMOTE or (resource.agent or "").startswith("stonith:"):
+        return True
+    return (resource.kind in CLONES or clone_of(incident, name) is not None) and not is_promotable(incident, name)
+
+
+@needs_configuration
+def _order_and_colocation(incident: Incident) -> Verdicts:
+    if not is_whole(incident):
+        yield NO_CIB
+        return
+    for first, then, order in mandatory_pairs(incident, "order"):
+        is_local = _is_only(incident, first, (*_STORAGE, *_ADDRESSES))
+        is_service = is_promotable(incident, first) and not is_local  # which its clients reach over the network
+        if is_service or _is_everywhere(incident, first) or _is_everywhere(incident, then):
+            continue
+        level = Level.AT_RISK if is_local else Level.ADVICE
+        steps = add_colocation(incident, then, first)
+        fault = Fault("no-colocation", [order.source], steps, at_most=level, resource=then, first=first)
+        yield PASSED if is_colocated(incident, first, then) else fault
+    for storage, user, colocation in mandatory_pairs(incident, "colocation"):
+        if _is_only(incident, storage, _STORAGE) and not _is_only(incident, user, _ADDRESSES):
+            fault = Fault(
+                "no-order", [colocation.source], add_order(incident, storage, user), resource=user, first=storage
+            )
+            yield PASSED if is_ordered(incident, storage, user) or is_ordered(incident, user, storage) else fault
+
+
+@needs_configuration
+def _stickiness(incident: Incident) -> Verdicts:
+    for constraint in configuration_of(incident).constraints:
+        name, score = next(iter(constraint.resources), ""), score_of(constraint.score)
+        is_preference = constraint.kind == "location" and constraint.node and score > 0
+        if not is_preference or (constraint.id or "").startswith(LEFT_BY_MOVES) or _is_everywhere(incident, name):
+            continue
+        if is_promotable(incident, name):
+            continue  # the agent's scores decide
+        stickiness, lead = _stickiness_of(incident, name), score - _next_best(incident, name, constraint.node)
+        if stickiness >= lead:
+            yield PASSED
+        else:
+            steps = set_meta(incident, name, "resource-stickiness", "INFINITY" if score >= INFINITY else str(lead + 1))
+            words: Words = {"target": constraint.node, "score": constraint.score, "stickiness": stickiness}
+            yield Fault("returns", [constraint.source], steps, resource=name, **words)
+    yield from _hana_stickiness(incident)
+
+
+def _stickiness_of(incident: Incident, name: str) -> int:
+    """Return the stickiness of a resource; that of a group is the sum of its members'."""
+    default = properties_of(incident).get("default-resource-stickiness")
+    members = filter(None, (resource_of(incident, inner) for inner in primitives_in(incident, name)))
+    return total(score_of(meta_of(incident, member, "resource-stickiness")[0] or default) for member in members)
+
+
+def _next_best(incident: Incident, name: str, node: str | None) -> int:
+    """Return the highest preference of a resource for another node."""
+    return max((score for other, score in _preferences(incident).get(name, ()) if other != node), default=0)
+
+
+@per_incident
+def _preferences(incident: Incident) -> dict[str, list[tuple[str, int]]]:
+    found: dict[str, list[tuple[str, int]]] = {}
+    for row in configuration_of(incident).constraints:
+        if row.kind == "location" and row.node and row.resources and score_of(row.score) > 0:
+            found.setdefault(row.resources[0], []).append((row.node, score_of(row.score)))
+    return found
+
+
+def _hana_stickiness(incident: Incident) -> Verdicts:
+    guide = check_texts("resources")["stickiness"].values["guide"]
+    for resource in using(incident, *guide["agents"]) if is_whole(incident) else ():
+        value, source = meta_of(incident, resource, "resource-stickiness")
+        words = {name: guide[name] for name in ("vendor", "platform", "date", "advised")}
+        steps = set_meta(incident, resource.id, "resource-stickiness", str(guide["advised"]))
+        fault = Fault("guide", [source or resource.source], steps, resource=resource.id, value=value or "0", **words)
+        yield PASSED if score_of(value) >= guide["advised"] else fault
+
+
+@needs_configuration
+def _failures_expire(incident: Incident) -> Verdicts:
+    limited = [resource for resource in primitives(incident) if _can_reach_threshold(incident, resource)]
+    lasting = [row for row in limited if not milliseconds(meta_of(incident, row, "failure-timeout")[0])]
+    if not lasting:
+        yield from [PASSED] if limited else []
+        return
+    own = [resource for resource in lasting if "migration-threshold" in resource.meta]
+    value, source = meta_of(incident, (own or lasting)[0], "migration-threshold")
+    first = own[0].id if own else None
+    names = listed(resource.id for resource in own[:_MOST_NAMED])
+    steps = forget_failures(incident, first)
+    yield Fault("own" if own else "default", [source], steps, resource=first, value=value, resources=names)
+
+
+def _can_reach_threshold(incident: Incident, resource: ConfiguredResource) -> bool:
+    return 0 < score_of(meta_of(incident, resource, "migration-threshold")[0]) < _NEVER_REACHED
+
+
+@needs_configuration
+def _on_fail_block(incident: Incident) -> Verdicts:
+    operations = [(resource, operation) for resource in primitives(incident) for operation in resource.operations]
+    if blocks := [(resource, operation) for resource, operation in operations if operation.on_fail == "block"]:
+        resource, operation = blocks[0]
+        yield Fault("block", [row.source for _, row in blocks[:3]], resource=resource.id, operation=operation.name)
+    elif operations:
+        yield PASSED
+
+
+CHECKS = {
+    "monitors": _monitors,
+    "monitor-intervals": _monitor_intervals,
+    "monitors-of-roles": _monitors_of_roles,
+    "short-timeouts": _short_timeouts,
+    "advised-timeouts": _advised_timeouts,
+    "parameters": _parameters,
+    "order-and-colocation": _order_and_colocation,
+    "stickiness": _stickiness,
+    "failures-expire": _failures_expire,
+    "on-fail-block": _on_fail_block,
+}

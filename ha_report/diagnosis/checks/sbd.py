@@ -1,0 +1,290 @@
+"""Checks of SBD, with and without disks."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Callable
+from functools import wraps
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import QUORUM, cluster_daemons, fence_devices, set_parameter, set_property
+from ha_report.diagnosis.checks.cluster import (
+    TWO,
+    corosync_number,
+    corosync_settings,
+    corosync_source,
+    devices,
+    full_nodes,
+    has_quorum_device,
+    is_whole,
+    machines,
+    needs_configuration,
+    node_count,
+    on_each,
+    rows_of_node,
+    seconds,
+    using,
+)
+from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdict, Verdicts, Words, failing_if
+from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration import ConfiguredResource, SbdHeader, SbdSetting, SbdSlot
+from ha_report.incident.configuration_lookups import agent_type, fencing_option, properties_of, property_source
+from ha_report.incident.nodes.fence_devices import fences_by_watchdog, fencing_is_off
+from ha_report.incident.phrases import listed
+from ha_report.placement.cib.values import boolean, is_true, milliseconds, whole_number
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_NO_SETTINGS, _NO_HEADER = Lacks("sbd.env"), Lacks("sbd.txt")
+_DISK = re.compile(r"[^\s,;]+")
+_UNSTABLE = re.compile(r"/dev/(?:(?:sd|vd|xvd|hd)[a-z]+\d*|nvme\d+n\d+(?:p\d+)?|dm-\d+)")
+_DEFAULT_WATCHDOG_S = 5
+_DEFAULT_FENCING_MS = 60_000
+_DEFAULT_SYNC_MS = 30_000  # corosync-qdevice(8)
+_SYNC_MARGIN_S = 5
+
+
+def _sbd_devices(incident: Incident) -> list[ConfiguredResource]:
+    return using(incident, "external/sbd", "fence_sbd")
+
+
+@per_incident
+def _settings(incident: Incident) -> dict[str | None, dict[str, SbdSetting]]:
+    """Return the variables of sbd on each node."""
+    files = ((node, facts.sbd_settings) for node, facts in machines(incident))
+    return {node: {row.name: row for row in rows} for node, rows in files if rows}
+
+
+def _each(incident: Incident, name: str) -> dict[str | None, SbdSetting]:
+    """Return a variable of each node that sets it."""
+    return {node: rows[name] for node, rows in _settings(incident).items() if name in rows and rows[name].value}
+
+
+def _with_sbd(check: Callable[[Incident], Verdicts]) -> Callable[[Incident], Verdicts]:
+    """Return a check that applies only if the cluster uses sbd.  Its package alone brings a file of settings."""
+
+    @wraps(check)
+    def guarded(incident: Incident) -> Verdicts:
+        runs = is_true(properties_of(incident).get("have-watchdog"))
+        return check(incident) if runs or _sbd_devices(incident) else iter([] if is_whole(incident) else [NO_CIB])
+
+    return needs_configuration(guarded)
+
+
+def _has_disks(incident: Incident) -> bool:
+    return bool(_sbd_devices(incident) or _each(incident, "SBD_DEVICE"))
+
+
+def _has_settings(incident: Incident) -> Verdict:
+    return PASSED if _settings(incident) else _NO_SETTINGS
+
+
+def _headers(incident: Incident) -> list[SbdHeader]:
+    """Return the newest header of each disk."""
+    return list({row.disk: row for _, facts in machines(incident) for row in facts.sbd_headers}.values())
+
+
+def _watchdog(incident: Incident) -> Verdicts:
+    yield _has_settings(incident)
+    listed_on = {node: facts.watchdogs for node, facts in machines(incident) if facts.watchdogs}
+    for node, setting in _each(incident, "SBD_WATCHDOG_DEV").items():
+        path = rows_of_node(incident, node, "paths").get(setting.value) if node else None
+        others = listed_on.get(node, ()) if re.fullmatch(r"/dev/watchdog\d+", setting.value) else ()
+        steps = [cluster_daemons.WATCHDOG_FILES.on(node)]
+        if setting.value == "/dev/null":
+            yield Fault("off", [setting.source], steps, node=node)
+        elif (path and not path.exists) or (others and setting.value not in {row.name for row in others}):
+            sources = [setting.source, *(row.source for row in others), path.source if path else None]
+            yield Fault("missing", sources, steps, node=node, device=setting.value)
+    if boolean(properties_of(incident).get("have-watchdog")) is False:
+        yield Fault("not-seen", [property_source(incident, "have-watchdog")], [fence_devices.SBD_SERVICE])
+
+
+def _msgwait(incident: Incident) -> Verdicts:
+    if _has_disks(incident):
+        yield PASSED if _headers(incident) else _NO_HEADER
+    for header in _headers(incident):
+        if header.msgwait_s < 2 * header.watchdog_s:
+            steps = [fence_devices.SBD_HEADER.given(sbd_device=header.disk)] if header.disk else []
+            times: Words = {"msgwait": header.msgwait_s, "watchdog": header.watchdog_s, "least": 2 * header.watchdog_s}
+            yield Fault("short", header.sources, steps, disk=header.disk, **times)
+
+
+def _fencing_timeout(incident: Incident) -> Verdicts:
+    header = max(_headers(incident), key=lambda row: row.msgwait_s, default=None)
+    for device in _sbd_devices(incident):
+        yield _timeout_of(incident, device, header) if header else _NO_HEADER
+
+
+def _timeout_of(incident: Incident, device: ConfiguredResource, header: SbdHeader) -> Verdict:
+    own = "pcmk_reboot_timeout" if fencing_option(incident, "action")[1] in (None, "reboot") else "pcmk_off_timeout"
+    name, value = (own, device.parameters[own]) if own in device.parameters else fencing_option(incident, "timeout")
+    timeout_ms, msgwait_ms = milliseconds(value) or _DEFAULT_FENCING_MS, header.msgwait_s * 1000
+    if timeout_ms >= msgwait_ms * 6 // 5:
+        return PASSED
+    enough = f"{2 * header.msgwait_s}s"
+    # external/sbd refuses once, and then raises the property itself: sbd_validate_timeout() in agent/sbd.in.
+    is_only_way = agent_type(device.agent) == "fence_sbd" and len(devices(incident)) == 1
+    return Fault(
+        "short",
+        [device.parameter_sources.get(own) or property_source(incident, name), header.sources[1]],
+        set_parameter(incident, device.id, own, enough) if name == own else set_property(incident, name, enough),
+        at_most=failing_if(timeout_ms < msgwait_ms and is_only_way and not fences_by_watchdog(incident)),
+        resource=device.id,
+        setting=name,
+        timeout=seconds(timeout_ms),
+        msgwait=header.msgwait_s,
+    )
+
+
+def _disk_names(incident: Incident) -> Verdicts:
+    if _has_disks(incident):
+        yield _has_settings(incident)
+    for setting in {row.value: row for row in _each(incident, "SBD_DEVICE").values()}.values():
+        disks = _DISK.findall(setting.value)
+        if unstable := [disk for disk in disks if _UNSTABLE.fullmatch(disk)]:
+            yield Fault("unstable", [setting.source], [cluster_daemons.SBD_SETTINGS], disks=listed(unstable))
+        if len(disks) > len([part for part in setting.value.split(";") if part.strip()]):
+            yield Fault("separator", [setting.source], [cluster_daemons.SBD_SETTINGS])
+
+
+def _slots(incident: Incident) -> Verdicts:
+    if not _has_disks(incident):
+        return
+    disks: dict[str | None, dict[str, SbdSlot]] = defaultdict(dict)
+    for slot in (slot for _, facts in machines(incident) for slot in facts.sbd_slots):
+        disks[slot.disk][slot.node.lower()] = slot
+    yield PASSED if disks else _NO_HEADER
+    for node in full_nodes(incident):
+        if lacking := [disk for disk, slots in disks.items() if node.lower() not in slots]:
+            yield _without_slot(incident, node, {disk: disks[disk] for disk in lacking}, len(disks))
+        messages = (slots[node.lower()] for slots in disks.values() if node.lower() in slots)
+        if old := [slot for slot in messages if slot.message not in ("clear", "test")]:
+            steps = [fence_devices.CLEAR_SBD_SLOT.given(sbd_device=slot.disk, target=node) for slot in old]
+            yield Fault("message", [slot.source for slot in old], steps, node=node, message=old[0].message)
+
+
+def _without_slot(
+    incident: Incident, node: str, lacking: dict[str | None, dict[str, SbdSlot]], listed_disks: int
+) -> Fault:
+    configured = max((len(_DISK.findall(row.value)) for row in _each(incident, "SBD_DEVICE").values()), default=0)
+    # A message must reach most disks, and a host map may give the slot another name.
+    is_most = None not in lacking and 2 * len(lacking) >= max(configured, listed_disks)
+    is_only_way = all(
+        row in _sbd_devices(incident) and "pcmk_host_map" not in row.parameters for row in devices(incident)
+    )
+    return Fault(
+        "missing",
+        [slot.source for slots in lacking.values() for slot in slots.values()],
+        [fence_devices.ALLOCATE_SBD_SLOT.given(sbd_device=disk, target=node) for disk in lacking],
+        at_most=failing_if(is_most and is_only_way and not fences_by_watchdog(incident)),
+        node=node,
+        disks=listed(filter(None, lacking)),
+    )
+
+
+def _same_disks(incident: Incident) -> Verdicts:
+    if not _has_disks(incident):
+        return
+    lists = {node or row.source.file: (row.value, row.source) for node, row in _each(incident, "SBD_DEVICE").items()}
+    for device in _sbd_devices(incident):
+        for name in {"sbd_device", "devices"} & device.parameters.keys():
+            lists[device.id] = device.parameters[name], device.parameter_sources[name]
+    disks = {place: ";".join(sorted(_DISK.findall(value))) for place, (value, _) in lists.items()}
+    if len(set(disks.values())) > 1:
+        sources = [source for _, source in lists.values()]
+        yield Fault("differ", sources, [cluster_daemons.SBD_SETTINGS], told=on_each(disks))
+    elif bare := [node for node in _settings(incident) if node and node not in lists]:
+        sources = [next(iter(_settings(incident)[node].values())).source for node in bare]
+        yield Fault("unset", sources, [cluster_daemons.SBD_SETTINGS], nodes=listed(bare))
+    else:
+        yield PASSED if len(lists) > 1 else _NO_SETTINGS
+
+
+def _watches_pacemaker(incident: Incident) -> Verdicts:
+    yield _has_settings(incident)
+    for node, setting in _each(incident, "SBD_PACEMAKER").items():
+        if not is_true(setting.value):
+            yield Fault(
+                "off", [setting.source], [cluster_daemons.SBD_SETTINGS.on(node)], node=node, value=setting.value
+            )
+
+
+def _watchdog_timeouts(incident: Incident) -> list[tuple[int, SbdSetting | None]]:
+    """Return the seconds of SBD_WATCHDOG_TIMEOUT on each node, with its line if it is set."""
+    rows = (settings.get("SBD_WATCHDOG_TIMEOUT") for settings in _settings(incident).values())
+    return [(whole_number(row.value if row else None) or _DEFAULT_WATCHDOG_S, row) for row in rows]
+
+
+def _diskless_timeout(incident: Incident) -> Verdicts:
+    name, value = fencing_option(incident, "watchdog-timeout")
+    is_derived = (value or "").startswith("-")  # Pacemaker then takes twice the watchdog's
+    if _has_disks(incident) or fencing_is_off(incident) or (devices(incident) and not fences_by_watchdog(incident)):
+        return
+    if not _settings(incident):
+        yield _NO_SETTINGS
+        return
+    watchdog_s, setting = max(_watchdog_timeouts(incident), key=lambda row: row[0])
+    if is_derived or milliseconds(value) >= 2 * watchdog_s * 1000:
+        yield PASSED
+        return
+    kind = "unset" if not milliseconds(value) else "short" if milliseconds(value) <= watchdog_s * 1000 else "tight"
+    yield Fault(
+        kind,
+        [property_source(incident, name, "have-watchdog"), setting.source if setting else None],
+        set_property(incident, name, f"{2 * watchdog_s}s"),
+        at_most=failing_if(is_whole(incident)),
+        setting=name,
+        timeout=seconds(milliseconds(value)),
+        watchdog=watchdog_s,
+    )
+
+
+def _diskless_quorum(incident: Incident) -> Verdicts:
+    if _has_disks(incident) or not fences_by_watchdog(incident):
+        return
+    if not corosync_settings(incident):
+        yield Lacks("corosync.conf")
+    elif node_count(incident) != TWO or has_quorum_device(incident):
+        yield PASSED
+    elif not _settings(incident):
+        yield _NO_SETTINGS
+    else:
+        sources = [corosync_source(incident, "quorum.two_node", "quorum.auto_tie_breaker", "quorum.provider")]
+        yield Fault("two-nodes", [*sources, property_source(incident, "have-watchdog")], verify=[QUORUM])
+
+
+def _quorum_device(incident: Incident) -> Verdicts:
+    if _has_disks(incident):
+        return
+    if not corosync_settings(incident):
+        yield Lacks("corosync.conf")
+    elif has_quorum_device(incident) and not _settings(incident):
+        yield _NO_SETTINGS
+    elif has_quorum_device(incident):
+        watchdog_s, setting = min(_watchdog_timeouts(incident), key=lambda row: row[0])
+        sync_ms = corosync_number(incident, "quorum.device.sync_timeout") or _DEFAULT_SYNC_MS
+        sources = [
+            setting.source if setting else None,
+            corosync_source(incident, "quorum.device.sync_timeout", "quorum.device.model"),
+        ]
+        times: Words = {"watchdog": watchdog_s, "sync": seconds(sync_ms), "least": sync_ms // 1000 + _SYNC_MARGIN_S}
+        yield (
+            PASSED if watchdog_s * 1000 > sync_ms else Fault("short", sources, [cluster_daemons.SBD_SETTINGS], **times)
+        )
+
+
+CHECKS = {
+    "sbd-watchdog": _with_sbd(_watchdog),
+    "sbd-msgwait": _with_sbd(_msgwait),
+    "sbd-fencing-timeout": _with_sbd(_fencing_timeout),
+    "sbd-disk-names": _with_sbd(_disk_names),
+    "sbd-slots": _with_sbd(_slots),
+    "sbd-same-disks": _with_sbd(_same_disks),
+    "sbd-watches-pacemaker": _with_sbd(_watches_pacemaker),
+    "sbd-diskless-timeout": _with_sbd(_diskless_timeout),
+    "sbd-diskless-quorum": _with_sbd(_diskless_quorum),
+    "sbd-quorum-device": _with_sbd(_quorum_device),
+}

@@ -1,0 +1,244 @@
+"""Checks of DRBD, of shared file systems, and of the replication of SAP HANA."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import (
+    add_colocation,
+    add_order,
+    sap,
+    set_clone_meta,
+    set_property,
+    show_resource,
+    storage,
+    turn_on_fencing,
+    watch_attributes,
+)
+from ha_report.diagnosis.checks.cluster import (
+    TWO,
+    clone_of,
+    full_nodes,
+    is_whole,
+    machines,
+    meta_of,
+    needs_configuration,
+    scheduled,
+    using,
+)
+from ha_report.diagnosis.checks.relations import is_colocated, is_ordered, outermost
+from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdict, Verdicts, failing_if
+from ha_report.diagnosis.rules.held_back.start_refused import line_of as status_line
+from ha_report.incident.configuration import ConfiguredResource, DrbdConnection
+from ha_report.incident.configuration_lookups import properties_of, property_source
+from ha_report.incident.model import Source
+from ha_report.incident.nodes.fence_devices import fencing_is_off
+from ha_report.incident.system_facts import Setting
+from ha_report.knowledge.checks import check_texts
+from ha_report.placement.cib.values import is_true, line_of, whole_number
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_CLUSTER_FILE_SYSTEMS = ("gfs2", "ocfs2")
+_CONNECTED = re.compile(r"Connected|Established|Sync|PausedSync|Verify|WFBitMap|WFSyncUUID|StartingSync|Ahead|Behind")
+_HANA = ("SAPHana", "SAPHanaController")
+
+
+def _drbd_options(incident: Incident, resource: ConfiguredResource) -> tuple[dict[str, Setting], Source] | None:
+    """Return the options of a resource in drbd.conf with those of the common section, and its line; None if unknown."""
+    name = resource.parameters.get("drbd_resource")
+    sections = [(node, row) for node, facts in machines(incident) for row in facts.drbd_resources]
+    node, own = next(((node, row) for node, row in sections if name and row.name == name), (None, None))
+    if own is None:
+        return None
+    common = [option for other, row in sections if other == node and row.name is None for option in row.options]
+    return {option.name: option for option in (*common, *own.options)}, own.source
+
+
+def _value(options: dict[str, Setting], name: str, default: str) -> str:
+    return options[name].value if name in options else default
+
+
+@needs_configuration
+def _drbd_fencing(incident: Incident) -> Verdicts:
+    for resource in using(incident, "drbd"):
+        if (found := _drbd_options(incident, resource)) is None:
+            yield Lacks("drbd.conf")
+            continue
+        options, source = found
+        has_policy = _value(options, "fencing", "dont-care") != "dont-care"
+        steps = [storage.DRBD_CONFIGURATION.given(name=resource.parameters["drbd_resource"])]
+        if _value(options, "quorum", "off") != "off" or (
+            has_policy and {"fence-peer", "outdate-peer"} & options.keys()
+        ):
+            yield PASSED
+        else:
+            sources = [options["fencing"].source if "fencing" in options else source]
+            yield Fault("no-handler" if has_policy else "none", sources, steps, resource=resource.id)
+
+
+@needs_configuration
+def _drbd_protocol(incident: Incident) -> Verdicts:
+    for resource in using(incident, "drbd"):
+        if (found := _drbd_options(incident, resource)) is None:
+            yield Lacks("drbd.conf")
+        elif (protocol := _value(found[0], "protocol", "C").upper()) == "C":
+            yield PASSED
+        else:
+            steps = [storage.DRBD_CONFIGURATION.given(name=resource.parameters["drbd_resource"])]
+            yield Fault("asynchronous", [found[0]["protocol"].source], steps, resource=resource.id, protocol=protocol)
+
+
+@needs_configuration
+def _drbd_state(incident: Incident) -> Verdicts:
+    if not using(incident, "drbd"):
+        return
+    newest = {node: facts.drbd_connections for node, facts in machines(incident) if facts.drbd_connections}
+    yield PASSED if newest else Lacks("drbd_info.txt")
+    for node, connections in newest.items():
+        faults = {row.device: fault for row in connections if (fault := _drbd_fault(incident, row.host or node, row))}
+        yield from faults.values()
+
+
+def _drbd_fault(incident: Incident, node: str | None, row: DrbdConnection) -> Fault | None:
+    steps = [storage.DRBD_CONNECTIONS.on(node), storage.DRBD_DISKS.on(node)]
+    is_connected = _CONNECTED.match(row.state) is not None
+    if row.state == "Unconfigured" or (is_connected and row.disk in ("UpToDate", "Diskless", None)):
+        return None
+    if row.disk in ("Inconsistent", "Outdated"):
+        # DRBD refuses to promote such a copy when it has no peer.  One that is being synchronized will recover.
+        is_last = not is_connected and len(full_nodes(incident)) == TWO and len(using(incident, "drbd")) == 1
+        return Fault(
+            "stale", [row.source], steps, at_most=failing_if(is_last), node=node, device=row.device, disk=row.disk
+        )
+    return None if is_connected else Fault("apart", [row.source], steps, node=node, device=row.device, state=row.state)
+
+
+@needs_configuration
+def _drbd_clone(incident: Incident) -> Verdicts:
+    for resource in using(incident, "drbd"):
+        clone = clone_of(incident, resource.id)
+        if clone is None or not is_whole(incident):
+            yield from [] if is_whole(incident) else [NO_CIB]
+            continue
+        yield PASSED
+        is_waived = is_true(resource.parameters.get("ignore_missing_notifications"))
+        if not is_waived and not is_true(meta_of(incident, resource, "notify")[0]):
+            yield Fault(
+                "notify", [clone.source], set_clone_meta(incident, resource.id, "notify", "true"), resource=clone.id
+            )
+        for name in ("clone-node-max", "promoted-node-max", "master-node-max"):
+            if (whole_number(clone.meta.get(name)) or 1) > 1:
+                steps = set_clone_meta(incident, resource.id, name, "1")
+                yield Fault("instances", [clone.source], steps, resource=clone.id, setting=f"{name}={clone.meta[name]}")
+
+
+def _shared(incident: Incident) -> list[ConfiguredResource]:
+    file_systems = using(incident, "Filesystem")
+    return [resource for resource in file_systems if resource.parameters.get("fstype") in _CLUSTER_FILE_SYSTEMS]
+
+
+@needs_configuration
+def _freeze_without_quorum(incident: Incident) -> Verdicts:
+    policy = properties_of(incident).get("no-quorum-policy", "stop")
+    for resource in _shared(incident)[:1]:
+        if policy in ("stop", "demote") and is_whole(incident):
+            sources = [property_source(incident, "no-quorum-policy"), resource.parameter_sources.get("fstype")]
+            steps = set_property(incident, "no-quorum-policy", "freeze")
+            yield Fault(
+                "stops", sources, steps, resource=resource.id, policy=policy, type=resource.parameters["fstype"]
+            )
+        else:
+            yield PASSED if is_whole(incident) else NO_CIB
+
+
+@needs_configuration
+def _lock_manager(incident: Incident) -> Verdicts:
+    managers = using(incident, "controld")
+    for resource in _shared(incident):
+        if not is_whole(incident):
+            yield NO_CIB
+        elif managers:
+            yield _after_lock_manager(incident, resource, managers[0])
+        elif resource.parameters["fstype"] == "gfs2" and incident.cluster.stack != "cman":  # OCFS2 has one of its own
+            yield Fault("none", [resource.source], resource=resource.id)
+    if managers and fencing_is_off(incident):
+        sources = [property_source(incident, "fencing-enabled", "stonith-enabled"), managers[0].source]
+        yield Fault("no-fencing", sources, turn_on_fencing(incident), resource=managers[0].id)
+
+
+def _after_lock_manager(incident: Incident, resource: ConfiguredResource, manager: ConfiguredResource) -> Verdict:
+    first, then = outermost(incident, manager.id), outermost(incident, resource.id)
+    if clone_of(incident, manager.id) is None:
+        return Fault("no-clone", [manager.source], resource=manager.id)
+    steps = () if is_ordered(incident, first, then) else add_order(incident, first, then)
+    steps += () if is_colocated(incident, first, then) else add_colocation(incident, then, first)
+    return Fault("unbound", [resource.source, manager.source], steps, resource=then, first=first) if steps else PASSED
+
+
+@needs_configuration
+def _cloned_file_system(incident: Incident) -> Verdicts:
+    for resource in using(incident, "Filesystem"):
+        clone, kind = clone_of(incident, resource.id), resource.parameters.get("fstype")
+        if clone is None:
+            continue
+        is_local = kind in check_texts("storage")["cloned-file-system"].values["local"]
+        if not is_local or clone.kind == "bundle":
+            yield PASSED
+            continue
+        is_forced = is_true(resource.parameters.get("force_clones"))
+        sources, steps = [resource.parameter_sources.get("fstype"), clone.source], [show_resource(incident, clone.id)]
+        yield Fault("forced" if is_forced else "refused", sources, steps, resource=resource.id, type=kind)
+
+
+@needs_configuration
+def _hana_replication(incident: Incident) -> Verdicts:
+    for resource in using(incident, *_HANA):
+        sid = resource.parameters.get("SID", "").lower()
+        states = _hana_attributes(
+            incident, re.compile(rf"hana_{re.escape(sid)}_(?:sync_state|site_sr(?:Hook|Poll)_.+)")
+        )
+        modes = _hana_attributes(incident, re.compile(rf"hana_{re.escape(sid)}_(?:srmode|site_srMode_.+)"))
+        steps, verify = [sap.HANA_REPLICATION.given(sid=sid)], [watch_attributes(incident)]
+        if "SFAIL" in states:
+            level = failing_if("SOK" not in states)  # else the hook and the agent disagree, or there is a third site
+            yield Fault("failed", [states["SFAIL"]], steps, at_most=level, verify=verify, resource=resource.id)
+        elif "async" in modes and not {"sync", "syncmem"} & modes.keys():
+            yield Fault("asynchronous", [modes["async"]], steps, resource=resource.id)
+        else:
+            yield PASSED if "SOK" in states else Lacks("crm_mon.txt")
+
+
+def _hana_attributes(incident: Incident, names: re.Pattern[str]) -> dict[str, Source | None]:
+    """Return the values of some attributes of the nodes, or of the sites in the properties, each with a line."""
+    found = {
+        value: property_source(incident, name)
+        for name, value in properties_of(incident).items()
+        if names.fullmatch(name)
+    }
+    for node, attributes in incident.attributes.items():
+        for name in filter(names.fullmatch, attributes):
+            found.setdefault(attributes[name].strip(), _attribute_line(incident, node, name))
+    return found
+
+
+def _attribute_line(incident: Incident, node: str, name: str) -> Source | None:
+    value, cib = incident.attributes[node][name].strip(), scheduled(incident)
+    in_cib = cib.moment.node(node) if cib else None
+    if cib and in_cib and in_cib.attributes.get(name) == value:
+        return cib.source(line_of(in_cib.attributes[name]))
+    return next((Source(line.file, line.line) for line in status_line(incident, "", name, value)), None)
+
+
+CHECKS = {
+    "drbd-fencing": _drbd_fencing,
+    "drbd-protocol": _drbd_protocol,
+    "drbd-state": _drbd_state,
+    "drbd-clone": _drbd_clone,
+    "freeze-without-quorum": _freeze_without_quorum,
+    "lock-manager": _lock_manager,
+    "cloned-file-system": _cloned_file_system,
+    "hana-in-sync": _hana_replication,
+}
