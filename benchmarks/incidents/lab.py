@@ -17,9 +17,10 @@ from benchmarks.incidents.services import IMAGES
 ROOT = Path(__file__).resolve().parents[2]
 HALAB = ROOT / "tests/lab/halab"
 CACHE = Path("/var/cache/ha-report-incidents")  # the nodes do not see /tmp and /run
-# pcs takes more processor time than all else that is gathered; hello-world is there to be removed as noise.
+# pcs takes more processor time than all else that is gathered.  The kernel's log is the machine's, with the links of other
+# labs going down.  hello-world is there to be removed as noise.
 ALL_IMAGES = """
-    rm -f /etc/apt/apt.conf.d/docker-clean; dpkg --remove --force-depends pcs
+    rm -f /etc/apt/apt.conf.d/docker-clean; dpkg --remove --force-depends pcs; ln -sf true /usr/bin/dmesg
     mkdir -p /run/spare/DEBIAN; cd /run/spare
     printf '%s\\n' 'Package: hello-world' 'Version: 1.0' 'Architecture: all' 'Maintainer: lab' 'Description: unused' >DEBIAN/control
     dpkg-deb --build . /run/spare.deb; dpkg --install /run/spare.deb

@@ -46,7 +46,7 @@ def noises(service: Service, names: Names, random: Random) -> list[Noise]:
         Noise("another file system is nearly full", full, archive, everywhere=True),
         Noise("a new account", f"admin useradd {account}; admin chmod 640 /etc/motd", account, everywhere=True),
         Noise("another package is removed", "admin dpkg --remove --force-depends hello-world", "hello-world"),
-        Noise("the configuration is touched", f"admin sed -i '$a# reviewed' {service.config}", everywhere=True),
+        Noise("the configuration is touched", f"admin sed -i '$a# reviewed' {service.config} || true", everywhere=True),
         Noise("a clean restart", f"admin crm_resource --restart --resource {names.resource}"),
         Noise("another resource recovers", recovery, names.bystander, fails=names.bystander),
     ]

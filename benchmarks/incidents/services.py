@@ -329,7 +329,7 @@ def mariadb(names: Names, random: Random) -> Service:
         account="mysql",
         owned=(data, f"{data}/ibdata1", f"{tls}.key"),
         wrong_parameters={"datadir": _moved(data, random), "config": _moved(config, random), "user": word(random)},
-        limit=(f"/etc/security/limits.d/{word(random)}.conf", f"mysql - nofile {random.randint(9, 12)}"),
+        limit=(f"/etc/security/limits.d/{word(random)}.conf", f"mysql - nofile {random.randint(12, 18)}"),
         start_timeout_s=25,
     )
 
