@@ -6,17 +6,19 @@ What a node sent is kept even if the node fails later; its record says what is m
 from __future__ import annotations
 
 import os
+import secrets
 import threading
 import time
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from dataclasses import dataclass, field
 from datetime import datetime
 from pathlib import Path
+from typing import TypeVar
 
-from collectors.node import collected_items, ssh, stream
-from collectors.node.program import Window, program
+from collectors.node import collected_items, shared_paths, ssh, stream
+from collectors.node.program import Window, for_paths, program
 from collectors.node.receive import LOST, TELLS_SECRETS, NodeReceiver, harmless
 from collectors.redaction.hold_until_masked import BlockStore
 from collectors.redaction.mask_file import Redactor
@@ -28,6 +30,7 @@ SILENCE_S = max(item.limit_s for rows in collected_items.PHASES.values() for ite
 NO_ANSWER = "it does not answer"
 SILENT = "it fell silent, and was given up"
 AT_ONCE = 64  # nodes; a cluster of Pacemaker has no more
+_Asked = TypeVar("_Asked")
 
 
 @dataclass(frozen=True)
@@ -54,6 +57,8 @@ class Gathering:
     stopped: bool = False
     sessions: dict[str, ssh.Session] = field(default_factory=dict)
     lock: threading.RLock = field(default_factory=threading.RLock)  # a signal may call `stop` inside `stop`
+    # For the checksums of files.  It goes to the nodes on standard input, and is written nowhere.
+    key: str = field(default_factory=lambda: secrets.token_hex(32), repr=False)
 
     def run(self, wanted: Mapping[str, Collection[str] | None], folder: Path) -> list[NodeRecord]:
         """Return a record for each node of `wanted`, in its order; the files are in `folder`/NODE.
@@ -63,16 +68,22 @@ class Gathering:
         """
         with closing(BlockStore(folder)) as store:
             receivers = {node: self.new_receiver(node, folder / node, store) for node in wanted}
-            self.collect_all(receivers, wanted)
+            self.on_all(self.collect_node, [(receivers[node], only) for node, only in wanted.items()])
+            known = {node: paths for node, receiver in receivers.items() if (paths := _paths_of(receiver))}
+            self.on_all(
+                self.add_paths, [(receivers[node], paths) for node, paths in shared_paths.lacking(known).items()]
+            )
             for node, only in wanted.items():
                 receivers[node].write_files(only)
                 self.close(receivers[node], only, settled=True)
         return [receiver.record for receiver in receivers.values()]
 
-    def collect_all(self, receivers: Mapping[str, NodeReceiver], wanted: Mapping[str, Collection[str] | None]) -> None:
-        """Collect from all nodes at the same time, and wait for them."""
+    def on_all(
+        self, work: Callable[[NodeReceiver, _Asked], None], nodes: Iterable[tuple[NodeReceiver, _Asked]]
+    ) -> None:
+        """Work on all nodes at the same time, and wait for them."""
         with ThreadPoolExecutor(AT_ONCE) as pool:
-            futures = [pool.submit(self.collect_node, receivers[node], only) for node, only in wanted.items()]
+            futures = [pool.submit(work, receiver, asked) for receiver, asked in nodes]
             try:
                 for future in futures:
                     future.result()
@@ -100,19 +111,36 @@ class Gathering:
         begin = time.monotonic()
         self.tell(Progress(record.name, "", 0, 0.0))
         if not self.stopped:
-            local = record.name == self.here
-            session = ssh.start_here(self.access) if local else ssh.start(self.access, record.name)
-            with self.lock:
-                self.sessions[record.name] = session
-                if self.stopped:
-                    session.stop()
-            session.feed(program(self.window, only if only is None or not self.redactor else {*only, TELLS_SECRETS}))
-            self.finish(record, session, self.receive(receiver, session))
+            items = only if only is None or not self.redactor else {*only, TELLS_SECRETS}
+            self.ask(receiver, program(self.window, items, self.key))
         else:
             record.problem = "stopped by Ctrl-C"
         record.seconds = round(time.monotonic() - begin, 3)
         self.close(receiver, only, settled=False)
         self.tell(Progress(record.name, "", record.received_bytes, record.seconds, record))
+
+    def ask(self, receiver: NodeReceiver, text: str) -> None:
+        """Run the program `text` on a node, and receive what it sends."""
+        record = receiver.record
+        session = ssh.start_here(self.access) if record.name == self.here else ssh.start(self.access, record.name)
+        with self.lock:
+            self.sessions[record.name] = session
+            if self.stopped:
+                session.stop()
+        session.feed(text)
+        self.finish(record, session, self.receive(receiver, session))
+
+    def add_paths(self, receiver: NodeReceiver, paths: list[str]) -> None:
+        """Add the status of paths that other nodes have named to the list of this one; the list says if that fails."""
+        again = NodeReceiver(
+            NodeRecord(receiver.record.name), receiver.folder, self.redactor, receiver.store, lambda _: None
+        )
+        if not self.stopped:
+            self.ask(again, for_paths(self.window, paths, self.key))
+        came = again.files.get(collected_items.PATHS)
+        lines = came.plain.take() if came else iter([b"# the paths that other nodes name could not be looked at\n"])
+        receiver.files[collected_items.PATHS].plain.fill(lines)
+        receiver.record.received_bytes += again.record.received_bytes
 
     def close(self, receiver: NodeReceiver, only: Collection[str] | None, *, settled: bool) -> None:
         """Write the records of a node's items; sizes and hashes are known once the files are written (`settled`)."""
@@ -164,6 +192,13 @@ class Gathering:
         elif not problem:
             problem = ssh.meaning(errors, status, record.name, None if record.name == self.here else self.access)
         record.problem = problem and harmless(problem)
+
+
+def _paths_of(receiver: NodeReceiver) -> list[str]:
+    """Return the paths that a node has looked at; none if it has trouble, and is not to be asked again."""
+    file, status = receiver.files.get(collected_items.PATHS), receiver.status.get(collected_items.PATHS, ("",))[0]
+    is_sound = receiver.record.state == bundle.COMPLETE and status == "0"
+    return shared_paths.paths_in(file.plain.look()) if file and is_sound else []
 
 
 def _progress(record: NodeRecord, item: str, begin: float) -> Progress:

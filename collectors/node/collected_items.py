@@ -57,6 +57,7 @@ class Folder(NamedTuple):
 
 TRACES = "trace_ra"  # what agents did, step by step, if tracing was switched on
 CIB_ON_DISK = "/var/lib/pacemaker/cib/cib.xml /var/lib/heartbeat/crm/cib.xml"
+_SETTINGS = "'^[[:space:]]*[^#[:space:]]'"  # lines that are no comments
 DAEMONS = "pacemakerd pacemaker-contro crmd heartbeat"  # the kernel keeps 15 characters of a name
 
 # The state of the cluster comes first, so that all nodes record it at about the same time.  Items for the DC only come
@@ -116,6 +117,7 @@ LONG = (
 if have dpkg; then dpkg-query -W -f '${db:Status-Abbrev}${Package}\\n' "$@" 2>/dev/null | sed -n 's/^ii *//p' | xargs dpkg --verify
 else rpm -qa "$@" | xargs rpm -V --noscripts
 fi""", PACKAGES, 60, slow=True),
+    Item("unit_files.txt", "systemctl --no-pager --no-legend --full list-unit-files | titled unit-files", NOTHING, 30, needs="systemctl"),
 )  # fmt: skip
 
 NETWORK = (
@@ -160,7 +162,8 @@ done
     Item("services.txt", "run_installed 'systemctl --no-pager --full status corosync pacemaker sbd pcsd heartbeat drbd booth'"
          " 'systemctl --no-pager cat corosync pacemaker sbd' 'systemctl --no-pager --failed'", NOTHING),
     # A configuration test asks name servers for the names in it.
-    Item("service_logs.txt", f"service_logs {CIB_ON_DISK}", LOGS_CALL, 15),
+    Item("service_logs.txt", f'service_logs {CIB_ON_DISK}; usual=$?; named_logs "$box/out/service_logs.txt" || exit $usual', LOGS_CALL, 15),
+    Item("agents.txt", "agents | titled agents", "runs each agent of the configuration for its meta-data, as nobody if root collects", 30),
     Item("cores.txt", "run_installed 'coredumpctl --no-pager list' 'cat /proc/sys/kernel/core_pattern'; list_files /var/lib/pacemaker/cores/* /var/lib/pacemaker/cores/*/*"
          " /var/lib/heartbeat/cores/* /var/lib/heartbeat/cores/*/* /var/lib/corosync/core* /core* 2>/dev/null; true", NOTHING),
 )  # fmt: skip
@@ -189,9 +192,23 @@ done""", "sbd opens its disk for writing, and only reads (src/sbd-md.c); udev th
     Item("drbd_info.txt", "run_installed 'drbdsetup status --verbose --statistics'; copy /proc/drbd", NOTHING, needs="/proc/drbd"),
     Item("dlm_dump.txt", "run_installed 'dlm_tool ls' 'dlm_tool dump' 'dlm_tool status'", NOTHING, needs="dlm_tool"),
     Item("ocfs2.txt", "loaded ocfs2 || exit 127; run_installed 'mounted.ocfs2 -f'", "reads the first blocks of all disks", needs="mounted.ocfs2"),
+    Item("fstab", f"lines_with {_SETTINGS} /etc/fstab | titled fstab", NOTHING, needs="/etc/fstab"),
+    Item("lvm.conf", f"lines_with {_SETTINGS} /etc/lvm/lvm.conf /etc/lvm/lvmlocal.conf | titled lvm", NOTHING, needs="/etc/lvm/lvm.conf"),
+    Item("sysctl.txt", "sysctls | titled sysctl", NOTHING),
     _copied("crm.conf", '/etc/crm/crm.conf /etc/crm/profiles.yml "$home/.config/crm/crm.conf"', "copy_all"),
     _copied("syslog.conf", "/etc/rsyslog.conf /etc/rsyslog.d/*.conf /etc/syslog.conf /etc/syslog-ng/syslog-ng.conf /etc/systemd/journald.conf /etc/logrotate.d/*pacemaker* /etc/logrotate.d/*corosync*", "copy_all"),
 )  # fmt: skip
+
+# What the resources need.  These read what cib.xml, agents.txt and service_logs.txt had, so they come in a later phase.
+PATHS = "paths.txt"
+NEEDS = (
+    Item(PATHS, "service_paths | titled paths", NOTHING, 15),
+    Item("accounts.txt", "accounts | titled accounts", NOTHING),
+    Item("package_log.txt", "package_changes | titled package-log", NOTHING),
+    Item("sudo.txt", "sudo_commands | titled sudo", NOTHING),
+)
+# Added to that file in a second session, once all nodes have named their paths.
+PATHS_OF_OTHERS = Item(PATHS, """printf '%s\\n' "$paths_of_others" | statuses""", NOTHING, 15)
 
 SLOW = (
     # The core names the program that wrote it.
@@ -232,6 +249,7 @@ PHASES = {
     "logs": (),
     "node": (*NETWORK, *CONFIGURATION, *SYSTEM),
     "folders": (),
+    "needs": NEEDS,
     "long": LONG,
     "journal": JOURNAL,
     "slow": SLOW,

@@ -35,12 +35,17 @@ one_a_line() {
     done
 }
 
-# Prints the lines of the files that fit the expression $1; all lines where there is no grep, which is there for speed
-# alone: a shell reads byte by byte.
+# Passes on the lines that fit the expression $1; all lines where there is no grep, which is there for speed alone: a
+# shell reads byte by byte.
+matching() {
+    if have grep; then grep -a -e "$1"; else cat; fi
+}
+
+# Prints the lines of the files $2... that fit the expression $1.
 lines_with() {
     lines_fit=$1
     shift
-    if have grep; then copy "$@" | grep -e "$lines_fit"; else copy "$@"; fi
+    copy "$@" | matching "$lines_fit"
 } 2>/dev/null
 
 # Prints what "logfile: X" (corosync), "logfile X" and "debugfile X" (heartbeat), PCMK_logfile=X name in the files.

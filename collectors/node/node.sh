@@ -111,9 +111,12 @@ take() {
     cat "$box"/status.* >"$box/status/$1"
 }
 
-# Sends the files of the phase $1.
+# Sends the files of the phase $1, and keeps those that later items read.
 send_phase() {
     (cd "$work/$1" && tar -cf - out err status) | compress
+    for kept in cib.xml agents.txt service_logs.txt; do
+        [ ! -s "$work/$1/out/$kept" ] || mv "$work/$1/out/$kept" "$work/"
+    done
     rm -rf "${work:?}/$1"
 }
 
@@ -162,6 +165,13 @@ show_file() {
         echo
         exit $shown
     )
+}
+
+# Passes standard input on, unless it is empty, below a line that names its format $1 (parsers/system/formats.py).
+titled() {
+    IFS= read -r titled_line || return 0
+    printf '# ha-report: %s\n%s\n' "$1" "$titled_line"
+    cat
 }
 
 have() { command -v "$1" >/dev/null 2>&1; }

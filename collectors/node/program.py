@@ -10,6 +10,7 @@ from pathlib import Path
 
 from collectors.node import collected_items
 from collectors.node.collected_items import Folder, Item
+from ha_report.files import sudo_programs
 
 HERE = Path(__file__).parent
 SCRIPTS = (
@@ -20,6 +21,10 @@ SCRIPTS = (
     "journal.sh",
     "read_only.sh",
     "service_logs.sh",
+    "resources.sh",
+    "paths.sh",
+    "failures.sh",
+    "changes.sh",
     "processes.sh",
     "node.sh",
 )
@@ -43,17 +48,24 @@ class Window:
     cap_bytes: int = CAP_BYTES  # of one log
 
 
-def program(window: Window, only: Collection[str] | None = None) -> str:
+def program(window: Window, only: Collection[str] | None = None, key: str = "") -> str:
     """Return the program for a node; `only` names the items to collect, None means all.
 
-    "logs" stands for all logs, and "NAME/" for a folder.
+    "logs" stands for all logs, and "NAME/" for a folder.  Files get checksums only with a `key`.
     """
     phases = {name: _chosen(rows, window.quick, only) for name, rows in collected_items.PHASES.items()}
     if window.wait_s:
         phases = {"wait": (waiting(window.wait_s),), **phases}
     folders = [folder for folder in collected_items.FOLDERS if only is None or f"{folder.name}/" in only]
     logs = only is None or "logs" in only
-    return assembled(window, phases, _flow(phases, folders, logs=logs))
+    return assembled(window, phases, _flow(phases, folders, logs=logs), key)
+
+
+def for_paths(window: Window, paths: Collection[str], key: str) -> str:
+    """Return the program that looks at paths which other nodes have named."""
+    listed = shlex.quote("\n".join(paths))
+    row = collected_items.PATHS_OF_OTHERS
+    return assembled(window, {"paths": (row,)}, [f"paths_of_others={listed}", "phase paths"], key)
 
 
 def discovery() -> str:
@@ -97,9 +109,9 @@ def _folders(folders: list[Folder]) -> str:
     return "{ " + " ".join(calls) + " send_folder_status; } | compress"
 
 
-def assembled(window: Window, phases: dict[str, tuple[Item, ...]], flow: list[str]) -> str:
+def assembled(window: Window, phases: dict[str, tuple[Item, ...]], flow: list[str], key: str = "") -> str:
     """Return the program that runs the lines of `flow`, in which `phase NAME` takes the items of that phase."""
-    parts = ["#!/bin/sh", *_settings(window), *map(_text, SCRIPTS)]
+    parts = ["#!/bin/sh", *_settings(window, key), *map(_text, SCRIPTS)]
     number = 0
     for name, rows in phases.items():
         if name == "journal":
@@ -116,7 +128,7 @@ def assembled(window: Window, phases: dict[str, tuple[Item, ...]], flow: list[st
     return "\n\n".join(parts) + "\n"
 
 
-def _settings(window: Window) -> list[str]:
+def _settings(window: Window, key: str) -> list[str]:
     return [
         "\n".join(
             [
@@ -124,11 +136,14 @@ def _settings(window: Window) -> list[str]:
                 f"nodes={shlex.quote(' '.join(window.nodes))}",
                 f"ha_logs={shlex.quote(chr(10).join(window.ha_logs))}",
                 f"extra_logs={shlex.quote(chr(10).join(window.extra_logs))}",
+                f"checksum_key={shlex.quote(key)} cib_on_disk={shlex.quote(collected_items.CIB_ON_DISK)}",
+                f"sudo_with_arguments={shlex.quote(' '.join(sudo_programs.WITH_ARGUMENTS))}",
+                f"sudo_on_files={shlex.quote(' '.join(sudo_programs.ON_FILES))}",
             ]
         )
     ]
 
 
 def _text(name: str) -> str:
-    """Return the text of a .sh file without its lines of comment: the program has to fit into a pipe."""
+    """Return the text of a .sh file without its lines of comment."""
     return re.sub(r"(?m)^ *#(?! shellcheck ).*\n", "", (HERE / name).read_text("utf-8")).strip()

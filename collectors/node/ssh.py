@@ -12,6 +12,7 @@ import re
 import shlex
 import subprocess
 import tempfile
+import threading
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import IO
@@ -77,11 +78,15 @@ class Session:
         return self.process.stdout.fileno()
 
     def feed(self, program: str) -> None:
-        """Send the program.  Standard input stays open: its end tells the node that we are gone."""
-        with contextlib.suppress(BrokenPipeError, ValueError):  # it ended, or was stopped
+        """Send the program.  Standard input stays open: its end tells the node that we are gone.
+
+        A thread writes it, as it is larger than a pipe, and a node may never read.
+        """
+        with contextlib.suppress(ValueError):  # it was stopped
             assert self.process.stdin  # noqa: S101 - a pipe was asked for
-            self.process.stdin.write(program.encode())
-            self.process.stdin.flush()
+            pipe = os.dup(self.process.stdin.fileno())
+            text = program.encode(errors="surrogateescape")
+            threading.Thread(target=_write, args=(pipe, text), daemon=True).start()
 
     def stop(self) -> None:
         """Ask the session to end.  That of sudo belongs to root, and ends with its input."""
@@ -115,6 +120,11 @@ class Session:
         self.error_output.seek(0)
         with self.error_output as file:
             return status, file.read(100_000).decode("utf-8", "replace")
+
+
+def _write(pipe: int, text: bytes) -> None:
+    with contextlib.suppress(BrokenPipeError), os.fdopen(pipe, "wb") as file:  # the session may have ended
+        file.write(text)
 
 
 def check_name(node: str) -> str:

@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.system_facts import SystemFacts
-from parsers.system import package_logs, sudo_lines, tables
+from parsers.system import package_logs, paths, resource_needs, sudo_lines, tables
 from parsers.system.local_times import NodeTime
 
 _Reader = Callable[[Sequence[str], str, NodeTime], SystemFacts]
@@ -23,7 +23,10 @@ PACKAGE_LOG = "system-package-log"
 SYSTEM_READERS: dict[str, _Reader] = {
     PACKAGE_LOG: package_logs.read,
     "system-sudo-log": sudo_lines.read,
-    "system-hosts": _timeless(tables.hosts),
+    "system-sudo": sudo_lines.read_collected,
+    "system-paths": _timeless(paths.read),
+    "system-accounts": _timeless(resource_needs.accounts),
+    "system-agents": _timeless(resource_needs.agents),
     "system-fstab": _timeless(tables.fstab),
     "system-mounts": _timeless(tables.mounts),
     "system-sysctl": _timeless(tables.sysctls),

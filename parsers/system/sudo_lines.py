@@ -40,20 +40,32 @@ def read(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
     return SystemFacts(sudo_commands=tuple(command for _, command in commands(thinned(found), file, time)))
 
 
+def read_collected(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
+    """Return the commands in sudo.txt, whose arguments the collector has chosen."""
+    found = ((number, line[:LONGEST]) for number, line in enumerate(lines, start=1))
+    return SystemFacts(sudo_commands=tuple(command for _, command in _whole_commands(found, file, time)))
+
+
 def commands(lines: Iterable[tuple[int, str]], file: str, time: NodeTime) -> Iterator[tuple[str | None, SudoCommand]]:
     """Yield the command of each line that has one, with the host that wrote it."""
+    for host, row in _whole_commands(lines, file, time):
+        yield host, row._replace(command=_without_private_arguments(row.command))
+
+
+def _whole_commands(
+    lines: Iterable[tuple[int, str]], file: str, time: NodeTime
+) -> Iterator[tuple[str | None, SudoCommand]]:
     reader = LineReader()
     for number, text in lines:
         line = reader.read(plain(text))
         if line.program in ("sudo", "sudo-rs") and (ran := _RAN.match(line.message)):
-            command = _without_private_arguments(ran["command"])
-            yield line.host, SudoCommand(time.instant(line.stamp), ran["user"], command, Source(file, number))
+            yield line.host, SudoCommand(time.instant(line.stamp), ran["user"], ran["command"], Source(file, number))
 
 
 def _without_private_arguments(command: str) -> str:
     """Return a command; of one whose program says nothing about a cluster, only the program and the paths."""
     program, *arguments = command.split()
-    if _has_arguments(program.rpartition("/")[2]):
+    if program.startswith(("/etc/init.d/", "/usr/lib/ocf/")) or _has_arguments(program.rpartition("/")[2]):
         return command
     kept = (word if word.startswith("/") else LEFT_OUT for word in arguments)
     return " ".join((program, *(word for word, _ in groupby(kept))))

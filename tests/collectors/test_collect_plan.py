@@ -51,7 +51,7 @@ def test_a_program_runs_all_phases_and_begins_with_what_takes_long():
     steps = flow(program(Window(0, 0, 0)))
     assert steps[:5] == ["early long", "early_journal", "phase cluster", "logs | compress", "phase node"]
     assert steps[5].startswith("{ folder pengine ")
-    assert steps[6:] == ["late long", "late_journal", "phase slow"]
+    assert steps[6:] == ["phase needs", "late long", "late_journal", "phase slow"]
 
 
 @pytest.mark.parametrize(

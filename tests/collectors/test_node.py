@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from collectors.node import collected_items
+from collectors.node import collected_items, ssh
 from collectors.node.collected_items import Item
 from collectors.node.program import Window, assembled, program
 from tests.collectors.conftest import ALL_SHELLS, left_of, nothing_is_left, start, statuses
@@ -139,9 +139,10 @@ def test_shellcheck_finds_nothing_in_the_whole_program(tmp_path):
     assert done.returncode == 0, done.stdout
 
 
-def test_the_program_fits_into_a_pipe():
-    """It is written at once; more would wait for a node that does not read."""
-    assert len(program(Window(0, 1, 0, wait_s=60))) < 60_000
+def test_a_node_that_never_reads_the_program_does_not_hold_us_up(tmp_path):
+    session = ssh.Session(["sleep", "300"], {}, (tmp_path / "errors").open("w+b"))
+    session.feed("#" * 2_000_000)
+    assert session.end()[0] == -signal.SIGTERM
 
 
 def test_files_of_the_bundle_are_named_once():

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 from typing import TYPE_CHECKING
 
 from ha_report.incident.cache import per_incident
-from ha_report.incident.system_facts import PackageChange, SudoCommand, SystemFacts
+from ha_report.incident.system_facts import PackageChange, PathStatus, SudoCommand, SystemFacts
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -22,10 +22,26 @@ def system_of(incident: Incident, node: str) -> SystemFacts:
     """Return the rows of all files of a node, those of the newest file last; changes and commands once, by time."""
     files = [file.facts for file in incident.facts if file.node == node and isinstance(file.facts, SystemFacts)]
     joined = SystemFacts(*(tuple(chain.from_iterable(rows)) for rows in zip(*files, strict=True)))
+    key = _usual_key(incident)
     return joined._replace(
+        paths=tuple(row if _key_of(row) in ("", key) else row._replace(checksum=None) for row in joined.paths),
         package_changes=tuple(_changes_once(joined.package_changes)),
         sudo_commands=tuple(sorted(_commands_once(joined.sudo_commands), key=lambda row: row.time_us or 0)),
     )
+
+
+@per_incident
+def _usual_key(incident: Incident) -> str:
+    """Return the name of the key that most nodes' checksums have.  A node that was gathered later has another."""
+    systems = ((file.node, file.facts) for file in incident.facts if isinstance(file.facts, SystemFacts))
+    keys = dict.fromkeys((node, _key_of(row)) for node, facts in systems for row in facts.paths if row.checksum)
+    counts = Counter(key for _, key in keys)
+    return max(counts, key=counts.__getitem__, default="")
+
+
+def _key_of(row: PathStatus) -> str:
+    name, dash, _ = (row.checksum or "").partition("-")
+    return name if dash else ""
 
 
 def _changes_once(changes: Sequence[PackageChange]) -> list[PackageChange]:

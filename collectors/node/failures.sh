@@ -1,0 +1,79 @@
+#!/bin/sh
+# Finds the paths that failed operations and the logs of services name, and prints the logs among them.  A part of the
+# program that runs on a cluster node; see node.sh.  It uses logs.sh, changes.sh, paths.sh and rights.sh.
+#
+# Sources: services_log_output in lib/services/services_linux.c and daemons/controld/controld_execd.c of Pacemaker;
+# ocf_log and ocf_exit_reason in heartbeat/ocf-shellfuncs.in of resource-agents.
+
+: "${work=}" "${box=}" "${from:=0}"
+
+# Prints what agents said when they failed: the reasons in the CIB, and their output and errors in the logs of the window.
+failed_output() {
+    if [ -e "$work/failed-output" ]; then cat "$work/failed-output"; return; fi
+    {
+        recent_lines 'ERROR: \|std[eo][ru][rt]\|output.\[\|exit-reason' 300 "$(log_paths)" |
+            while IFS= read -r failed_line; do
+                case $failed_line in
+                *'ERROR: '* | *stderr* | *stdout* | *output?\[* | *exit-reason*) printf '%s\n' "$failed_line" ;;
+                esac
+            done
+        the_cib | matching 'exit-reason="[^"]' | while IFS= read -r failed_line; do
+            attribute exit-reason "$failed_line"
+            printf '%s\n' "${value:-}"
+        done
+    } | tee "$work/failed-output.new" && mv "$work/failed-output.new" "$work/failed-output"
+} 2>/dev/null
+
+# Prints the latest paths in that output and in the services' lines about trouble.  What begins with no folder of this
+# node is part of a URL, or the like.
+paths_of_failures() {
+    failed_output | latest_paths
+    [ ! -s "$work/service_logs.txt" ] ||
+        matching '[Ee]rror\|ERROR\|FATAL\|PANIC\|[Ff]atal\|emerg\|crit\|ALERT\|[Ff]ail\|[Cc]an.\?.\?.t \|ould not\|nable to\|denied\|No such\|not found\|[Bb]ad \|nvalid' \
+            <"$work/service_logs.txt" | tail -n 300 | latest_paths
+}
+
+latest_paths() {
+    paths_among '' | tac | {
+        latest_seen=' '
+        while IFS= read -r latest_path; do
+            case $latest_seen in *" $latest_path "*) continue ;; esac
+            latest_seen="$latest_seen$latest_path " latest_top=${latest_path#/}
+            [ ! -d "/${latest_top%%/*}" ] || printf '%s\n' "$latest_path"
+        done
+    } | head -n 40
+}
+
+# Prints the end of the file on standard input if it lies below the folder $1 and is no log of logins, audits or the
+# installation, no general log and none of $3...; $2 is its name.  The file that is open is checked, not its name.
+# shellcheck disable=SC2016  # for another shell
+end_of_named_log='real=$(readlink /proc/self/fd/0) folder=$1 name=$2
+shift 2
+case $real in "$folder"/*) ;; *) exit 1 ;; esac
+case ${real#"$folder"/} in
+auth* | secure* | audit* | sudo* | [bwu]tmp* | lastlog* | faillog* | faillock* | tallylog* | sulog* | sssd/* | account/* | journal/*) exit 1 ;;
+private/* | installer/* | anaconda* | cloud-init* | messages* | syslog* | *.gz | *.xz | *.bz2 | *.zst) exit 1 ;;
+esac
+for other; do case $real in "$other" | "$other"[.-]*) exit 1 ;; esac; done
+printf "==> %s\n" "$name"
+tail -c 65536 | tail -n 200
+echo'
+
+# Prints the last lines of up to five logs that failed operations name, unless the output $1 has them.  Fails if there is none.
+named_logs() {
+    named_shown=$(matching '^==> ' <"$1")
+    failed_output | latest_paths | {
+        named_count=0
+        while IFS= read -r named_path && [ $named_count -lt 5 ]; do
+            case "$named_shown
+" in *"==> $named_path
+"*) continue ;; esac
+            case $named_path in */log/* | */logs/* | *.log | *.err | *.out) ;; *) continue ;; esac
+            [ -f "$named_path" ] || continue
+            # shellcheck disable=SC2046  # paths without blanks
+            (work='' && read_file "$named_path" /bin/sh -c "$end_of_named_log" sh "$(readlink -f /var/log)" "$named_path" \
+                $(login_logs; log_paths)) && named_count=$((named_count + 1))
+        done
+        [ $named_count != 0 ]
+    }
+} 2>/dev/null

@@ -1,0 +1,236 @@
+#!/bin/sh
+# Prints owner, mode and times of the paths that services need, and never their content.  A part of the program that
+# runs on a cluster node; see node.sh.  It uses resources.sh, failures.sh and rights.sh.
+#
+# Given is checksum_key, which is the same on all nodes of one collection.  No program gets it as an argument or in its
+# environment: printf is built into the shell.
+#
+# Sources: stat(1); where Debian, Red Hat and SUSE have the configurations of services.
+
+: "${checksum_key=}" "${work=}" "${stamp=}" "${leaf=}" "${link=}" "${strict=}" "${account=}" "${agent_file=}"
+
+most_paths=400
+most_seconds=8
+largest_checked=262144  # bytes of a file that gets a checksum
+smallest_measured=128   # the size of a smaller file could be the length of a password
+
+# Prints the absolute paths among the words of standard input, each after the text $1; $2 has more characters of paths.
+paths_among() {
+    tr -cs "A-Za-z0-9._@+~/$2\\200-\\377-" '\n' | while IFS= read -r among_word; do
+        case $among_word in /[!/]*) printf '%s%s\n' "$1" "${among_word%.}" ;; esac
+    done
+}
+
+# Prints the paths that parameters name.  A secret can begin with a slash, too.
+parameter_paths() {
+    resources | while read -r named_class named_key named_value; do
+        case $named_class:$named_key in
+        agent:*) continue ;;
+        *file* | *path* | *script* | *dir*) ;;
+        *[Pp][Aa][Ss][Ss]* | *[Ss][Ee][Cc][Rr][Ee][Tt]* | *[Tt][Oo][Kk][Ee][Nn]* | *[Kk][Ee][Yy]*)
+            [ -e "$named_value" ] || continue ;;
+        esac
+        case $named_value in /*' '*) printf '%s\n' "$named_value" >&4 ;; esac
+        case $named_value in */*) printf '%s\n' "$named_value" ;; esac
+    done 4>"${1:-/dev/null}" | paths_among '' :
+}
+
+# Prints where a service of the type $1 may have its configuration.
+usual_configuration() {
+    case $1 in
+    apache* | httpd) set -- apache2 httpd ;;
+    pgsql* | postgresql*) set -- postgresql ;;
+    mysql* | mariadb | galera) set -- mysql my.cnf my.cnf.d ;;
+    named | bind9) set -- bind named ;;
+    dhcpd | isc-dhcp-server) set -- dhcp ;;
+    nfs*) set -- exports nfs ;;
+    smb* | CTDB) set -- samba ctdb ;;
+    Squid) set -- squid ;;
+    */*) set -- ;;
+    *) set -- "${1%%[@.]*}" "${1%%[-@.]*}" ;;
+    esac
+    for usual_name; do
+        [ -z "$usual_name" ] || printf '%s\n' "/etc/$usual_name" "/etc/$usual_name.conf" "/etc/default/$usual_name" \
+            "/etc/sysconfig/$usual_name"
+    done
+}
+
+# Prints the agents, and what they and the units run or read.
+program_paths() {
+    agents_in_use | while read -r program_class program_provider program_type; do
+        find_agent "$program_class" "$program_provider" "$program_type"
+        [ -z "$agent_file" ] || echo "$agent_file"
+        case $program_class:$program_provider in
+        stonith:*) continue ;;
+        systemd:* | service:*)
+            unit_properties "$program_type" ExecStart | cut -d ';' -f 1 | paths_among ''
+            unit_properties "$program_type" FragmentPath DropInPaths ExecStartPre ExecStart EnvironmentFiles | paths_among '?' ;;
+        esac
+        command -v "$program_type" | paths_among '?'
+        # A site's own script has its paths in its text.
+        case $program_class:$program_provider in
+        ocf:heartbeat | ocf:pacemaker | systemd:*) ;;
+        *) lines_with '^[^#]*/' "$agent_file" | head -n 200 | paths_among '?' | sort -u | head -n 30 ;;
+        esac
+    done
+    defaults | while read -r _ program_key program_value; do
+        case $program_key:$program_value in
+        *:/*) printf '%s\n' "$program_value" ;;
+        *bin*:[a-z]*) command -v "$program_value" ;;
+        esac
+    done | paths_among '?'
+}
+
+# Prints the configuration files of the services, and what lies beside them.
+configuration_paths() {
+    {
+        parameter_paths | while IFS= read -r beside; do
+            case $beside in
+            /etc/default/* | /etc/sysconfig/* | /etc/ssl/* | /etc/pki/* | /usr/local/etc/*.*) ;;
+            /*/*/*.conf | /*/*/*.cfg | /*/*/*.cnf | /*/*/*.ini | /*/*/*.xml | /*/*/*.y*ml | /*/*/*.toml) echo "${beside%/*}" ;;
+            *) is_remote "$beside" || files_in "$beside" '*.conf' '' ;;
+            esac
+        done
+        agents_in_use | while read -r _ _ beside; do usual_configuration "$beside"; done
+    } | sort -u | while IFS= read -r beside; do
+        is_remote "$beside" || [ ! -e "$beside" ] || {
+            echo "$beside"
+            case $beside in */etc/*) files_in "$beside" '*' 'deeper deeper' ;; *) files_in "$beside" '*' '' ;; esac
+        }
+    done | paths_among '?' :
+}
+
+files_in() { [ ! -d "$1" ] || list_folder "$@" | head -n 80; }
+
+# Prints what fits the pattern $2 in the folder $1, and in the folders below it, one level for each word of $3.
+list_folder() (
+    # shellcheck disable=SC2030  # nothing is noted as left out
+    work=''
+    reach "$1/." && [ -z "$link" ] && as_account test -r . || exit
+    for listed_name in $2; do
+        case $listed_name in *[!A-Za-z0-9._@+~:-]*) ;; *) echo "$1/$listed_name" ;; esac
+    done
+    [ -n "$3" ] || exit
+    for listed_name in *; do
+        case $listed_name in *-available | *[!A-Za-z0-9._@+~:-]*) continue ;; esac
+        listed_levels=${3#deeper}
+        [ -h "./$listed_name" ] || [ ! -d "./$listed_name" ] || list_folder "$1/$listed_name" "$2" "${listed_levels# }"
+    done
+)
+
+# Sets remote_folders and automatic_folders.  The server of the first may be down; to look into the second mounts them.
+note_mounts() {
+    remote_folders='' automatic_folders=''
+    while read -r _ mount_folder mount_type _; do
+        case $mount_type:$mount_folder in
+        *:/ | *[*?[]*) ;;
+        autofs:*) automatic_folders="$automatic_folders $mount_folder" ;;
+        nfs:* | nfs4:* | cifs:* | smb3:* | ceph:* | fuse.*) remote_folders="$remote_folders $mount_folder" ;;
+        esac
+    done </proc/mounts
+}
+
+# Succeeds if the path $1 is one of the folders $2..., or below one.
+is_below() {
+    below_path=$1/
+    shift
+    for below_folder; do
+        case $below_path in "$below_folder"/*) return 0 ;; esac
+    done
+    return 1
+}
+
+# shellcheck disable=SC2086  # lists of folders
+is_remote() { is_below "$1" $remote_folders $automatic_folders; }
+
+# Prints the status of all paths that this node knows to matter, the most telling first.
+# shellcheck disable=SC2031  # see list_folder
+service_paths() {
+    note_mounts
+    {
+        parameter_paths "$work/with-blanks"
+        while IFS= read -r whole_value; do printf '?%s\n' "$whole_value"; done <"$work/with-blanks"
+        paths_of_failures
+        printf '?%s\n' /etc/corosync/authkey /etc/pacemaker/authkey
+        program_paths
+        configuration_paths
+    } 2>/dev/null | statuses
+}
+
+# Prints the status of each path of standard input, and of the folders above it.  A path after "?" is a guess, and is left
+# out if it does not exist.
+statuses() {
+    note_mounts
+    stamp
+    status_until=$((${stamp%.*} + most_seconds)) status_seen='
+' status_count=0 status_later='' key_name=''
+    [ -z "$checksum_key" ] || key_name=$(printf 'name %s' "$checksum_key" | sha256sum 2>/dev/null | cut -c 1-6)
+    while IFS= read -r status_path; do
+        if is_remote "${status_path#\?}"; then status_later="$status_later$status_path
+"; else with_parents "$status_path" || return 0; fi
+    done
+    printf %s "$status_later" | while IFS= read -r status_path; do
+        # shellcheck disable=SC2086  # a list of folders
+        is_below "${status_path#\?}" $automatic_folders || with_parents "$status_path" || break
+    done
+}
+
+# Fails once the limits are reached.
+with_parents() {
+    parent=${1#\?} parent=${parent%/} parent_guess=${1%%/*}
+    case $parent/ in
+    /proc/* | /sys/* | /dev/fd/* | /dev/std* | */../* | */./* | *//* | *[[:cntrl:]]* | [!/]*) return 0 ;;
+    esac
+    [ ${#parent} -le 300 ] && { [ -z "$parent_guess" ] || [ -e "$parent" ]; } || return 0
+    while [ -n "$parent" ]; do
+        case $status_seen in *"
+$parent
+"*) break ;; esac
+        stamp
+        if [ $((status_count += 1)) -gt $most_paths ] || [ "${stamp%.*}" -ge "$status_until" ]; then
+            echo '# there are more paths than are looked at'
+            return 1
+        fi
+        status_of "$parent" "$parent_guess" || [ -z "$parent_guess" ] || break
+        status_seen="$status_seen$parent
+" parent=${parent%/*} parent_guess=''
+    done
+}
+
+# Prints the line of the path $1, and succeeds if it exists; with $2, it prints nothing else.
+status_of() (
+    work=''  # the line says that it is unknown
+    status_said=$(reach "$1" && status_of_leaf "$1" 2>&1)
+    case $status_said in
+    [-dbcsp][-r][-w]*) printf '%s\t%s\n' "$status_said" "$1"; exit ;;
+    *': No such file or directory' | *': Not a directory') status_said=missing ;;
+    *) status_said=unknown ;;
+    esac
+    [ -n "$2" ] || printf '%s\t%s\n' "$status_said" "$1"
+    exit 1
+)
+
+status_of_leaf() {
+    status_form='%A	uid=%u(%U)	gid=%g(%G)	%Y	%Z	%s'
+    if [ -z "$strict" ]; then
+        status_line=$(as_account stat -L -c "$status_form" -- "$leaf") || return
+    else
+        status_step=${leaf#./}
+        status_line=$(as_account stat -c "$status_form" -- "./${status_step%%/*}") || return
+        case $status_step in */*) return 1 ;; esac
+    fi
+    status_size=${status_line##*	} status_sum=-
+    case $status_line in
+    -*) [ "$status_size" -gt $largest_checked ] || checksum "$1"
+        [ "$status_size" = 0 ] || [ "$status_size" -ge $smallest_measured ] || status_size=- ;;
+    *) status_size=- ;;
+    esac
+    printf '%s\t%s\t%s\n' "${status_line%	*}" "$status_size" "$status_sum"
+}
+
+# Sets status_sum for the file $1, which was reached.  It covers the path, so equal files of other names do not show.
+checksum() {
+    case $key_name:$1 in :* | *:/run/* | *:/var/run/* | *:/var/log/* | *.pid | *.log) return ;; esac
+    status_hash=$({ { printf '%s %s\n' "$checksum_key" "$1"; opened head -c $largest_checked || echo failed >&4; } | sha256sum; } 4>&1)
+    case $status_hash in *failed* | '') ;; *) status_sum=$(printf '%s-%.16s' "$key_name" "$status_hash") ;; esac
+} 2>/dev/null

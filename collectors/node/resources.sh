@@ -1,0 +1,160 @@
+#!/bin/sh
+# Prints what the resources need on this node: their agents and accounts.  A part of the program that runs on a cluster
+# node; see node.sh, of which it uses work, copy and have; also matching of logs.sh, and rights.sh.
+#
+# Sources: "Resource Agent Actions" of the OCF resource agent API; lib/fencing/st_rhcs.c of Pacemaker, which asks a fence
+# agent on standard input; systemctl(1).
+
+: "${work=}" "${cib_on_disk=}"
+
+# Prints the CIB that was collected, which has the status, or else the one on disk.
+the_cib() {
+    # shellcheck disable=SC2086  # a list of paths
+    if [ -s "$work/cib.xml" ]; then cat "$work/cib.xml"; else copy $cib_on_disk; fi
+} 2>/dev/null
+
+# Sets value: the attribute $1 of the element $2.
+attribute() {
+    case $2 in *" $1=\""*) value=${2#*" $1=\""} value=${value%%\"*} ;; *) value= ;; esac
+}
+
+# Prints "agent CLASS PROVIDER TYPE" of each resource, and below it "CLASS NAME VALUE" of each of its parameters.  Those
+# in containers have their agents and files there.
+resources() {
+    the_cib | matching '<primitive \|<template \|<nvpair \|</primitive>\|</template>\|bundle\|<status' | {
+        resource_class='' resource_is_inside=''
+        while IFS= read -r resource_line; do
+            case $resource_is_inside$resource_line in
+            *'<status'*) break ;;
+            *'</bundle>'*) resource_is_inside= ;;
+            yes* | *'<bundle '*) resource_is_inside=yes ;;
+            *'<primitive '* | *'<template '*) resource_begins "$resource_line" ;;
+            *'</primitive>'* | *'</template>'*) resource_class= ;;
+            *'<nvpair '*)
+                attribute name "$resource_line"
+                resource_name=$value
+                attribute value "$resource_line"
+                [ -z "$resource_class" ] || printf '%s %s %s\n' "$resource_class" "$resource_name" "$value" ;;
+            esac
+        done
+    }
+}
+
+resource_begins() {
+    attribute class "$1"
+    resource_class=${value:-template}
+    attribute provider "$1"
+    set -- "$1" "${value:--}"
+    attribute type "$1"
+    case $resource_class:$2::$value in
+    *:: | *[!A-Za-z0-9@._:/+-]* | *..* | *::-*) ;;
+    *) echo "agent $resource_class $2 $value" ;;
+    esac
+    case $1 in *'/>'*) resource_class= ;; esac
+}
+
+# Prints "CLASS PROVIDER TYPE" of each agent once.
+agents_in_use() {
+    resources | while read -r used_kind used_agent; do
+        [ "$used_kind" != agent ] || echo "$used_agent"
+    done | sort -u | head -n 60
+}
+
+# Sets agent_file: the program of the agent $1 $2 $3 (class, provider, type); empty if it has none, or at no known place.
+find_agent() {
+    agent_file=
+    case $1:$3 in
+    ocf:*) agent_file=/usr/lib/ocf/resource.d/$2/$3 ;;
+    lsb:/*) agent_file=$3 ;;
+    lsb:*) agent_file=/etc/init.d/$3 ;;
+    service:*) [ ! -e "/etc/init.d/$3" ] || agent_file=/etc/init.d/$3 ;;
+    stonith:fence_*) agent_file=/usr/sbin/$3; [ ! -e "/sbin/$3" ] || [ -e "$agent_file" ] || agent_file=/sbin/$3 ;;
+    stonith:external/*)
+        for agent_folder in /usr/lib /usr/lib64; do
+            [ ! -d "$agent_folder/stonith/plugins/external" ] || agent_file=$agent_folder/stonith/plugins/$3
+        done ;;
+    esac
+}
+
+# Prints the properties $2... of the unit $1, as NAME=VALUE.
+unit_properties() {
+    [ -d /run/systemd/system ] || return
+    property_unit=$1
+    shift
+    for property; do set -- "$@" -p "$property"; shift; done
+    systemctl --no-pager "$@" show -- "$property_unit" </dev/null 2>/dev/null
+}
+
+# Prints whether each agent is installed, and below it the elements of its meta-data without their descriptions.
+agents() {
+    agents_in_use | while read -r agent_class agent_provider agent_type; do
+        agent_name=$agent_class:$agent_type agent_state=installed
+        [ "$agent_class" != ocf ] || agent_name=ocf:$agent_provider:$agent_type
+        find_agent "$agent_class" "$agent_provider" "$agent_type"
+        case $agent_class:$agent_file in
+        systemd: | service:)
+            case $(unit_properties "$agent_type" LoadState) in '') continue ;; *=not-found) agent_state=missing ;; esac ;;
+        *:) continue ;;
+        *) [ -f "$agent_file" ] || agent_state=missing ;;
+        esac
+        echo "$agent_name $agent_state"
+        case $agent_state:$agent_name in
+        installed:ocf:*) meta_data "$agent_file" meta-data </dev/null ;;
+        installed:stonith:fence_*) echo action=metadata | meta_data "$agent_file" ;;
+        esac
+    done
+}
+
+# Runs an agent as nobody, where root collects: many do more than print when they are asked for their meta-data.
+meta_data() (
+    cd / || exit
+    account=''
+    # shellcheck disable=SC2034  # for as_account
+    [ "$(id -u)" != 0 ] || account=65534 account_groups=65534
+    ! have timeout || set -- timeout -s KILL 5 "$@"
+    as_account env OCF_ROOT=/usr/lib/ocf HA_LOGFACILITY=none PYTHONDONTWRITEBYTECODE=1 "$@" 2>/dev/null |
+        head -c 500000 | tr '\n\t<' '  \n' | matching '^parameter \|^content \|^action \|^/resource-agent' |
+        while IFS= read -r meta_line; do
+            case $meta_line in
+            'parameter '* | 'content '* | 'action '* | /resource-agent*) printf '  <%s>\n' "${meta_line%>*}" ;;
+            esac
+        done
+)
+
+# Prints "default NAME VALUE" of the parameters in the meta-data that were collected.
+defaults() {
+    [ -s "$work/agents.txt" ] || return 0
+    matching '^[a-z]\|<parameter \|default="[^"]' <"$work/agents.txt" | while IFS= read -r default_line; do
+        case $default_line in
+        [a-z]*) default_agent=$default_line ;;
+        *'<parameter '*) attribute name "$default_line"; default_name=$value ;;
+        *'<content '*)
+            attribute default "$default_line"
+            case $default_agent:$value in stonith:* | *:) ;; *) printf 'default %s %s\n' "$default_name" "$value" ;; esac ;;
+        esac
+    done
+}
+
+# Prints the accounts that resources run under; not those with which they log in to a database or a fence device.
+account_names() {
+    echo hacluster
+    { resources; defaults; } | while read -r account_class account_key account_value; do
+        case $account_class:$account_key in
+        agent:systemd | agent:service) unit_properties "${account_value#- }" User | cut -d = -f 2 ;;
+        agent:* | stonith:* | *:rep*user | *:test*user | *:mon*user | *:check*user | *:db*user) ;;
+        *:user | *[_-]user | *:owner | *:pgdba | *:run_as | *:runas) printf '%s\n' "$account_value" ;;
+        *:SID) printf '%sadm\n' "$account_value" | tr '[:upper:]' '[:lower:]' ;;
+        esac
+    done
+}
+
+accounts() {
+    account_names | sort -u | head -n 40 | while read -r account_wanted; do
+        case $account_wanted in '' | -* | *[!A-Za-z0-9._@-]*) continue ;; esac
+        account_said=$(id "$account_wanted" 2>&1)
+        case $account_said in
+        uid=*) printf '%s\t%s\n' "$account_wanted" "$account_said" ;;
+        *[Nn]'o such user'* | *'unknown user'*) printf '%s\tmissing\n' "$account_wanted" ;;
+        esac
+    done
+}

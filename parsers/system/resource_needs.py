@@ -1,0 +1,79 @@
+"""Reads the accounts and the agents that resources use: accounts.txt and agents.txt of ha-report's bundles.
+
+Sources: id(1); ra-api.rng of the OCF resource agent API; lib/fencing/st_rhcs.c of Pacemaker.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from html import unescape
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.model import Source
+from ha_report.incident.system_facts import Account, Agent, AgentAction, AgentParameter, SystemFacts
+from ha_report.placement.cib.values import milliseconds
+
+_LONGEST = 4000  # characters of a line
+_ID = when_used(r"([^\t]+)\t(?:missing|uid=(\d{1,10})\S* (.*))")
+_GROUP = when_used(r"[=,]\d+\(([^()]+)\)")
+_AGENT = when_used(r"([a-z]+:\S+) (installed|missing)")
+_ATTRIBUTE = when_used(r"""\s([\w-]{1,40}) ?= ?(?:"([^"]*)"|'([^']*)')""")
+_TRUE = ("1", "true", "yes")
+_GIVEN_BY_PACEMAKER = ("action", "plug", "port")  # to a fence agent
+_Element = tuple[str, dict[str, str]]  # its tag and attributes
+
+
+def accounts(lines: Sequence[str], file: str) -> SystemFacts:
+    """Return the accounts, each with its primary group first."""
+    found = []
+    for number, line in enumerate(lines, start=1):
+        if row := _ID.fullmatch(line[:_LONGEST]):
+            groups = tuple(dict.fromkeys(_GROUP.findall(row[3] or "")))
+            found.append(Account(row[1], bool(row[2]), Source(file, number), int(row[2]) if row[2] else None, groups))
+    return SystemFacts(accounts=tuple(found))
+
+
+def agents(lines: Sequence[str], file: str) -> SystemFacts:
+    """Return the agents; meta-data that did not come to its end is none."""
+    found: list[Agent] = []
+    elements: list[_Element] = []
+    for number, line in enumerate(lines, start=1):
+        tag = line.lstrip(" <").partition(" ")[0]
+        if row := _AGENT.fullmatch(line):
+            found.append(Agent(row[1], row[2] == "installed", Source(file, number)))
+            elements = []
+        elif tag.startswith("/resource-agent") and found and elements:
+            found[-1] = found[-1]._replace(parameters=_parameters(found[-1].name, elements), actions=_actions(elements))
+            elements = []
+        else:
+            pairs = _ATTRIBUTE.findall(line[:_LONGEST])
+            elements.append((tag, {name: unescape(double or single) for name, double, single in pairs}))
+    return SystemFacts(agents=tuple(found))
+
+
+def _parameters(agent: str, elements: Sequence[_Element]) -> tuple[AgentParameter, ...]:
+    """Return the parameters.  One that has an old and a new name is required under neither, since the other will do."""
+    optional = {*_GIVEN_BY_PACEMAKER} if agent.startswith("stonith:") else set()
+    optional.update(
+        name for _, row in elements if "obsoletes" in row for name in (row["obsoletes"], row.get("name", ""))
+    )
+    found: list[AgentParameter] = []
+    for tag, row in elements:
+        if tag == "parameter" and "name" in row:
+            required = row.get("required") in _TRUE and row["name"] not in optional
+            found.append(AgentParameter(row["name"], required, row.get("unique") in _TRUE, None))
+        elif tag == "content" and found:
+            found[-1] = found[-1]._replace(default=row.get("default") or None)
+    return tuple(found)
+
+
+def _actions(elements: Sequence[_Element]) -> tuple[AgentAction, ...]:
+    return tuple(
+        AgentAction(row["name"], _milliseconds(row.get("timeout")), _milliseconds(row.get("interval")), row.get("role"))
+        for tag, row in elements
+        if tag == "action" and "name" in row
+    )
+
+
+def _milliseconds(text: str | None) -> int | None:
+    return milliseconds(text) if text else None

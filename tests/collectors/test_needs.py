@@ -1,0 +1,270 @@
+"""What services need on a node: from the shell's functions to the parsed facts."""
+
+import os
+import pwd
+import shutil
+import subprocess
+import time
+from datetime import timezone
+
+import pytest
+
+from collectors.node.program import Window, assembled
+from collectors.redaction.mask_file import Redactor
+from parsers.documents import read_document
+from parsers.system.formats import system_format
+from tests.collectors.conftest import ALL_SHELLS
+
+KEY = "0f" * 32
+NOBODY = pwd.getpwnam("nobody")
+needs_root = pytest.mark.skipif(os.geteuid() != 0, reason="files of other accounts need root")
+
+
+class Node:
+    """A node whose /etc, /var/log and agents are in a folder."""
+
+    def __init__(self, root):
+        self.root = root
+        (root / "work").mkdir()
+        (root / "var/log").mkdir(parents=True)
+
+    def write(self, name, text, mode=0o644):
+        path = self.root / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text)
+        path.chmod(mode)
+        return path
+
+    def configure(self, agent='class="ocf" provider="acme" type="ledger"', status="", **parameters):
+        pairs = "".join(f'<nvpair id="{name}" name="{name}" value="{value}"/>\n' for name, value in parameters.items())
+        self.write("work/cib.xml", f'<primitive id="r" {agent}>\n{pairs}</primitive>\n<status>\n{status}\n')
+
+    def run(self, code, shell=("dash",), key=KEY, path=None, real=()):
+        now = int(time.time())
+        script = assembled(Window(now - 3600, now + 60, now), {}, [], key)
+        for folder in {"/var/log", "/usr/lib/ocf/resource.d", "/etc/$usual_name", "/run/systemd"}.difference(real):
+            script = script.replace(folder, f"{self.root}{folder}")
+        start = f"work={self.root}/work; choose_switcher; local_zone {now}"
+        environment = {"TZ": "UTC", "PATH": str(path or os.environ["PATH"])}
+        script = script.replace("\nmain\n", f"\n{start}\n{f'PATH={path}' if path else ''}\n{code}\n")
+        done = subprocess.run(
+            [shutil.which(shell[0]), *shell[1:], "-s"], input=script, capture_output=True, text=True, check=False, env=environment
+        )  # fmt: skip
+        return done.stdout
+
+    def paths(self, *arguments, **options):
+        return {row.path: row for row in facts(self.run("service_paths | titled paths", *arguments, **options)).paths}
+
+
+def facts(text):
+    (found,) = read_document(text.encode(), system_format(text), "file", timezone.utc).facts
+    return found
+
+
+def ago(seconds, form="%Y-%m-%d %H:%M:%S"):
+    return time.strftime(form, time.gmtime(time.time() - seconds))
+
+
+@pytest.fixture
+def node(tmp_path):
+    return Node(tmp_path)
+
+
+def programs_alone(folder, kind):
+    """Return a folder with the programs of coreutils or of busybox, and no others."""
+    folder.mkdir()
+    listed = "cat head tail tac tr sort cut stat id env date readlink sha256sum tee mv timeout chroot true test".split()
+    for name in listed if kind == "coreutils" else [*listed, "grep"]:
+        (folder / name).symlink_to(
+            shutil.which(name if kind == "coreutils" else "busybox", path="/usr/bin:/bin:/usr/sbin")
+        )
+    return folder
+
+
+@pytest.mark.parametrize(
+    ("shell", "programs"),
+    [
+        (["dash"], "coreutils"),
+        (["busybox", "ash"], "busybox"),
+        pytest.param(["bash", "--posix"], "all", marks=pytest.mark.long),
+    ],
+    ids=["coreutils alone", "busybox", "bash"],
+)
+def test_paths_of_parameters_configurations_and_failures_come_with_their_folders(shell, programs, node):
+    root = node.root
+    configuration = node.write("srv/app/main.conf", "x" * 200, 0o2640)
+    beside = node.write("srv/app/extra.inc", "")
+    usual = node.write("etc/ledger/sites/one", "1")
+    node.write("var/log/pacemaker.log", f"{ago(60)} ledger(r)[1]: ERROR: cannot open {root}/logged:12.\n")
+    node.configure(config=configuration, options=f"-v --data={root}/gone/data", status=f'<lrm_rsc_op exit-reason="no {root}/said."/>')  # fmt: skip
+    paths = node.paths(shell, path=None if programs == "all" else programs_alone(root / "bin", programs))
+    status = configuration.stat()
+    assert paths[str(configuration)][3:10] == (
+        "file", configuration.owner(), configuration.group(), 0o2640, 200, int(status.st_mtime) * 10**6, int(status.st_ctime) * 10**6,
+    )  # fmt: skip
+    assert paths[str(configuration)].checksum
+    assert (paths[f"{root}/srv"].kind, paths[str(beside)].size, paths[str(usual)].exists) == ("directory", 0, True)
+    missing = {path.removeprefix(str(root)) for path, row in paths.items() if not row.exists}
+    assert missing == {"/gone/data", "/gone", "/said", "/logged", "/usr/lib/ocf/resource.d/acme/ledger"} | {
+        "/usr/lib/ocf/resource.d/acme", "/usr/lib/ocf/resource.d", "/usr/lib/ocf", "/usr/lib", "/usr",
+    }  # fmt: skip
+
+
+def test_a_checksum_shows_a_difference_and_nothing_else(node):
+    secret, copy = node.write("app/secret", "hunter2"), node.write("app/copy", "hunter2")
+    node.configure(passwd_file=secret, other_file=copy, api_Secret="/Hunter/2")  # noqa: S106
+    text = node.run("service_paths | titled paths")
+    first = {row.path: row for row in facts(text).paths}
+    assert KEY not in text
+    assert "unter" not in text.replace(str(node.root), "")
+    assert first[str(secret)].size is None
+
+    def checksum(key):
+        return facts(node.run(f"echo {secret} | statuses | titled paths", key=key)).paths[0].checksum
+
+    assert first[str(secret)].checksum == checksum(KEY) != first[str(copy)].checksum
+    assert checksum(KEY)[7:] != checksum("1" * 64)[7:]
+    assert checksum("") is None
+    secret.write_text("hunter3")
+    assert first[str(secret)].checksum != checksum(KEY)
+    assert Redactor().text(text) == text
+
+
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+def test_no_program_gets_the_key_as_an_argument_or_in_its_environment(shell, node):
+    node.configure(config=node.write("app/main.conf", "x"))
+    folder = programs_alone(node.root / "bin", "coreutils")
+    for program in [*folder.iterdir(), folder / "printf", folder / "echo"]:
+        program.unlink(missing_ok=True)
+        real = shutil.which(program.name, path="/usr/bin:/usr/sbin")
+        node.write(program, f'#!/bin/sh\n{{ echo "$0 $*"; export; }} >>{node.root}/calls\nexec {real} "$@"\n', 0o755)
+    assert node.paths(shell, path=folder)[f"{node.root}/app/main.conf"].checksum
+    assert KEY.encode() not in (node.root / "calls").read_bytes()
+
+
+@needs_root
+@pytest.mark.parametrize("switcher", ["setpriv", "none"])
+def test_a_link_of_an_account_shows_nothing_of_what_only_root_may_see(switcher, node):
+    hidden = node.write("private/hidden.conf", "x", 0o600)
+    hidden.parent.chmod(0o700)
+    own = node.write("etc/ledger/own.conf", "x")
+    for name, target in {"file.conf": hidden, "folder": hidden.parent}.items():
+        (own.parent / name).symlink_to(target)
+    os.link(hidden, own.parent / "hard.conf")
+    os.chown(own.parent, NOBODY.pw_uid, NOBODY.pw_gid)
+    node.configure(a=own.parent / "file.conf", b=own.parent / "folder", c=own.parent / "folder/absent")
+    text = node.run(f"switcher={switcher}; service_paths | titled paths")
+    paths = {row.path: row for row in facts(text).paths}
+    assert paths[str(own)].checksum
+    assert paths[f"{own.parent}/hard.conf"].checksum is None
+    assert paths.keys().isdisjoint([f"{own.parent}/file.conf", f"{own.parent}/folder/absent"])
+    assert f"unknown\t{own.parent}/file.conf\n" in text
+    assert "hidden.conf" not in text
+
+
+def test_the_number_of_paths_is_limited_and_the_list_says_so(node):
+    node.configure(files=" ".join(f"{node.root}/{number}" for number in range(50)))
+    lines = node.run("most_paths=10; service_paths").splitlines()
+    assert (len(lines), lines[-1]) == (11, "# there are more paths than are looked at")
+
+
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+def test_of_logs_that_a_failure_names_come_only_those_of_services_below_var_log(shell, node):
+    for name in ("var/log/app/boot.log", "var/log/auth.log", "var/log/audit/audit.log", "srv/outside.log", "var/log/old.log"):  # fmt: skip
+        node.write(name, f"in {name}\n")
+    (node.root / "var/log/out.log").symlink_to(node.root / "srv/outside.log")
+    (node.root / "var/log/login.log").symlink_to("auth.log")
+    names = "app/boot.log auth.log audit/audit.log out.log login.log ../../srv/outside.log".split()
+    said = " ".join(f"{node.root}/var/log/{name}" for name in names)
+    node.write(
+        "var/log/pacemaker.log",
+        f"{ago(9000)} r_start_0[1] error output [ {node.root}/var/log/old.log ]\n{ago(60)} r_start_0[2] error output [ {said} ]\n",
+    )
+    assert (
+        node.run("named_logs /dev/null", shell) == f"==> {node.root}/var/log/app/boot.log\nin var/log/app/boot.log\n\n"
+    )
+
+
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+def test_packages_come_within_the_window_and_without_command_lines(shell, node):
+    apt = "%Y-%m-%d  %H:%M:%S"
+    node.write("var/log/dpkg.log.1", f"{ago(9000)} install old:all <none> 1\n{ago(90)} remove of-dpkg:all 1 <none>\n")
+    node.write(
+        "var/log/apt/history.log",
+        f"\nStart-Date: {ago(9000, apt)}\nInstall: old:all (1)\n\nStart-Date: {ago(80, apt)}\nCommandline: apt -o hunter2\n"
+        "Requested-By: alice (1000)\nUpgrade: of-apt:all (1, 2)\n",
+    )
+    node.write("var/log/dnf.rpm.log", f"{ago(70, '%Y-%m-%dT%H:%M:%S+0000')} SUBDEBUG Erase: of-dnf-1-1.noarch\n")
+    node.write("var/log/yum.log", f"{ago(60, '%b %d %H:%M:%S')} Erased: of-yum\n")
+    node.write("var/log/zypp/history", f"{ago(55)}|command|root@n|'hunter2'|\n{ago(50)}|remove |of-zypp|1-1|noarch||\n")
+    text = node.run("package_changes | titled package-log", shell)
+    assert [(row.package, row.user) for row in facts(text).package_changes] == [
+        ("of-dpkg", None), ("of-apt", "alice"), ("of-dnf", None), ("of-yum", None), ("of-zypp", None),
+    ]  # fmt: skip
+    assert "hunter2" not in text
+
+
+SUDO = {
+    "/usr/bin/systemctl stop ledger": "/usr/bin/systemctl stop ledger",
+    "/opt/bin/ledger --stop": "/opt/bin/ledger --stop",
+    "/usr/bin/chown root /srv/ledger/data": "/usr/bin/chown root /srv/ledger/data",
+    "/usr/bin/chown root /home/bob/hunter2": "/usr/bin/chown ...",
+    "/usr/bin/sed -i s/a/hunter2/ /etc/hosts *": "/usr/bin/sed ... /etc/hosts ...",
+}
+
+
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+def test_sudo_s_commands_keep_only_the_arguments_that_concern_the_cluster(shell, node):
+    node.configure(directory="/srv/ledger")
+    line = "{} node01 sudo:    alice : {}TTY=pts/0 ; PWD=/hunter2 ; USER=root ; ENV=A=hunter2 ; COMMAND={}\n".format
+    now, earlier = (ago(seconds, "%Y-%m-%dT%H:%M:%S+00:00") for seconds in (60, 9000))
+    lines = [line(earlier, "", "/sbin/reboot"), *(line(now, "", command) for command in SUDO)]
+    node.write("var/log/auth.log", "".join([*lines, line(now, "command not allowed ; ", "/sbin/halt")]))
+    text = node.run("sudo_commands | titled sudo", shell)
+    assert [row[1:3] for row in facts(text).sudo_commands] == [("alice", command) for command in SUDO.values()]
+    assert "hunter2" not in text
+
+
+def test_accounts_are_those_that_resources_run_under(node):
+    node.configure(user="nobody", owner="no-such-account", repuser="replicator", monitor_user="probe")
+    found = {row.name: row for row in facts(node.run("accounts | titled accounts")).accounts}
+    assert found.keys() == {"hacluster", "nobody", "no-such-account"}
+    assert (found["nobody"].uid, found["no-such-account"].exists) == (NOBODY.pw_uid, False)
+
+
+@pytest.mark.commands  # for Debian's agents
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+def test_the_meta_data_of_real_agents_is_read(shell, node):
+    agents = ['class="ocf" provider="heartbeat" type="IPaddr2"', 'class="stonith" type="fence_ipmilan"', 'class="lsb" type="absent"']  # fmt: skip
+    node.write("work/cib.xml", "".join(f'<primitive id="r" {agent}/>\n' for agent in agents))
+    text = node.run("agents | titled agents", shell, real=["/usr/lib/ocf/resource.d"])
+    absent, address, fencing = facts(text).agents
+    assert (absent.name, absent.installed, absent.parameters) == ("lsb:absent", False, None)
+    assert address.parameters[0] == ("ip", True, True, None)
+    assert ("monitor", 20_000, 10_000, None) in address.actions
+    assert "passwd" in [row.name for row in fencing.parameters if not row.required]
+    assert not any(row.required for row in fencing.parameters)
+    assert Redactor().text(text) == text
+
+
+@needs_root
+@pytest.mark.parametrize(("switcher", "expected"), [("setpriv", "65534\n"), ("chroot", "65534\n"), ("none", "")])
+def test_an_agent_is_never_run_as_root(switcher, expected, node):
+    agent = """/bin/sh -c 'echo "<action $(id -u)>"'"""
+    assert node.run(f"switcher={switcher}; meta_data {agent} | tr -cd '0-9\\n'") == expected
+
+
+def test_a_unit_gives_its_state_its_program_and_its_account(node):
+    program = node.write("opt/ledgerd", "x", 0o755)
+    (node.root / "run/systemd/system").mkdir(parents=True)
+    node.write("work/cib.xml", "".join(f'<primitive class="systemd" type="{unit}"/>\n' for unit in ("ledger", "gone")))
+    systemctl = f"""systemctl() {{ case $* in
+        *LoadState*gone) echo LoadState=not-found ;; *gone) ;; *LoadState*) echo LoadState=loaded ;; *User*) echo User=nobody ;;
+        *) echo 'ExecStart={{ path={program} ; argv[]={program} -f ; ignore_errors=no }}' ;; esac; }}"""
+    agents, accounts, paths = (
+        facts(node.run(f"{systemctl}; {code} | titled {code.removeprefix('service_')}"))
+        for code in ("agents", "accounts", "service_paths")
+    )
+    assert [row[:2] for row in agents.agents] == [("systemd:gone", False), ("systemd:ledger", True)]
+    assert "nobody" in [row.name for row in accounts.accounts]
+    assert (str(program), 0o755) in [(row.path, row.mode) for row in paths.paths]
