@@ -42,7 +42,7 @@ def _run() -> None:
         sys.stdout.flush()
         raise
     except MemoryError:
-        _print_error("there is not enough memory for all of this. Give fewer files, or a shorter time (--from, --to).")
+        _print_error("out of memory. Give fewer files, or a shorter window (--from, --to).")
         sys.exit(1)
     except OSError as problem:  # such as a full disk behind the output
         if not isinstance(problem, BrokenPipeError):  # its reader has seen enough

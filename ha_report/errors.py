@@ -19,5 +19,14 @@ class DestinationInTheWay(UserError):
     """DEST exists, and ha-report did not write it or may not replace it."""
 
 
+class ReversedWindow(UserError):
+    """--from is after --to, which is a wrong command line."""
+
+    exit_code = 2
+
+    def __init__(self) -> None:
+        super().__init__("--from is after --to. Give an earlier time.")
+
+
 PARTIAL = 3  # exit status: the result is incomplete, and messages name what is missing
 CHECK_FAILED = 4  # exit status of --check: there is a finding of severity error, or a mistake in a file of symptoms

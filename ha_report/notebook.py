@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from datetime import datetime
 from functools import cached_property
 from html import escape
 from os import PathLike
@@ -15,17 +14,18 @@ import pandas as pd
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
+from ha_report.incident.asked_window import AskedWindow
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.history.model import Period
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import placement
-from ha_report.incident.incident import Incident, Window, with_original_lines
+from ha_report.incident.incident import Incident, with_original_lines
 from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.model import FailedOperation, InputFile
 from ha_report.knowledge.site import site_files, using_files
 from ha_report.reading import read_incident
-from ha_report.times import local_zone, microseconds, named_zone, parse_time, utc
+from ha_report.times import named_zone, utc
 from reports.control_characters import one_line
 
 _WHOLE_NUMBERS = ("interval_ms", "call", "rc")
@@ -132,7 +132,11 @@ def load(
     zone = named_zone(timezone) if timezone else None
     if timezone and zone is None:
         raise UserError(f"{timezone!r} is not a time zone; give one such as Asia/Tokyo, UTC or +09:00.")
-    window = Window(_moment(begin, timezone), _moment(end, timezone))
+    window = AskedWindow(begin, end, zone)
+    try:
+        window.today()
+    except ValueError as problem:
+        raise UserError(f"{problem}.") from problem
     files, unused = site_files([] if knowledge is None else [Path(knowledge)])
     with (
         using_files(files),
@@ -152,16 +156,6 @@ def _history_frame(rows: Sequence[tuple[object, ...]], columns: list[str]) -> pd
     frame = _timed(pd.DataFrame(list(rows), columns=columns), "from", "to").astype({"exact": bool})
     ordered: pd.DataFrame = frame.sort_values("from", kind="stable", ignore_index=True)
     return ordered
-
-
-def _moment(text: str | None, timezone: str | None) -> int | None:
-    if text is None:
-        return None
-    zone = (named_zone(timezone) if timezone else None) or local_zone()
-    try:
-        return microseconds(parse_time(text, datetime.now(zone), zone))
-    except ValueError as problem:
-        raise UserError(f"{problem}.") from problem
 
 
 def _plain(row: Any) -> dict[str, Any]:

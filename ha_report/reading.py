@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
+from dataclasses import replace
 from datetime import tzinfo
 from pathlib import Path
 
@@ -12,23 +13,26 @@ from collectors.archives.limits import Limits
 from collectors.archives.unpack import LIMITS
 from ha_report.diagnosis.chosen_cluster import of_one_cluster
 from ha_report.diagnosis.rules.messages.pasted_errors import has_known_error
-from ha_report.errors import NothingToRead
+from ha_report.errors import NothingToRead, ReversedWindow
 from ha_report.files import bundle
 from ha_report.files.destination import NoScratch, temporary_folder
-from ha_report.incident.build import build
+from ha_report.incident.asked_window import AskedWindow
+from ha_report.incident.build import build, period_of, zone_of
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
 from ha_report.incident.model import NOT_IN_BUNDLE, InputFile
 from ha_report.processes import cores
 from ha_report.sources import BEYOND_LIMIT, Opened, Opener, needs_scratch, shown, some_of
 from ha_report.times import local_zone
 from ha_report.translation import Phrase
+from parsers.logs.parallel import OnRead, ignore_progress
 from parsers.logs.rotated_logs import OUTSIDE_WINDOW
+from parsers.logs.window import MIN_SIZE
 from parsers.read import ReadOptions, read
 from parsers.recognise import MANIFEST, NOT_READ
 from parsers.text.file_head import NESTED_ARCHIVE
 from parsers.text.journal_file import NOT_CONVERTED
 
-_IN_WORDS = {"empty": "the file is empty", "binary": "the file is binary, and no archive that ha-report knows"}
+_IN_WORDS = {"empty": "the file is empty", "binary": "the file is binary, and not an archive that ha-report can open"}
 _UNKNOWN = "nothing in it that ha-report can read"
 _FOREIGN = "a log without any message of a cluster"
 # People remove these before they pass a bundle on: they describe the site and the hardware, and the logs have the kernel's lines.
@@ -43,11 +47,12 @@ def read_incident(
     sources: Sequence[str],
     zone: tzinfo | None,
     progress: Callable[[str], None],
-    window: Window = ALL_TIMES,
+    window: Window | AskedWindow = ALL_TIMES,
     limits: Limits | None = None,
     jobs: int | None = None,
     *,
     cluster: str | None = None,
+    on_read: OnRead = ignore_progress,
 ) -> Iterator[tuple[Incident, list[str]]]:
     """Give the incident that `sources` describe, and a line for each part of them that could not be read.
 
@@ -55,7 +60,8 @@ def read_incident(
     standard input (the source `-`) or a shell's `<(...)`.
 
     Times without a zone are in `zone`; if that is None, in the zone that the files name, else in the user's.  `progress` is
-    called with what is being read.  Events outside `window` are left out.  Raises NothingToRead if no source can be read.
+    called with what is being opened, and `on_read` with how much is read.  Events outside `window` are left out.  Raises
+    NothingToRead if no source can be read.
 
     Of several clusters in the files, the incident is of that with the name or node `cluster`, else of that with most trouble.
     """
@@ -66,7 +72,8 @@ def read_incident(
         opened += opener.nested(opened) if folder else ()
         alone = sum(not source.inside for source in opened) == 1 and opened[0].root.is_dir()
         named = [(source.root, _label(source, alone)) for source in opened]
-        readings = read(named, zone, local_zone(), ReadOptions(window, jobs or cores(), folder and folder / "texts"))
+        options = ReadOptions(ALL_TIMES, jobs or cores(), folder and folder / "texts", on_read)
+        readings, window = _read_window(named, zone, window, options)
         _name_archives(opened, alone, readings.inputs)
         for source in opened:
             readings.inputs += _refused(source, alone)
@@ -85,6 +92,24 @@ def read_incident(
         if problems or not has_known_error(incident):
             raise NothingToRead(_nothing(sources, problems + silent))
         yield incident, problems
+
+
+def _read_window(
+    named: Sequence[tuple[Path, str]], zone: tzinfo | None, asked: Window | AskedWindow, options: ReadOptions
+) -> tuple[Readings, Window]:
+    """Return the content of the files and the window, which depends on their period if a time has no date."""
+    guess = asked if isinstance(asked, Window) else asked.today()
+    readings = read(named, zone, local_zone(), replace(options, window=guess))
+    if isinstance(asked, Window) or not asked.depends_on_logs:
+        return readings, guess
+    window = asked.for_logs(period_of(readings.inputs, []), zone_of(readings))
+    if window.is_reversed:
+        raise ReversedWindow
+    is_partial = any(entry.bytes >= MIN_SIZE or entry.skipped == OUTSIDE_WINDOW for entry in readings.inputs)
+    if window != guess and is_partial:
+        scratch = options.scratch and options.scratch.with_name("texts-of-window")
+        readings = read(named, zone, local_zone(), replace(options, window=window, scratch=scratch))
+    return readings, window
 
 
 @contextmanager

@@ -54,8 +54,13 @@ def parse_time(text: str, now: datetime, zone: tzinfo) -> datetime:
     if text.startswith("@") and text[1:].isdigit():
         return datetime.fromtimestamp(int(text[1:]), timezone.utc).astimezone(zone)
     if text.startswith("cts:"):
-        raise ValueError("a test of the CTS by its number is not known here; give its time")
+        raise ValueError("CTS test numbers are not supported; give the time of the test")
     return _moment(text, local)
+
+
+def is_time_of_day(text: str) -> bool:
+    """Return whether `text` is a time without a date, such as 14:00 or 2pm."""
+    return _CLOCK.fullmatch(text.strip()) is not None
 
 
 def _ago(now: datetime, number: int, unit: str, text: str) -> datetime:
@@ -71,17 +76,17 @@ def _ago(now: datetime, number: int, unit: str, text: str) -> datetime:
 def _moment(text: str, now: datetime) -> datetime:
     found = _TWO_WAYS.search(text)
     if found and int(found["one"]) <= MONTHS and int(found["other"]) <= MONTHS and found["one"] != found["other"]:
-        raise ValueError(f"{text!r} can be read in two ways; write the year first, as in 2007/9/5")
+        raise ValueError(f"{text!r} is ambiguous; write the year first, as in 2007/9/5")
     if text.isdigit() and len(text) < len("20070905"):
-        raise ValueError(f"{text!r} is a number without a unit; 2d are two days, 10M ten minutes ago")
+        raise ValueError(f"{text!r} needs a unit, such as 2d (days ago) or 10M (minutes ago)")
     midnight = now.replace(hour=0, minute=0, second=0, microsecond=0)
     try:
         moment = parser.parse(text, default=midnight)
     except (ValueError, OverflowError) as error:
         raise ValueError(
-            f'{text!r} is no time; give one such as 14:00, 2pm, "2007/9/5 12:30", 2d (days ago) or 10M (minutes ago)'
+            f'{text!r} is not a time; use a form such as 14:00, 2pm, "2007/9/5 12:30", 2d (days ago) or 10M (minutes ago)'
         ) from error
-    if _CLOCK.fullmatch(text) and moment > now:
+    if is_time_of_day(text) and moment > now:
         moment = (moment.replace(tzinfo=None) - timedelta(days=1)).replace(tzinfo=now.tzinfo)
     return moment
 

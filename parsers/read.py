@@ -35,7 +35,7 @@ from parsers.logs import event_limit
 from parsers.logs.headers import fields_of
 from parsers.logs.line_counts import LineCounter
 from parsers.logs.node_names import file_node, node_aliases
-from parsers.logs.parallel import Log, read_logs
+from parsers.logs.parallel import Log, OnRead, ignore_progress, read_logs
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.rotated_logs import OUTSIDE_WINDOW, LogHead, logs_outside, remove_overlap
 from parsers.logs.window import LogSection, ReadWindow, find_section
@@ -53,6 +53,7 @@ class ReadOptions:
     window: Window = ALL_TIMES  # the times that the report covers
     jobs: int = 1  # processes that share the work if there is much
     scratch: Path | None = None  # folder for texts that have to be restored; None: only plain text is read
+    on_read: OnRead = ignore_progress
 
 
 def read(
@@ -73,7 +74,7 @@ def read(
     files, notes = _recognise_files(sources, options.scratch)
     window = ReadWindow(options.window.begin_us, options.window.end_us, zone)
     _skip_rotated_logs(files, window)
-    _read_logs([file for file in files if file.log is not None], window, options.jobs)
+    _read_logs([file for file in files if file.log is not None], window, options)
     logs = [file.log for file in files if file.log is not None]
     event_limit.keep_most(logs, event_limit.MOST_EVENTS)
     notes += event_limit.notes_of(logs, event_limit.MOST_EVENTS)
@@ -97,7 +98,7 @@ def read(
     aliases = node_aliases(logs)
     _set_nodes(files, aliases)
     dates = BundleDates(files, zone, local, aliases)
-    dates.date(readings, lambda file: _read_logs([file], _WHOLE_LOG, options.jobs))
+    dates.date(readings, lambda file: _read_logs([file], _WHOLE_LOG, options))
     for rotated in _by_log(dates.files):
         repeated = remove_overlap([dated.events for dated in rotated]) if len(rotated) > 1 else set()
         for dated in rotated:
@@ -144,10 +145,10 @@ def _skip_rotated_logs(files: list[BundleFile], window: ReadWindow) -> None:
         files[number].log, files[number].input.skipped = None, OUTSIDE_WINDOW
 
 
-def _read_logs(files: list[BundleFile], window: ReadWindow, jobs: int) -> None:
+def _read_logs(files: list[BundleFile], window: ReadWindow, options: ReadOptions) -> None:
     """Read the files that may be logs, each into its `log`."""
     logs = [Log(file.found.path, file.input, _section(file, window)) for file in files]
-    for file, log in zip(files, read_logs(logs, jobs), strict=True):
+    for file, log in zip(files, read_logs(logs, options.jobs, options.on_read), strict=True):
         file.log = log
         name_log_format(file)
         file.clues = clues_of(log)

@@ -1,16 +1,12 @@
-"""The report in a terminal, 80 columns wide.
-
-No control character of a log reaches the terminal; colours are added here, and only if they are wanted.
-"""
+"""The whole report in a terminal."""
 
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
 from ha_report.translation import Phrase
 from reports import terminal_wrapping
-from reports.control_characters import one_line
 from reports.excerpts import shortened_story
 from reports.formatting import (
     clock_text,
@@ -22,20 +18,18 @@ from reports.formatting import (
     size_text,
     window_text,
 )
-from reports.language import Language, language_of
+from reports.language import language_of
 from reports.local_times import in_local_time
 from reports.node_cards import fail_count_texts, resource_with_role
-from reports.remedy_steps import all_steps
+from reports.terminal_finding import answer, explanation, verdict
+from reports.terminal_style import WIDTH, Terminal
 from reports.timeline import terminal_plot
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
+    from collections.abc import Iterator
 
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.model import Evidence
     from reports.report_data import FailureGroup, InputRow, MergedEvent, NodeCard, Report, StoryStep
 
-WIDTH = 80
 MOST_ROWS = 20  # of each list; the page has all of them
 MOST_FILES = 10
 MORE_STEPS = ("{count} more step", "{count} more steps")
@@ -46,25 +40,13 @@ MORE_NODES = ("{count} more node", "{count} more nodes")
 MORE_RESOURCES = ("{count} more resource", "{count} more resources")
 MORE_FILES = ("{count} more file", "{count} more files")
 MORE_LANES = (MORE_NODES, MORE_RESOURCES)
-COLOURS = {"error": "1;31", "warning": "1;33", "notice": "1;32", "head": "1", "soft": "2"}
-
-ANSWER_STYLES = {"bad": "error", "doubtful": "warning", "good": "notice"}
 
 
-class Terminal(NamedTuple):
-    """What the terminal shows: colours or none, and the language."""
-
-    colour: bool
-    say: Language
-
-    def paint(self, text: str, style: str) -> str:
-        """Return `text`, which holds no control characters, in one of COLOURS, or as it is."""
-        return f"\x1b[{COLOURS[style]}m{text}\x1b[0m" if self.colour and text else text
-
-
-def lines(report: Report, *, colour: bool, encoding: str = "utf-8", language: str = "en") -> list[str]:
+def lines(
+    report: Report, *, colour: bool, encoding: str = "utf-8", language: str = "en", width: int = WIDTH
+) -> list[str]:
     """Return the lines to print; those of the plot are ASCII where `encoding` lacks block characters."""
-    report, terminal = in_local_time(report), Terminal(colour, language_of(language))
+    report, terminal = in_local_time(report), Terminal(colour, language_of(language), width)
     return [
         *opening(report, terminal),
         *timeline(report, terminal, encoding),
@@ -76,86 +58,29 @@ def lines(report: Report, *, colour: bool, encoding: str = "utf-8", language: st
     ]
 
 
-def opening(report: Report, terminal: Terminal) -> Iterator[str]:
-    """Yield the answer and the headline; that of a healthy cluster is the answer, and comes first."""
+def opening(report: Report, terminal: Terminal) -> list[str]:
+    """Return the answer and the headline; that of a healthy cluster is the answer, and comes first."""
     if report.verdict.is_healthy:
-        yield from verdict(report, terminal)
-        yield ""
-        yield from list(answer(report, terminal))[:-1]
-    else:
-        yield from answer(report, terminal)
-        yield from verdict(report, terminal)
-
-
-def answer(report: Report, terminal: Terminal) -> Iterator[str]:
-    """Yield what is down now; a line for each kind of trouble, then the rest."""
-    say, rest = terminal.say, []
-    for part in report.answer:
-        if part.kind in ANSWER_STYLES:
-            style = ANSWER_STYLES[part.kind]
-            yield from (terminal.paint(line, style) for line in wrapped(say.text(part.whole), "", "  "))
-        else:
-            rest.append(say.text(part.whole))
-    yield from (terminal.paint(line, "soft") for line in wrapped("; ".join(rest)))
-    yield ""
-
-
-def verdict(report: Report, terminal: Terminal) -> Iterator[str]:
-    """Yield the headline, its proof, and what to do."""
-    say, headline = terminal.say, report.verdict
-    yield from (terminal.paint(line, headline.severity) for line in wrapped(say.text(headline.sentence)))
-    rule = say("rule {rule}", rule=headline.finding.rule) if headline.finding else ""
-    confidence = headline.confidence or ("cause not known" if headline.finding else "")
-    if basis := ", ".join(filter(None, [say(confidence) if confidence else "", rule])):
-        yield terminal.paint(basis, "soft")
-    yield ""
-    yield from wrapped(say.text(headline.cause or ""))
-    if found := headline.finding or headline.reminder:
-        yield from steps(found, report, terminal)
-    title = say("Proof") if headline.finding else say("Log lines about it")
-    yield from proof(title, headline.evidence, terminal)
-
-
-def proof(title: str, evidence: Sequence[Evidence], terminal: Terminal) -> Iterator[str]:
-    """Yield log lines, each below its file and line number."""
-    if not evidence:
-        return
-    yield from heading(title, terminal)
-    for line in evidence:
-        yield f"  {terminal.paint(f'{one_line(line.file)}:{line.line}', 'soft')}"
-        yield from wrapped(line.text, "    ")
-
-
-def steps(finding: Finding, report: Report, terminal: Terminal) -> Iterator[str]:
-    """Yield remedy and verification in numbered steps; a command stays on one line, to be copied."""
-    say, number = terminal.say, 0
-    for title, found in zip((say("Remedy"), say("Verify")), all_steps(finding, report.node_names), strict=True):
-        if found:
-            yield from heading(title, terminal)
-        for step in found:
-            number += 1
-            yield from wrapped(f"{number}. {say.text(step.sentence or '')}".rstrip(), "  ", "     ")
-            for command in step.commands:
-                if command.marks:
-                    yield terminal.paint(f"     {', '.join(map(say.text, command.marks))}:", "soft")
-                yield f"     $ {one_line(command.text)}"
+        return [*verdict(report, terminal), "", *answer(report, terminal)]
+    return [*answer(report, terminal), "", *verdict(report, terminal)]
 
 
 def timeline(report: Report, terminal: Terminal, encoding: str) -> Iterator[str]:
     """Yield the timeline, a line for each node and resource."""
     if report.timeline is None:
         return
-    say, names, columns = terminal.say, terminal_plot.NAMES, terminal_plot.COLUMNS
+    say, names = terminal.say, terminal_plot.NAMES
+    columns = terminal.width - (WIDTH - terminal_plot.COLUMNS)
     day = common_day(report.window)
     begin, end = clock_text(report.timeline.begin, day), clock_text(report.timeline.end, day)
-    rows = terminal_plot.rows(report.timeline, encoding, say)
-    yield from heading(say("Timeline ({zone})", zone=report.zone_name), terminal)
-    yield f"  {'':{names}}{begin}{end:>{columns - len(begin)}}"
+    rows = terminal_plot.rows(report.timeline, encoding, say, columns)
+    yield from terminal.heading(say("Timeline ({zone})", zone=report.zone_name))
+    yield f"{begin} {end:>{max(columns - len(begin) - 1, 0)}}".rjust(2 + names + columns)
     for row in rows:
         name = terminal_wrapping.padded(terminal_plot.short(row.name), names)
         yield f"  {name}{with_red_signs(row.cells, terminal)}".rstrip()
     legend = terminal_plot.legend(rows, report.timeline, encoding, say)
-    yield from (terminal.paint(line, "soft") for line in wrapped(legend, "  "))
+    yield from terminal.wrapped(legend, "  ", style="soft")
     left_out = zip(terminal_plot.left_out(report.timeline), MORE_LANES, strict=True)
     if more := [Phrase.counted(*words, number) for number, words in left_out if number]:
         yield say("  ... and {lanes}", lanes=list_text(more))
@@ -171,7 +96,7 @@ def failures(report: Report, terminal: Terminal) -> Iterator[str]:
     if not report.failure_groups:
         return
     title = terminal.say("Failed operations ({count})", count=f"{len(report.failed_operations):,}")
-    yield from heading(title, terminal)
+    yield from terminal.heading(title)
     for group in report.failure_groups[:MOST_ROWS]:
         yield from failure_lines(group, report, terminal)
     yield from more_entries(len(report.failure_groups), MORE_ROWS, terminal)
@@ -186,10 +111,10 @@ def failure_lines(group: FailureGroup, report: Report, terminal: Terminal) -> It
     if group.count > 1:
         last = clock_text(group.last_time, day)
         what = say("{failure}  {count} times, last {time}", failure=what, count=f"{group.count:,}", time=last)
-    yield from wrapped(f"{say.text(clock_text(failed.time, day))}  {what}", "  ", "    ")
+    yield from terminal.wrapped(f"{say.text(clock_text(failed.time, day))}  {what}", "  ", "    ")
     reason = f": {say.text(list_text(list(group.exit_reasons)))}" if group.exit_reasons else ""
     result = say.text(result_text(failed)) + reason
-    yield from (terminal.paint(line, "error") for line in wrapped(result, "    "))
+    yield from terminal.wrapped(result, "    ", style="error")
 
 
 def other_findings(report: Report, terminal: Terminal) -> Iterator[str]:
@@ -197,16 +122,16 @@ def other_findings(report: Report, terminal: Terminal) -> Iterator[str]:
     say = terminal.say
     findings = [finding for finding in report.other_findings if finding not in report.advice]
     if findings:
-        yield from heading(say("Also found"), terminal)
+        yield from terminal.heading(say("Also found"))
     for finding in findings[:MOST_ROWS]:
         title = f"{say.text(finding.title)} ({say(finding.confidence)})"
-        yield from (terminal.paint(line, finding.severity) for line in wrapped(title, "  ", "    "))
-        yield from wrapped(say.text(finding.cause), "    ")
+        yield from terminal.wrapped(title, "  ", "    ", style=finding.severity)
+        yield from explanation(finding, terminal, "    ")
     yield from more_entries(len(findings), MORE_FINDINGS, terminal)
     if report.advice:
-        yield from heading(say("Advice on the configuration, and known bugs"), terminal)
+        yield from terminal.heading(say("Advice on the configuration, and known bugs"))
     for finding in report.advice[:MOST_ROWS]:
-        yield from wrapped(say.text(finding.title), "  ", "    ")
+        yield from terminal.wrapped(say.text(finding.title), "  ", "    ")
     yield from more_entries(len(report.advice), MORE_FINDINGS, terminal)
 
 
@@ -215,7 +140,7 @@ def what_happened(report: Report, terminal: Terminal) -> Iterator[str]:
     if not report.story:
         yield from key_events(report, terminal)
         return
-    yield from heading(terminal.say("What happened ({zone})", zone=report.zone_name), terminal)
+    yield from terminal.heading(terminal.say("What happened ({zone})", zone=report.zone_name))
     for part in shortened_story(report.story, MOST_ROWS):
         if part.folded:
             yield terminal.paint(f"  ... {terminal.say.counted(*MORE_STEPS, len(part.steps))}", "soft")
@@ -229,14 +154,14 @@ def step_lines(step: StoryStep, report: Report, terminal: Terminal) -> Iterator[
     time = terminal.say.text(clock_text(step.time, common_day(report.window)))
     text = f"{time} {sign} {terminal.say.text(step.sentence)}"
     style = {"error": "error", "good": "notice"}.get(step.severity)
-    yield from (terminal.paint(line, style) if style else line for line in wrapped(text, "  ", "      "))
+    yield from terminal.wrapped(text, "  ", "      ", style)
 
 
 def key_events(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield the events that matter most."""
     events = report.excerpt.key[-MOST_ROWS:]
     if events:
-        yield from heading(terminal.say("What happened ({zone})", zone=report.zone_name), terminal)
+        yield from terminal.heading(terminal.say("What happened ({zone})", zone=report.zone_name))
     for event in events:
         yield from event_lines(event, report, terminal)
     yield from more_entries(report.excerpt.total, MORE_EVENTS, terminal, shown=len(events))
@@ -247,27 +172,28 @@ def event_lines(event: MergedEvent, report: Report, terminal: Terminal) -> Itera
     row = event.row
     time = terminal.say.text(clock_text(row.time, common_day(report.window)))
     text = f"{time}  {row.node or '-'}  {' '.join(message_text(row.text).split())}"
-    for line in wrapped(text, "  ", "      "):
-        yield line if row.severity == "notice" else terminal.paint(line, row.severity)
+    yield from terminal.wrapped(text, "  ", "      ", None if row.severity == "notice" else row.severity)
 
 
 def cluster(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield the nodes with what runs on them."""
     say = terminal.say
-    yield from heading(say("Cluster"), terminal)
+    yield from terminal.heading(say("Cluster"))
     if not report.snapshot_known:
         note = say(
             "No snapshot (crm_mon, CIB) is among the files read, so the state of nodes and resources is not known."
         )
-        yield from wrapped(note, "  ")
+        yield from terminal.wrapped(note, "  ")
     for card in report.cards[:MOST_ROWS]:
-        yield from wrapped(card_text(card, terminal), "  ", "    ")
+        yield from terminal.wrapped(card_text(card, terminal), "  ", "    ")
         if counts := fail_count_texts(card):
             text = say("fail counts: {counts}", counts=list_text(counts, MOST_ROWS))
-            yield from (terminal.paint(line, "error") for line in wrapped(text, "    ", "      "))
+            yield from terminal.wrapped(text, "    ", "      ", style="error")
     if report.unplaced:
         names = [resource.id for resource in report.unplaced]
-        yield from wrapped(say("not running: {resources}", resources=list_text(names, MOST_ROWS)), "  ", "    ")
+        yield from terminal.wrapped(
+            say("not running: {resources}", resources=list_text(names, MOST_ROWS)), "  ", "    "
+        )
     yield from more_entries(len(report.cards), MORE_NODES, terminal)
 
 
@@ -281,15 +207,15 @@ def card_text(card: NodeCard, terminal: Terminal) -> str:
 def inputs(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield the files that were read, and those that were not."""
     say = terminal.say
-    yield from heading(say("Read"), terminal)
+    yield from terminal.heading(say("Read"))
     files = say.counted("{count} file", "{count} files", len(report.inputs))
-    yield from wrapped(f"{files}, {say.text(window_text(report.window))}", "  ")
+    yield from terminal.wrapped(f"{files}, {say.text(window_text(report.window))}", "  ")
     notable = [entry for entry in report.inputs if entry.events or entry.undecoded or entry.skipped] or report.inputs
     for entry in notable[:MOST_FILES]:
-        yield from wrapped(input_text(entry, terminal), "  ", "    ")
+        yield from terminal.wrapped(input_text(entry, terminal), "  ", "    ")
     yield from more_entries(len(report.inputs), MORE_FILES, terminal, shown=len(notable[:MOST_FILES]))
     for note in report.notes:
-        yield from wrapped(say.text(note), "  ! ", "    ")
+        yield from terminal.wrapped(say.text(note), "  ! ", "    ")
 
 
 def input_text(entry: InputRow, terminal: Terminal) -> str:
@@ -304,18 +230,9 @@ def input_text(entry: InputRow, terminal: Terminal) -> str:
     return f"{entry.path}: {', '.join(facts)}"
 
 
-def heading(title: str, terminal: Terminal) -> tuple[str, str]:
-    """Return an empty line and a title."""
-    return "", terminal.paint(title, "head")
-
-
 def more_entries(number: int, words: tuple[str, str], terminal: Terminal, shown: int = MOST_ROWS) -> Iterator[str]:
     """Yield how many of `number` entries are not shown."""
     if number > shown:
         more = Phrase.counted(*words, number - shown)
-        yield terminal.say("  ... and {more}; `ha-report analyze` writes them all", more=more)
-
-
-def wrapped(text: str, first: str = "", later: str | None = None) -> Iterable[str]:
-    """Return lines of at most WIDTH columns, without control characters; `first` and `later` begin them."""
-    return terminal_wrapping.wrapped(one_line(text), WIDTH, first, first if later is None else later)
+        text = terminal.say("  ... and {more}; `ha-report analyze` writes them all", more=more)
+        yield from terminal.wrapped(text, "  ", "    ")

@@ -20,7 +20,7 @@ _UNIT = rf"\s+|[{NOT_LAST}]*{_WIDE}[{NOT_FIRST}]*|(?:(?!{_WIDE})\S)+[{NOT_FIRST}
 def wrapped(text: str, width: int, first: str, later: str) -> list[str]:
     """Return lines of at most `width` columns; `first` begins the first line, `later` the others.  Longer words are cut."""
     if not re.search(_WIDE, text):
-        return textwrap.wrap(text, width, initial_indent=first, subsequent_indent=later)
+        return textwrap.wrap(text, width, initial_indent=first, subsequent_indent=later, break_on_hyphens=False)
     lines = [first]
     for unit in _units(text, width - max(columns(first), columns(later))):
         if columns(lines[-1]) + columns(unit.rstrip()) > width:

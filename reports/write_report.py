@@ -43,14 +43,18 @@ def write_report(
     mask: Mask,
     language: str = "en",
     explain: Explain = lambda _: None,
+    before_writing: Callable[[Report], None] = lambda _: None,
 ) -> Path:
     """Return the path of the page, once the whole report is in `dest`, a folder that is new, empty, or a report.
 
+    `before_writing` is given the masked report.
     Raises DestinationInTheWay before anything is written, and UserError when the system refuses to write.
     """
     check_destination(dest, force=force)
     report = build_report(incident, diagnose(incident), version=version, answers=explain(incident))
-    fill_folder(dest, partial(write_files, mask(contents_of(incident, report)), language=language))
+    contents = mask(contents_of(incident, report))
+    before_writing(contents.report)
+    fill_folder(dest, partial(write_files, contents, language=language))
     return dest / "index.html"
 
 

@@ -45,11 +45,11 @@ def test_a_time_means(text, meant):
 @pytest.mark.parametrize(
     ("text", "words"),
     [
-        ("foo", "is no time"),
-        ("", "is no time"),
-        ("25:00", "is no time"),
-        ("05/09/2007", "two ways"),
-        ("3", "without a unit"),
+        ("foo", "is not a time"),
+        ("", "is not a time"),
+        ("25:00", "is not a time"),
+        ("05/09/2007", "is ambiguous"),
+        ("3", "needs a unit"),
         ("cts:7", "CTS"),
         ("99999999Y", "too long ago"),
         ("999999999999H", "too long ago"),

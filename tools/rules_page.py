@@ -8,7 +8,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from ha_report.commands.rules import agents_of, capital, more_on
 from ha_report.diagnosis.engine import rules
-from ha_report.diagnosis.in_words import in_short, summary
+from ha_report.diagnosis.in_words import in_general, summary
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.model import Symptom
 
@@ -50,7 +50,7 @@ def page() -> str:
 
 def line(row: Symptom) -> str:
     """Return the row of the table for a symptom."""
-    cells = (f"`{row.id}`", capital(in_short(row.title)), agents_of(row))
+    cells = (f"`{row.id}`", capital(in_general(row.title)), agents_of(row))
     return "| " + " | ".join(cell.replace("|", "\\|") for cell in cells) + " |\n"
 
 

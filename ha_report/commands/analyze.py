@@ -14,18 +14,22 @@ from ha_report import __version__
 from ha_report.commands import options
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.problems import exit_with_problems
+from ha_report.commands.progress import progress_bar
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.node_answers import answers_of
 from ha_report.errors import DestinationInTheWay
 from ha_report.files.destination import refuse_links, write_whole
+from ha_report.incident.asked_window import AskedWindow
 from ha_report.incident.incident import ALL_TIMES, Window
 from ha_report.masking.mask import Mask
 from ha_report.reading import name_of, read_incident
 from reports import write_report as reports
 from reports.report_folder import check_destination
+from reports.terminal_brief import state_and_headline
 
 if TYPE_CHECKING:
     from collectors.redaction.pseudonyms import Pseudonyms
+    from reports.report_data import Report
 
 ARCHIVE_ENDINGS = (".gz", ".bz2", ".xz", ".zst", ".tgz", ".tbz", ".txz", ".tar", ".zip")
 
@@ -33,11 +37,11 @@ ARCHIVE_ENDINGS = (".gz", ".bz2", ".xz", ".zst", ".tgz", ".tbz", ".txz", ".tar",
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
 @options.sources
 @click.option("-o", "--output", "dest", type=click.Path(path_type=Path), metavar="DEST",
-              help="Folder to write the report into. [default: SOURCE's name with -report, in the current folder]")  # fmt: skip
+              help="Directory to write the report to. [default: SOURCE-report in the current directory]")  # fmt: skip
 @options.reading
 @options.redact
 @click.option("--anonymize", is_flag=True,
-              help="Replace hosts, users, IP and MAC addresses by pseudonyms, and list these in DEST.map.json.")  # fmt: skip
+              help="Replace hosts, users, IP and MAC addresses with pseudonyms, and list them in DEST.map.json.")  # fmt: skip
 @options.force
 @options.quiet
 @with_knowledge
@@ -56,11 +60,11 @@ def analyze(
     force: bool,
     quiet: bool,
 ) -> None:
-    """Write a report on an incident: from bundles, logs and snapshots.
+    """Write a report on an incident from bundles, logs and status outputs.
 
-    A SOURCE is a bundle of hb_report, crm report or another collector (a folder or an archive), the
-    folder of one node, a log, or an output of crm_mon, pcs status or crm status. Their content decides
-    what they are, not their names. - reads one of them from standard input.
+    A SOURCE is a bundle of hb_report, crm report or another collector (a directory or an archive), the
+    directory of one node, a log, or the output of crm_mon, pcs status or crm status. Files are recognised
+    by content, not by name. Use - for standard input.
 
     \b
     ha-report analyze hb_report-Mon-23-Nov-2026.tar.bz2
@@ -83,7 +87,7 @@ def write_report(
     zone: tzinfo | None,
     force: bool,
     quiet: bool,
-    window: Window = ALL_TIMES,
+    window: Window | AskedWindow = ALL_TIMES,
     language: str = "en",
     limits: Limits | None = None,
     jobs: int | None = None,
@@ -92,23 +96,34 @@ def write_report(
     anonymize: bool = False,
     cluster: str | None = None,
 ) -> None:
-    """Read `sources`, write the report into `dest`, and print where it is."""
+    """Read `sources`, write the report into `dest`, and print the state, the headline, and where it is."""
     check_destination(dest, force=force)
     pseudonyms = _pseudonyms_for(dest, force=force) if anonymize else None
-    progress = _no_progress if quiet else print_progress
-    with read_incident(sources, zone, progress, window, limits, jobs, cluster=cluster) as (incident, problems):
-        mask = Mask(incident, secrets=redact, pseudonyms=pseudonyms)
+    summary: list[str] = []
+    with (
+        progress_bar(quiet=quiet, prints_steps=True) as progress,
+        read_incident(
+            sources, zone, progress.opening, window, limits, jobs, cluster=cluster, on_read=progress.reading
+        ) as (incident, problems),
+    ):
+
+        def before_writing(report: Report) -> None:
+            progress.writing()
+            summary.extend(() if quiet else state_and_headline(report, options.terminal(language)))
+
         page = reports.write_report(
             incident,
             findings_of,
             dest,
             version=__version__,
             force=force,
-            mask=mask,
+            mask=Mask(incident, secrets=redact, pseudonyms=pseudonyms),
             language=language,
             explain=answers_of,
+            before_writing=before_writing,
         )
     if not quiet:
+        click.echo("\n".join(summary))
         failures, nodes = len(incident.failed_operations), len(incident.nodes)
         click.echo(f"Wrote {page}: {_count(failures, 'failed operation')}, {_count(nodes, 'node')}.")
     if pseudonyms:
@@ -124,7 +139,7 @@ def _pseudonyms_for(dest: Path, *, force: bool) -> Pseudonyms:
     refuse_links(path)
     if path.exists() and not (force and path.is_file()):
         raise DestinationInTheWay(
-            f"{path} already exists.\nChoose another folder with -o, or replace it with -Z/--force."
+            f"{path} already exists.\nChoose another directory with -o, or replace it with -Z/--force."
         )
     return Pseudonyms()
 
@@ -144,15 +159,6 @@ def _write_map(pseudonyms: Pseudonyms, path: Path, *, quiet: bool) -> list[str]:
     if not quiet:
         click.echo(f"Wrote {path}: the list of pseudonyms. Do not share it.")
     return []
-
-
-def print_progress(line: str) -> None:
-    """Print what is being read, on standard error."""
-    click.echo(line, err=True)
-
-
-def _no_progress(_line: str) -> None:
-    """Print nothing."""
 
 
 def _count(number: int, noun: str) -> str:

@@ -45,7 +45,7 @@ UNMASKED = "ha-report: secrets are not masked: check the bundle before you share
 def collect(**options: Any) -> None:
     """Gather a bundle from the nodes of a cluster, and report on it.
 
-    DEST is the folder for the bundle [default: ha-report-YYYYMMDD-HHMMSS]. DEST.tar.xz, written beside
+    DEST is the directory for the bundle [default: ha-report-YYYYMMDD-HHMMSS]. DEST.tar.xz, written beside
     it, is the file to attach to a bug report. Nodes need only sh, tar and coreutils, and nothing is left
     on them.
 
@@ -133,7 +133,7 @@ def _gather(options: Options, job: Job, access: Access) -> Manifest:
         _fill(job, gathering, scratch, folder)
         board.end()
         if gathering.stopped:
-            click.echo(f"Stopped by Ctrl-C. What came will be in {job.dest}.", err=True)
+            click.echo(f"Stopped by Ctrl-C. The files received so far will be in {job.dest}.", err=True)
         if options.anonymize:
             folder = _with_pseudonyms(redactor, scratch, folder, job)
         collect_result.finish(options, folder, job.dest, job.manifest)
@@ -177,9 +177,5 @@ def _fill(job: Job, gathering: Gathering, scratch: Path, folder: Path) -> None:
 
 def _nothing_came(records: list[Any], completing: bool) -> None:
     reasons = "\n".join(f"{record.name}: {record.problem}" for record in records)
-    what = (
-        "No node sent anything that the bundle lacks"
-        if completing
-        else "No node sent anything, so no bundle was written"
-    )
+    what = "No node sent any of the missing files" if completing else "No node sent anything, so no bundle was written"
     raise UserError(f"{what}.\n{reasons}")

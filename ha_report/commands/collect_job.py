@@ -108,7 +108,7 @@ def _window(options: Options, now: datetime) -> tuple[datetime, datetime]:
     begin, end = moments
     if begin >= min(end, now):
         raise click.UsageError(
-            f"The window is empty: it begins {begin:%Y-%m-%d %H:%M:%S} and ends {end:%Y-%m-%d %H:%M:%S}."
+            f"The window is empty: it begins at {begin:%Y-%m-%d %H:%M:%S} and ends at {end:%Y-%m-%d %H:%M:%S}."
         )
     return begin, min(end, now.astimezone(end.tzinfo))
 
@@ -124,7 +124,7 @@ def _nodes(options: Options, access: Access) -> tuple[tuple[str, ...], str | Non
     found = nodes.discover(access, options.from_node)
     if not found.is_member:
         raise UserError(
-            f"No cluster runs on {options.from_node or 'this machine'}, and its files name no cluster that it is in.\n"
+            f"No cluster runs on {options.from_node or 'this machine'}, and it is not configured as a cluster node.\n"
             "Name the nodes with -n, ask one of them with --from-node, or gather from this machine only with -S."
         )
     for name in found.nodes:

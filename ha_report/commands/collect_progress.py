@@ -49,9 +49,9 @@ def _line(progress: Progress) -> str:
     if done is None:
         return f"{progress.node}: {progress.item or 'connecting'}, {amount}"
     if done.state == UNREACHABLE:
-        return f"{progress.node}: nothing came: {done.problem}"
+        return f"{progress.node}: not gathered: {done.problem}"
     items = sum(1 for item in done.items if item.bytes or item.status == TRUNCATED)
-    return f"{progress.node}: {'done' if done.state == COMPLETE else 'in part'}, {items} items, {amount}"
+    return f"{progress.node}: {'done' if done.state == COMPLETE else 'incomplete'}, {items} items, {amount}"
 
 
 def _size(count: int) -> str:

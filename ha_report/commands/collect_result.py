@@ -12,6 +12,7 @@ from collectors.archives.pack import Packing
 from ha_report import __version__
 from ha_report.commands.collect_options import Options
 from ha_report.commands.interrupts import on_interrupt, raise_interrupt
+from ha_report.commands.options import terminal
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.node_answers import answers_of
 from ha_report.errors import PARTIAL, NothingToRead, UserError
@@ -20,9 +21,8 @@ from ha_report.files.destination import NoScratch
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from reports.build_report import build_report
-from reports.control_characters import one_line
-from reports.language import language_of
-from reports.report_data import Verdict
+from reports.report_data import Report
+from reports.terminal_brief import state_and_headline
 from reports.write_report import contents_of, write_files
 
 
@@ -53,7 +53,7 @@ def finish(options: Options, folder: Path, dest: Path, manifest: Manifest) -> No
                 packing.drop()
             if isinstance(error, KeyboardInterrupt):
                 raise _NotWhole(
-                    f"Stopped by Ctrl-C. {dest} has all that came, and no report. To make it: ha-report analyze {dest}"
+                    f"Stopped by Ctrl-C. {dest} has the collected files, but no report. To write one, run: ha-report analyze {dest}"
                 ) from None
             raise
         finally:
@@ -71,7 +71,7 @@ def _finish_archive(packing: Packing, dest: Path) -> None:
         with on_interrupt(raise_interrupt):
             packing.finish()
     except KeyboardInterrupt:
-        raise _NotWhole(f"Stopped by Ctrl-C. {dest} is there and whole, and its archive is not.") from None
+        raise _NotWhole(f"Stopped by Ctrl-C. {dest} is complete, but its archive was not written.") from None
 
 
 def _report(options: Options, folder: Path, dest: Path, manifest: Manifest) -> None:
@@ -82,7 +82,7 @@ def _report(options: Options, folder: Path, dest: Path, manifest: Manifest) -> N
             report = build_report(incident, findings_of(incident), version=__version__, answers=answers_of(incident))
             contents = Mask(incident)(contents_of(incident, report))
             if not options.quiet:
-                _print_verdict(contents.report.verdict, manifest, options.language)
+                _print_verdict(contents.report, manifest, options.language)
             write_files(contents, folder, options.language)
     except NothingToRead:
         click.echo("ha-report: the collected files contain nothing about a cluster.", err=True)
@@ -97,12 +97,12 @@ def _report(options: Options, folder: Path, dest: Path, manifest: Manifest) -> N
         click.echo(f"Wrote {dest / 'index.html'}: {failures} failed operation{'s' * (failures != 1)}.")
 
 
-def _print_verdict(verdict: Verdict, manifest: Manifest, language: str) -> None:
-    """Print the first sentence of the report; that no operation failed says little where no cluster runs."""
+def _print_verdict(report: Report, manifest: Manifest, language: str) -> None:
+    """Print the state and the headline; that no operation failed says little where no cluster runs."""
     stopped = [
         node.name for node in manifest.nodes if any(item.name == "STOPPED" and item.bytes for item in node.items)
     ]
     if stopped and len(stopped) == len(manifest.nodes):
         click.echo(f"No cluster runs on {', '.join(stopped)}.")
-    if not stopped or verdict.severity != "notice":
-        click.echo(one_line(language_of(language).text(verdict.sentence)))
+    if not stopped or report.verdict.severity != "notice":
+        click.echo("\n".join(state_and_headline(report, terminal(language))))

@@ -14,7 +14,7 @@ from ha_report.demo import SAMPLES, path
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
 @click.argument("dest", type=click.Path(path_type=Path), default=Path("ha-report-demo"))
 @click.option("-o", "--output", type=click.Path(path_type=Path), metavar="DEST", help="The same as DEST.")
-@click.option("--sample", default="nic", show_default=True, help="The incident: nic, or heartbeat (a cluster of 2011).")
+@click.option("--sample", default="nic", show_default=True, help="The incident: nic or heartbeat.")
 @options.language
 @options.force
 @options.quiet

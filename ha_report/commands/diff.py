@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import sys
 from contextlib import suppress
 from datetime import tzinfo
 from pathlib import Path
@@ -14,6 +13,8 @@ from ha_report import __version__
 from ha_report.commands import options
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.problems import exit_with_problems
+from ha_report.commands.progress import progress_bar
+from ha_report.commands.screen import wants_colour
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import DestinationInTheWay, UserError
 from ha_report.files.destination import refuse_links, write_whole
@@ -30,12 +31,12 @@ TWIN = "<!-- This page was written under two names. -->\n"
 @click.argument("before")
 @click.argument("after")
 @click.option("--format", "form", type=click.Choice(["text", "markdown", "json"]), default="text", show_default=True,
-              help="Format of the output.")  # fmt: skip
+              help="Output format.")  # fmt: skip
 @click.option("-o", "--output", "dest", type=click.Path(path_type=Path), metavar="DEST",
-              help="Write an HTML page instead.  A name without an ending is also written with .html; in a folder the page is diff.html.")  # fmt: skip
-@options.timezone("as the files say, else yours")
+              help="Write an HTML page instead. A name without an extension is also written with .html; in a directory, the page is diff.html.")  # fmt: skip
+@options.timezone(options.FROM_FILES)
 @options.redact
-@click.option("-Z", "--force", is_flag=True, help="Replace a page that is already there.")
+@click.option("-Z", "--force", is_flag=True, help="Replace an existing page.")
 @with_knowledge
 def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | None, redact: bool, force: bool) -> None:
     """Show what changed between two bundles of one cluster.
@@ -60,15 +61,16 @@ def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | N
     else:
         click.echo(_told(difference, form), nl=False)
     for kept in set(names) - set(pages):
-        click.echo(f"ha-report: {kept} is still the earlier page; -Z/--force replaces it.", err=True)
+        click.echo(f"ha-report: {kept} is still the earlier page; use -Z/--force to replace it.", err=True)
     exit_with_problems(problems)
 
 
 def _compared(before: str, after: str, zone: tzinfo | None, *, redact: bool) -> tuple[Difference, list[str]]:
     """Return what differs, and what could not be read."""
     with (
-        read_incident([before], zone, lambda _line: None) as (first, first_problems),
-        read_incident([after], zone, lambda _line: None) as (second, second_problems),
+        progress_bar() as progress,
+        read_incident([before], zone, progress.opening, on_read=progress.reading) as (first, first_problems),
+        read_incident([after], zone, progress.opening, on_read=progress.reading) as (second, second_problems),
     ):
         found = (first, findings_of(first)), (second, findings_of(second))
         # The proofs of the findings can name a secret that a title repeats.
@@ -84,7 +86,7 @@ def _told(difference: Difference, form: str) -> str:
         return difference_text.markdown(difference)
     if form == "json":
         return difference_text.as_json(difference)
-    return "".join(f"{line}\n" for line in difference_text.lines(difference, colour=sys.stdout.isatty()))
+    return "".join(f"{line}\n" for line in difference_text.lines(difference, colour=wants_colour()))
 
 
 def _names_of_page(dest: Path) -> list[Path]:

@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from ha_report import __version__
-from ha_report.commands import options
+from ha_report.commands import options, screen
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.errors import PARTIAL, UserError
 from ha_report.fleet.bundle_analysis import AnalysedBundle, Task, analyse
@@ -44,17 +44,17 @@ def fleet() -> None:
 @fleet.command()
 @click.argument("sources", nargs=-1, required=True, metavar="DIR|GLOB|URL...")
 @click.option("--into", "folder", required=True, type=click.Path(path_type=Path), metavar="INDEX",
-              help="Folder of the index; created if needed.")  # fmt: skip
+              help="Directory of the index; created if needed.")  # fmt: skip
 @click.option("--scheduler", "address", metavar="ADDRESS",
               help="Use the workers of a Dask scheduler, such as tcp://host:8786. [default: the cores of this machine]")  # fmt: skip
 @click.option(
-    "--processes", type=click.IntRange(1), metavar="N", help="Processes on this machine. [default: one for each core]"
+    "--processes", type=click.IntRange(1), metavar="N", help="Processes on this machine. [default: one per core]"
 )
-@options.timezone("as the files say, else the worker's", by_name=True)
+@options.timezone("from the files, otherwise the worker's", by_name=True)
 @click.option(
     "--again",
     is_flag=True,
-    help="Also analyse bundles that did not change; useful after an update of ha-report or of your symptoms.",
+    help="Also analyse unchanged bundles; useful after an update of ha-report or of your symptoms.",
 )
 @options.quiet
 @with_knowledge
@@ -69,7 +69,7 @@ def index(
 ) -> None:
     """Analyse bundles and add the results to an index.
 
-    DIR is a bundle or a folder with bundles. URL is anything that fsspec opens: s3://, sftp://, https://
+    DIR is a bundle or a directory of bundles. URL is anything that fsspec opens: s3://, sftp://, https://
     and others. Bundles that did not change since the last run are skipped. A bundle that cannot be read
     is listed in the index with its error.
 
@@ -185,11 +185,11 @@ def _moment(_context: click.Context, _parameter: click.Parameter, text: str | No
     "begin",
     metavar="TIME",
     callback=_moment,
-    help="Only what happened after this time: 30d, 2026-10-01.",
+    help="Only events after this time: 30d, 2026-10-01.",
 )
-@click.option("-t", "--to", "end", metavar="TIME", callback=_moment, help="Only what happened before this time.")
+@click.option("-t", "--to", "end", metavar="TIME", callback=_moment, help="Only events before this time.")
 @click.option("--format", "form", type=click.Choice(["table", "csv", "json"]), default="table", show_default=True,
-              help="Format of the output.")  # fmt: skip
+              help="Output format.")  # fmt: skip
 @click.option("-n", "--limit", type=click.IntRange(1), metavar="N", help="Print only the first N rows.")
 def query(
     folder: Path,
@@ -226,10 +226,10 @@ def query(
     if question is not None and question not in ready_queries():
         raise click.BadParameter(f"{question!r} is not one of: {', '.join(ready_queries())}.", param_hint="QUESTION")
     if (question == "similar") != (bundle is not None):
-        raise click.UsageError("The question similar needs a BUNDLE, and only that question takes one.")
+        raise click.UsageError("The question 'similar' needs a BUNDLE; no other question takes one.")
     answer = _answer(folder, question, bundle, sql, Filters(cluster, agent, operation, begin, end))
     rows = Mask()(answer.rows[:limit])  # an earlier version may have written the index
-    click.echo(format_answer(answer._replace(rows=rows), form), nl=False)
+    click.echo(format_answer(answer._replace(rows=rows), form, screen.terminal_width()), nl=False)
 
 
 def _answer(folder: Path, question: str | None, bundle: str | None, sql: str | None, filters: Filters) -> Answer:
@@ -253,7 +253,7 @@ def _bundle_parameters(connection: Any, bundle: str) -> dict[str, Any]:
             f"{bundle} is neither in the index nor an existing path.\nGive the source or hash of a bundle, or a path."
         )
     if not known[1]:
-        raise UserError(f"{bundle}: it has no failures to compare.")
+        raise UserError(f"{bundle} has no failures to compare.")
     return {"bundle": known[0], "features": list(known[1])}
 
 
@@ -269,19 +269,19 @@ def _features_of(bundle: str) -> tuple[str, Sequence[str]]:
 @fleet.command()
 @click.argument("folder", metavar="INDEX", type=click.Path(path_type=Path))
 @click.option("-o", "--output", "dest", required=True, type=click.Path(path_type=Path), metavar="DEST",
-              help="Folder to write the page into.")  # fmt: skip
+              help="Directory to write the page to.")  # fmt: skip
 @click.option(
     "-f",
     "--from",
     "begin",
     metavar="TIME",
     callback=_moment,
-    help="Only what happened after this time: 30d, 2026-10-01.",
+    help="Only events after this time: 30d, 2026-10-01.",
 )
-@click.option("-t", "--to", "end", metavar="TIME", callback=_moment, help="Only what happened before this time.")
+@click.option("-t", "--to", "end", metavar="TIME", callback=_moment, help="Only events before this time.")
 @click.option("--reports", type=click.IntRange(0), default=10, show_default=True, metavar="N",
-              help="Also write reports on the N worst clusters, from their bundles as they are now.")  # fmt: skip
-@click.option("-Z", "--force", is_flag=True, help="Replace a report that is already in DEST.")
+              help="Also write reports on the N worst clusters; their bundles are read again.")  # fmt: skip
+@click.option("-Z", "--force", is_flag=True, help="Replace an existing report in DEST.")
 @options.quiet
 @with_knowledge
 def report(

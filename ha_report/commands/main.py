@@ -2,23 +2,25 @@
 
 from __future__ import annotations
 
+import os
 from importlib import import_module
 
 import click
 
 from ha_report import __version__
+from ha_report.commands.screen import has_piped_input
 
 # Each command and what it does: so --help lists them in a tenth of the time that it takes to load them all.
 COMMANDS = {
-    "analyze": "Write a report on an incident: from bundles, logs and snapshots.",
+    "analyze": "Write a report on an incident from bundles, logs and status outputs.",
     "collect": "Gather a bundle from the nodes of a cluster, and report on it.",
     "demo": "Write a report on a sample incident that ships with the program.",
     "diff": "Show what changed between two bundles of one cluster.",
     "fleet": "Index the bundles of many clusters, and find what they have in common.",
     "redact": "Write a copy of a bundle or file without its secrets.",
-    "rules": "List what ha-report can find, or explain one rule or symptom.",
-    "show": "Print the report in the terminal, and write nothing.",
-    "watch": "Let the nodes gather a bundle by themselves when something fails.",
+    "rules": "List or search what ha-report can find, or explain one rule or symptom.",
+    "show": "Print the report in the terminal, without writing files.",
+    "watch": "Have the nodes gather a bundle automatically when something fails.",
     "why": "Say why a resource runs on a node, may run there, or may not.",
 }
 
@@ -28,12 +30,41 @@ Exit status:
   1  failure; the message says what to do
   2  wrong command line
   3  partial result; the messages name what could not be read
-  4  with --check only: there is a finding of severity error, or a mistake in a file of symptoms
+  4  with --check only: a finding has severity error, or a symptom file has a mistake
 """
 
 
+_OWN_OPTIONS = ("-h", "--help", "-V", "--version")
+
+
+def _means_show(arguments: list[str]) -> bool:
+    """Return whether a command line names no command, but files or piped input."""
+    if not arguments:
+        return has_piped_input()
+    first = arguments[0]
+    if first in COMMANDS or first in _OWN_OPTIONS or not COMMANDS.keys().isdisjoint(arguments):
+        return False
+    if first.startswith("-"):
+        return "-" in arguments or any(map(os.path.lexists, arguments)) or has_piped_input()
+    return os.path.lexists(first)
+
+
 class _Commands(click.Group):
-    """Loads a command when it is called, as click's documentation shows for large programs."""
+    """Loads a command when it is called, as click's documentation shows for large programs; `show` is the default."""
+
+    def parse_args(self, context: click.Context, arguments: list[str]) -> list[str]:
+        is_show = not context.resilient_parsing and _means_show(arguments)
+        return super().parse_args(context, ["show", *arguments] if is_show else arguments)
+
+    def resolve_command(
+        self, context: click.Context, arguments: list[str]
+    ) -> tuple[str | None, click.Command | None, list[str]]:
+        if arguments[0] not in COMMANDS and not context.resilient_parsing:
+            from difflib import get_close_matches  # noqa: PLC0415 - only for mistakes
+
+            hint = "".join(f" Did you mean {name!r}?" for name in get_close_matches(arguments[0], COMMANDS, 1))
+            context.fail(f"No such command or file {arguments[0]!r}.{hint}")
+        return super().resolve_command(context, arguments)
 
     def list_commands(self, _context: click.Context) -> list[str]:
         return sorted(COMMANDS)
@@ -60,4 +91,6 @@ def main() -> None:
 
     Reads bundles of hb_report, crm report, crm_report, sos, supportconfig and ha-report collect, log
     files, and outputs of crm_mon, pcs status and crm status, from Heartbeat 2 to Pacemaker 3.
+
+    Given a path or piped input instead of a command, it runs show.
     """

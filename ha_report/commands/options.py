@@ -9,9 +9,14 @@ from typing import Any
 import click
 
 from collectors.archives.limits import Limits, limits_of
-from ha_report.incident.incident import Window
+from ha_report.commands import screen
+from ha_report.errors import ReversedWindow
+from ha_report.incident.asked_window import AskedWindow
 from ha_report.times import local_zone, microseconds, named_zone, parse_time
-from reports.language import LANGUAGES
+from reports.language import LANGUAGES, language_of
+from reports.terminal_style import Terminal
+
+FROM_FILES = "from the files, otherwise local"
 
 Decorator = Callable[[Callable[..., Any]], Callable[..., Any]]
 
@@ -34,7 +39,8 @@ def zone_of(_context: click.Context | None, _parameter: click.Parameter | None, 
     zone = named_zone(name)
     if zone is None:
         raise click.BadParameter(
-            f"{name!r} is not a time zone; give one such as Asia/Tokyo, UTC or +09:00.", param_hint="--timezone"
+            f"{name!r} is not a time zone; use a name or offset such as Asia/Tokyo, UTC or +09:00.",
+            param_hint="--timezone",
         )
     return zone
 
@@ -52,7 +58,7 @@ def timezone(default: str, *, by_name: bool = False) -> Decorator:
         "zone",
         callback=_zone_name if by_name else zone_of,
         metavar="ZONE",
-        help=f"Time zone of times that name none. [default: {default}]",
+        help=f"Time zone for timestamps that have none. [default: {default}]",
     )
 
 
@@ -77,21 +83,22 @@ unpack_limit = click.option(
     type=click.IntRange(1),
     callback=_limits,
     metavar="GB",
-    help="Unpack at most this much from an archive. [default: 20, and a thousand times its size]",
+    help="Unpack at most this much from an archive. [default: 20, and at most 1,000 times its size]",
 )
-force = click.option("-Z", "--force", is_flag=True, help="Replace a report that is already in DEST.")
+force = click.option("-Z", "--force", is_flag=True, help="Replace an existing report in DEST.")
 redact = click.option(
     "--redact/--no-redact", default=True, help="Mask passwords, keys and tokens in the output. [default: yes]"
 )
-quiet = click.option("-q", "--quiet", is_flag=True, help="Print nothing but errors.")
+pager = click.option("--pager/--no-pager", default=True, help=screen.PAGER_HELP)
+quiet = click.option("-q", "--quiet", is_flag=True, help="Print only errors.")
 _from = click.option(
     "-f",
     "--from",
     "begin",
     metavar="TIME",
-    help='Leave out what happened before: 14:00, 2d, 75H, "2026-11-23 14:00", ISO 8601.',
+    help='Ignore events before TIME: 14:00, 2d, 75H, "2026-11-23 14:00", ISO 8601. A time without a date means the last day of the logs, unless they include today.',
 )
-_to = click.option("-t", "--to", "end", metavar="TIME", help="Leave out what happened after.")
+_to = click.option("-t", "--to", "end", metavar="TIME", help="Ignore events after TIME.")
 _jobs = click.option(
     "-j",
     "--jobs",
@@ -99,22 +106,29 @@ _jobs = click.option(
     metavar="N",
     envvar="HA_REPORT_JOBS",
     show_envvar=True,
-    help="Read large logs with N processes. [default: one for each core]",
+    help="Read large logs with N processes. [default: one per core]",
 )
 cluster = click.option(
     "--cluster",
     metavar="NAME",
-    help="Of several clusters in the files, the one with this name or node. [default: the one with most trouble]",
+    help="If the files cover several clusters, choose the one with this name or node. [default: the one in most trouble]",
 )
-reading = together(_from, _to, timezone("as the files say, else yours"), cluster, language, unpack_limit, _jobs)
+reading = together(_from, _to, timezone(FROM_FILES), cluster, language, unpack_limit, _jobs)
 
 
-def window_of(begin: str | None, end: str | None, zone: tzinfo | None) -> Window:
-    """Return the window that --from and --to mean; times without a zone are in `zone`, or in the user's."""
-    here = zone or local_zone()
-    window = Window(_moment("--from", begin, here), _moment("--to", end, here))
-    if window.begin_us is not None and window.end_us is not None and window.begin_us > window.end_us:
-        raise click.BadParameter("it is after --to; give an earlier time.", param_hint="--from")
+def terminal(language: str) -> Terminal:
+    """Return how to write for standard output."""
+    return Terminal(screen.wants_colour(), language_of(language), screen.width())
+
+
+def window_of(begin: str | None, end: str | None, zone: tzinfo | None) -> AskedWindow:
+    """Return the window that --from and --to ask for, if both are times."""
+    for option, text in (("--from", begin), ("--to", end)):
+        if text is not None:
+            moment_of(option, text, zone)
+    window = AskedWindow(begin, end, zone)
+    if not window.depends_on_logs and window.today().is_reversed:
+        raise ReversedWindow
     return window
 
 
@@ -123,15 +137,5 @@ def moment_of(option: str, text: str, zone: tzinfo | None, now: datetime | None 
     here = zone or local_zone()
     try:
         return microseconds(parse_time(text, now or datetime.now(here), here))
-    except ValueError as problem:
-        raise click.BadParameter(f"{problem}.", param_hint=option) from problem
-
-
-def _moment(option: str, text: str | None, zone: tzinfo) -> int | None:
-    """Return the moment that `text` means, microseconds since 1970."""
-    if text is None:
-        return None
-    try:
-        return microseconds(parse_time(text, datetime.now(zone), zone))
     except ValueError as problem:
         raise click.BadParameter(f"{problem}.", param_hint=option) from problem

@@ -23,7 +23,7 @@ from reports.control_characters import one_line
 ENDINGS = (".tar.xz", ".tar.gz", ".tar.zst", ".tar.bz2", ".tar")
 ARCHIVES = (*ENDINGS, ".tgz", ".tbz", ".tbz2", ".txz", ".tzst")  # also where nothing in it can be read any more
 MAP = ".map.json"
-UNREAD = "ha-report: secrets that only these files name can remain in the others: check them before you share them."
+UNREAD = "ha-report: secrets that only these files identify may remain in the other files. Check the copy before you share it."
 RECORD = "redaction.json"
 MOST_NAMED, SHOWN = 100, 5  # lines on what is left out: of a bundle, and where nothing was taken
 
@@ -34,7 +34,7 @@ MOST_NAMED, SHOWN = 100, 5  # lines on what is left out: of a bundle, and where 
 @click.option("-p", "--secret", "secrets", multiple=True, metavar="PATTERN",
               help="Also mask the values of names that match PATTERN; can be repeated.")  # fmt: skip
 @click.option("--anonymize", is_flag=True,
-              help="Replace hosts, users, IP and MAC addresses by pseudonyms, and list these in OUT.map.json.")  # fmt: skip
+              help="Replace hosts, users, IP and MAC addresses with pseudonyms, and list them in OUT.map.json.")  # fmt: skip
 @options.unpack_limit
 @options.quiet
 def redact(
@@ -42,8 +42,8 @@ def redact(
 ) -> None:
     """Write a copy of a bundle or file without its secrets.
 
-    BUNDLE is a folder or tar archive of ha-report, hb_report, crm report, crm_report or sos, or a single
-    file, such as a log. It stays as it is. OUT is a new folder, a new archive if its name ends in
+    BUNDLE is a directory or tar archive from ha-report, hb_report, crm report, crm_report or sos, or a single
+    file, such as a log. It is not changed. OUT is a new directory, a new archive if its name ends in
     .tar.xz, .tar.gz, .tar.zst, .tar.bz2 or .tar, or a new file if BUNDLE is a single file.
 
     \b
@@ -124,9 +124,7 @@ def _refuse_what_cannot_be_read(source: Path) -> None:
         elif source.is_file():
             source.open("rb").close()
         else:
-            raise UserError(
-                f"{source} is neither a folder nor a file.\nGive the folder or the tar archive of a bundle."
-            )
+            raise UserError(f"{source} is neither a directory nor a file.\nGive a bundle's directory or tar archive.")
     except OSError as error:
         raise _cannot_read(source, error) from error
 
@@ -141,7 +139,7 @@ def _refuse_what_is_no_bundle(source: Path, root: Path, left_out: Mapping[str, s
     if not names and left_out:
         raise _nothing_taken(source, left_out)
     if not names:
-        raise NothingToRead(f"{source} holds no files.\nGive the folder or the tar archive of a bundle.")
+        raise NothingToRead(f"{source} contains no files.\nGive a bundle's directory or tar archive.")
     if names <= {*destination.REPORT}:
         raise NothingToRead(
             f"{source} is a report, not a bundle.\nRedact the bundle that it was made from, and run ha-report analyze on the result."

@@ -10,15 +10,18 @@ import re
 import sys
 import textwrap
 from collections.abc import Iterable, Iterator, Mapping
+from difflib import get_close_matches
 from pathlib import Path
 
 import click
 
 from ha_report import knowledge_check
+from ha_report.commands import screen
 from ha_report.commands.knowledge_option import with_knowledge
+from ha_report.diagnosis.advice import is_command
 from ha_report.diagnosis.advice.symptom_steps import command_of, lines_of
 from ha_report.diagnosis.engine import rules as every
-from ha_report.diagnosis.in_words import in_short, summary
+from ha_report.diagnosis.in_words import in_general, in_short, summary
 from ha_report.diagnosis.rule import Rule
 from ha_report.errors import CHECK_FAILED, UserError
 from ha_report.incident.build import build
@@ -28,20 +31,24 @@ from ha_report.knowledge.model import Advice, Step, Symptom
 from ha_report.knowledge.schema import SCHEMA
 from ha_report.knowledge.symptom_file import SymptomFile
 
+_PIPED_WIDTH = 100
+_MARKED = re.compile(r"'?<([A-Z_0-9]+)>'?")
 _OPTIONAL = re.compile(r"\{\w+\|\}")  # an argument that a command can do without, such as the time of a failure
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
-@click.argument("names", nargs=-1, metavar="[RULE | --check FILE...]")
+@click.argument("names", nargs=-1, metavar="[RULE | WORD... | --check FILE...]")
 @click.option("--check", is_flag=True,
-              help="Test files with your own symptoms: form, examples, near misses, names in braces, and speed.")  # fmt: skip
-@click.option("--schema", is_flag=True, help="Print the JSON schema of such files, for editors.")
+              help="Test your own symptom files: syntax, examples, near misses, placeholders and speed.")  # fmt: skip
+@click.option("--schema", is_flag=True, help="Print the JSON schema of symptom files, for editors.")
+@click.option("--pager/--no-pager", default=True, help=screen.PAGER_HELP)
 @with_knowledge
-def rules(names: tuple[str, ...], check: bool, schema: bool) -> None:
-    """List what ha-report can find, or explain one rule or symptom.
+def rules(names: tuple[str, ...], check: bool, schema: bool, pager: bool) -> None:
+    """List or search what ha-report can find, or explain one rule or symptom.
 
     \b
     ha-report rules
+    ha-report rules certificate
     ha-report rules ipaddr2-no-route
     ha-report rules filesystem-no-device
     ha-report rules --check orders.toml
@@ -50,12 +57,10 @@ def rules(names: tuple[str, ...], check: bool, schema: bool) -> None:
         raise click.UsageError("--schema takes no other argument.")
     if check and not names:
         raise click.UsageError("--check needs a FILE.")
-    if len(names) > 1 and not check:
-        raise click.UsageError("give one RULE at a time.")
     if schema:
         click.echo(SCHEMA.read_text("utf-8"), nl=False)
     elif not check:
-        _explain(names[0] if names else None)
+        screen.print_paged("\n".join(_looked_up(names)), pager=pager)
     elif sum(map(_mistakes_in, names)):
         sys.exit(CHECK_FAILED)
 
@@ -74,28 +79,56 @@ def _mistakes_in(name: str) -> int:
     return len(checked.mistakes)
 
 
-def _explain(rule: str | None) -> None:
+def _looked_up(words: tuple[str, ...]) -> Iterable[str]:
+    """Return the explanation of the rule or symptom that is named, or else the list of those with all the words."""
     known = {entry.id: entry for entry in every()}
     known_symptoms = {symptom.id: symptom for symptom in (*symptoms(), *daemon_symptoms())}
-    if rule is None:
-        click.echo("\n".join(listed(known, known_symptoms)))
-    elif rule in known:
-        click.echo("\n".join(explained(known[rule])))
-    elif rule in known_symptoms:
-        click.echo("\n".join(meant(known_symptoms[rule])))
-    else:
-        raise click.BadParameter(
-            f"{rule!r} is not a rule or symptom; the rules are: {', '.join(sorted(known))}.", param_hint="RULE"
-        )
+    name = " ".join(words)
+    if name in known:
+        return explained(known[name])
+    if name in known_symptoms:
+        return meant(known_symptoms[name])
+    found = {key: rule for key, rule in known.items() if _has_all(words, key, rule.find.__doc__ or "")}
+    found_symptoms = {
+        key: row
+        for key, row in known_symptoms.items()
+        if _has_all(words, key, in_general(row.title), agents_of(row), *row.anchors)
+    }
+    if not (found or found_symptoms):
+        hint = "".join(f" Did you mean {close!r}?" for close in get_close_matches(name, [*known, *known_symptoms], 1))
+        raise click.UsageError(f"No rule or symptom matches {name!r}.{hint}")
+    return listed(found, found_symptoms)
+
+
+def _has_all(words: Iterable[str], *texts: str) -> bool:
+    text = " ".join(texts).lower()
+    return all(word in text for word in " ".join(words).lower().split())
 
 
 def listed(known: dict[str, Rule], known_symptoms: Mapping[str, Symptom]) -> Iterator[str]:
     """Yield a line for each rule, then one for each symptom."""
-    width = max(map(len, (*known, *known_symptoms)))
-    yield from (f"{name:<{width}}  {summary(rule)}" for name, rule in sorted(known.items()))
-    yield ""
-    yield "Symptoms: what agents and daemons say, and what it means"
-    yield from (f"{name:<{width}}  {in_short(symptom.title)}" for name, symptom in sorted(known_symptoms.items()))
+    column = max(map(len, (*known, *known_symptoms))) + 2
+    for name, rule in sorted(known.items()):
+        yield _entry(name, summary(rule), column)
+    if known and known_symptoms:
+        yield ""
+    if known_symptoms:
+        yield "Symptoms: what agents and daemons say, and what it means"
+    for name, symptom in sorted(known_symptoms.items()):
+        yield _entry(name, in_general(symptom.title), column)
+
+
+def _entry(name: str, text: str, column: int) -> str:
+    """Return a name and its text: on one line in a pipe, wrapped on a terminal."""
+    width = screen.terminal_width()
+    if width is None:
+        return f"{name:<{column}}{text}"
+    column = min(column, width // 2)
+    return textwrap.fill(text, width, initial_indent=f"{name}  ".ljust(column), subsequent_indent=" " * column)
+
+
+def _filled(text: str, first: str = "", later: str = "") -> str:
+    return textwrap.fill(text, screen.terminal_width() or _PIPED_WIDTH, initial_indent=first, subsequent_indent=later)
 
 
 def more_on(rule: Rule) -> str:
@@ -107,14 +140,14 @@ def explained(rule: Rule) -> Iterator[str]:
     """Yield what a terminal shows of one rule."""
     yield rule.id
     yield ""
-    yield textwrap.fill(f"{capital(summary(rule))}.", 100)
+    yield _filled(f"{capital(summary(rule))}.")
     if more_on(rule):
         yield ""
-        yield textwrap.fill(more_on(rule), 100)
+        yield _filled(more_on(rule))
     yield ""
     yield "Looks at:"
     for subject in rule.looks_at:
-        yield textwrap.fill(subject, 100, initial_indent="  - ", subsequent_indent="    ")
+        yield _filled(subject, "  - ", "    ")
     yield ""
     yield "Example:"
     yield f"  {rule.example.expandtabs(1).strip()}"
@@ -129,41 +162,51 @@ def meant(row: Symptom) -> Iterator[str]:
     """Yield what a terminal shows of one symptom."""
     yield row.id
     yield ""
-    yield textwrap.fill(f"{capital(in_short(row.title))}. {in_short(row.cause)}", 100)
+    yield _filled(f"{capital(in_general(row.title))}. {in_general(row.cause, is_sentence=True)}")
     yield ""
     yield f"{'Daemons' if row.programs else 'Agents'}: {agents_of(row)}"
     yield f"Versions: {row.versions}"
-    yield f"Words: {row.regex}"
+    yield f"Pattern: {row.regex}"
     if row.table:
         yield f"File: {row.file}"
     if row.source:
         yield f"Source: {row.source}"
     for candidate in row.candidates:
         yield ""
-        yield textwrap.fill(f"Possible cause: {in_short(candidate.say)}", 100)
+        yield _filled(f"Possible cause: {in_general(candidate.say)}")
         yield from (
-            f"  {name}: {value}" for name, value in (("Words", candidate.words), ("Test", candidate.test)) if value
+            f"  {name}: {value}" for name, value in (("Pattern", candidate.words), ("Test", candidate.test)) if value
         )
-        yield from (f"  {line}" for line in steps((*candidate.check, *candidate.fix)))
+        yield from map(_step, steps((*candidate.check, *candidate.fix)))
     if row.remedy:
         yield ""
         yield "Remedy:"
-        yield from (f"  {line}" for line in steps(row.remedy))
+        yield from map(_step, steps(row.remedy))
     yield ""
     yield "Verify:"
-    yield from (f"  {line}" for line in steps(row.verify))
+    yield from map(_step, steps(row.verify))
     yield ""
     yield "Example:"
     yield from (f"  {example.expandtabs(1).strip()}" for example in row.examples)
 
 
+def _step(line: str) -> str:
+    return f"    {line}" if is_command(line) else _filled(line, "  ", "  ")
+
+
 def steps(wanted: Iterable[Step]) -> Iterator[str]:
-    """Yield sentences and commands for a cluster of which nothing is known."""
+    """Yield sentences and commands for a cluster of which nothing is known; commands have <NAME> for each value."""
     incident = build([], Readings())
     for step in wanted:
         if isinstance(step, Advice):
             arguments = tuple(in_short(_OPTIONAL.sub("", argument)) for argument in step.arguments)
-            yield from lines_of(incident, [step._replace(arguments=arguments)], {})
+            for line in lines_of(incident, [step._replace(arguments=arguments)], {}):
+                if is_command(line):
+                    yield _MARKED.sub(r"<\1>", line)
+                else:
+                    yield in_general(_MARKED.sub(lambda found: f"{{{found[1].lower()}}}", line), is_sentence=True)
+        elif isinstance(step, str) and not is_command(step):
+            yield in_general(step, is_sentence=True)
         else:
             yield in_short(step if isinstance(step, str) else command_of(step))
 

@@ -27,9 +27,9 @@ _ssh_options = click.option("-X", "--ssh-options", multiple=True, metavar="OPTIO
 
 @click.group(context_settings={"help_option_names": ["-h", "--help"]})
 def watch() -> None:
-    """Let the nodes gather a bundle by themselves when something fails.
+    """Have the nodes gather a bundle automatically when something fails.
 
-    It is off by default. Run these commands as root on a node of the cluster.
+    Automatic collection is off by default. Run these commands as root on a node of the cluster.
     """
 
 
@@ -38,9 +38,9 @@ def watch() -> None:
               help="Keep the last N bundles on each node.")  # fmt: skip
 @_ssh_options
 def on(keep: int, ssh_options: tuple[str, ...]) -> None:
-    """Switch it on, on all nodes of the cluster.
+    """Enable automatic collection on all nodes of the cluster.
 
-    Installs an alert agent on each node over ssh, and adds it to the configuration of the cluster. At the
+    Installs an alert agent on each node over ssh, and adds it to the cluster's configuration. At the
     first failure of an incident, a node gathers its own logs and states into /var/lib/ha-report/bundles.
     """
     access = Access(options=ssh_options)
@@ -49,33 +49,39 @@ def on(keep: int, ssh_options: tuple[str, ...]) -> None:
     for node, problem in problems.items():
         click.echo(f"ha-report: {node}: {problem}", err=True)
     if problems:
-        raise UserError("It is not switched on, as all nodes need it.\nRemove the causes, and run: ha-report watch on")
-    click.echo(f"Switched on. At a failure, {', '.join(members)} gather a bundle into {installation.HOME / BUNDLES}.")
+        raise UserError(
+            "Automatic collection was not enabled, because all nodes need it.\nFix the errors above, then run: ha-report watch on"
+        )
+    click.echo(
+        f"Automatic collection is on. After a failure, {', '.join(members)} will gather a bundle into {installation.HOME / BUNDLES}."
+    )
 
 
 @watch.command()
 @_ssh_options
 def off(ssh_options: tuple[str, ...]) -> None:
-    """Switch it off, and remove all of it, the bundles too."""
+    """Disable automatic collection, and remove its files and bundles."""
     access = Access(options=ssh_options)
     members = _members(access)
     problems = installation.switch_off(access, members)
     for node, problem in problems.items():
         click.echo(f"ha-report: {node}: {installation.HOME} is still there: {problem}", err=True)
     if problems:
-        click.echo("It is switched off. When these nodes are back, run again: ha-report watch off", err=True)
+        click.echo(
+            "Automatic collection is off. When these nodes are back, run this again: ha-report watch off", err=True
+        )
         sys.exit(PARTIAL)
-    click.echo(f"Switched off, and removed from {', '.join(members)}.")
+    click.echo(f"Automatic collection is off, and its files were removed from {', '.join(members)}.")
 
 
 @watch.command("list")
 def list_bundles() -> None:
-    """List the bundles that this node gathered by itself, the latest last."""
+    """List the bundles that this node gathered automatically, oldest first."""
     if not installation.HOME.is_dir():
-        click.echo("It is not switched on. To do that: ha-report watch on")
+        click.echo("Automatic collection is off. To enable it, run: ha-report watch on")
         return
     found = incidents.bundles_in(installation.HOME / BUNDLES)
-    click.echo("\n".join(map(str, found)) or "Nothing has failed since it was switched on.")
+    click.echo("\n".join(map(str, found)) or "Nothing has failed since automatic collection was enabled.")
 
 
 @watch.command(hidden=True)
@@ -111,7 +117,7 @@ def _gathered(dest: Path) -> str:
 def _members(access: Access) -> tuple[str, ...]:
     """Return the nodes of this machine's cluster; remote nodes run no alert agents."""
     if os.geteuid():
-        raise UserError("Only root may do that.\nRun it with sudo, on a node of the cluster.")
+        raise UserError("This command needs root.\nRun it with sudo on a node of the cluster.")
     found = nodes.discover(access, None)
     if not found.is_member:
         raise UserError("No cluster runs on this machine.\nRun it on a node of the cluster.")

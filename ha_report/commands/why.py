@@ -2,52 +2,61 @@
 
 from __future__ import annotations
 
-import sys
 from datetime import tzinfo
+from typing import Any, NamedTuple
 
 import click
 
 from collectors.archives.limits import Limits
-from ha_report.commands import options
+from ha_report.commands import options, screen
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.problems import exit_with_problems
-from ha_report.commands.why_json import answers_as_json, moves_as_json
+from ha_report.commands.progress import progress_bar
+from ha_report.commands.why_json import answers_as_data, as_json, moves_as_data
 from ha_report.commands.why_text import Page
 from ha_report.diagnosis.engine import findings_of
+from ha_report.diagnosis.failure_causes import with_failure_causes
 from ha_report.diagnosis.subjects import affected_resources
 from ha_report.errors import UserError
+from ha_report.incident.history.service_state import service_state
 from ha_report.incident.incident import Incident
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
 from ha_report.masking.mask import Mask
+from ha_report.placement.held_back import instances_by_name
 from ha_report.placement.moments import Evaluated, evaluated, latest, scheduler_inputs, state_at, up_to_date
 from ha_report.placement.moves import moves as moves_of
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.reason import Answer
 from ha_report.reading import read_incident
 from ha_report.times import instant
-from reports.language import language_of
+from ha_report.translation import Phrase
 
 _MOST_NAMED = 20
+_NEEDS_CIB = (
+    "They contain no CIB with the cluster's status. Give a bundle with cib.xml or scheduler inputs (pe-input-*.bz2),"
+    " or the output of `cibadmin --query`."
+)
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
 @click.argument("source")
-@click.argument("resource")
+@click.argument("resource", required=False)
 @click.argument("node", required=False)
 @click.option("--at", metavar="TIME", help='Explain this moment instead of the last one: 03:12, "2026-11-23 03:12".')
 @click.option("--moves", is_flag=True, help="Explain each start, stop and move of the resource.")
 @click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", show_default=True,
-              help="Format of the output.")  # fmt: skip
-@options.timezone("as the files say, else yours")
+              help="Output format.")  # fmt: skip
+@options.timezone(options.FROM_FILES)
 @options.cluster
 @options.language
 @options.unpack_limit
 @options.redact
+@options.pager
 @with_knowledge
 def why(
     source: str,
-    resource: str,
+    resource: str | None,
     node: str | None,
     at: str | None,
     moves: bool,
@@ -57,13 +66,15 @@ def why(
     language: str,
     limits: Limits | None,
     redact: bool,
+    pager: bool,
 ) -> None:
     """Say why a resource runs on a node, may run there, or may not.
 
-    SOURCE is a bundle, or a CIB with the state of the cluster.  RESOURCE is a primitive, group, clone or bundle.  With NODE,
-    all reasons are followed to their end.
+    SOURCE is a bundle, or a CIB that includes the cluster's status. RESOURCE is a primitive, group, clone or bundle;
+    the default is every resource that is down. With NODE, each reason is traced to its root.
 
     \b
+    ha-report why incident.tar.xz
     ha-report why incident.tar.xz r_ip
     ha-report why incident.tar.xz r_ip node02
     ha-report why incident.tar.xz r_ip --at 03:12
@@ -71,24 +82,83 @@ def why(
     """  # noqa: D301 - click wants the backspace itself
     if at is not None:
         options.moment_of("--at", at, zone)
-    with read_incident([source], zone, lambda _line: None, limits=limits, cluster=cluster) as (incident, problems):
+    with (
+        progress_bar() as progress,
+        read_incident([source], zone, progress.opening, limits=limits, cluster=cluster, on_read=progress.reading) as (
+            incident,
+            problems,
+        ),
+    ):
         mask = Mask(incident, secrets=redact)
-        page = Page(incident, mask, language_of(language), colour=sys.stdout.isatty())
-        if moves:
-            found = mask(moves_of(incident, resource))
-            text = page.moves(resource, found) if form == "text" else moves_as_json(incident, mask, resource, found)
-        elif (state := _state(incident, at, zone)) is not None:
-            answers = _answers(state, resource, node)
-            answers = mask(up_to_date(incident, answers) if at is None else answers)
-            text = (
-                page.answers(state, answers, node)
-                if form == "text"
-                else answers_as_json(incident, mask, state, answers)
-            )
+        state = None if moves else _state(incident, at, zone)
+        asked = _Question(incident, mask, Page(incident, mask, options.terminal(language)), state, node, at, moves)
+        names = [resource] if resource else _down(incident, state if at else None)
+        if form == "json" and (moves or state or not resource):
+            data = [asked.data(name, is_named=bool(resource)) for name in names]
+            text = as_json(data[0] if resource else {"resources": data})
         else:
-            text = _without_state(incident, mask, resource, page)
-    click.echo(text)
+            text = "\n\n".join(asked.text(name, is_named=bool(resource)) for name in names)
+            text = text or asked.page.sentence(Phrase("These files show no resource that is down."))
+    screen.print_paged(text, pager=pager and form == "text")
     exit_with_problems(problems)
+
+
+class _Question(NamedTuple):
+    """What is asked about each resource."""
+
+    incident: Incident
+    mask: Mask
+    page: Page
+    state: Evaluated | None  # None: no file has a CIB with a status
+    node: str | None
+    at: str | None
+    moves: bool
+
+    def text(self, resource: str, *, is_named: bool) -> str:
+        """Return the answer for a terminal; for a resource that the user named, to know nothing is an error."""
+        if self.moves:
+            moves = self.page.moves(resource, self.mask(moves_of(self.incident, resource)))
+            return moves if is_named else f"{self.page.sentence(self.mask(resource))}\n{moves}"
+        if self.state is not None and (is_named or self._is_configured(resource)):
+            return self.page.answers(self.state, self._answers(self.state, resource), self.node)
+        findings = [
+            finding for finding in findings_of(self.incident) if resource in affected_resources(self.incident, finding)
+        ]
+        if findings:
+            return self.page.findings(resource, self.mask(findings))
+        unknown = Phrase("These files do not show why {resource} is where it is.", resource=resource)
+        if is_named:
+            raise UserError(f"{unknown}\n{_NEEDS_CIB}")
+        return self.page.sentence(self.mask(unknown))
+
+    def data(self, resource: str, *, is_named: bool) -> dict[str, Any]:
+        """Return the answer for programs; without a CIB it has no nodes."""
+        if self.moves:
+            return moves_as_data(self.incident, self.mask, resource, self.mask(moves_of(self.incident, resource)))
+        if self.state is None or not (is_named or self._is_configured(resource)):
+            return {"resource": self.mask(resource), "file": None, "time": None, "nodes": []}
+        return answers_as_data(self.incident, self.mask, self.state, self._answers(self.state, resource))
+
+    def _is_configured(self, resource: str) -> bool:
+        return self.state is not None and bool(Explainer(self.state.situation).answers(resource))
+
+    def _answers(self, state: Evaluated, resource: str) -> list[Answer]:
+        answers = _answers(state, resource, self.node)
+        if self.at is None:
+            return self.mask(with_failure_causes(self.incident, up_to_date(self.incident, answers), None))
+        return self.mask(with_failure_causes(self.incident, answers, state.time_us))
+
+
+def _down(incident: Incident, earlier: Evaluated | None) -> list[str]:
+    """Return the resources that are down when the files end, or that run nowhere at an earlier moment."""
+    if earlier is None:
+        state = service_state(incident)
+        return list(dict.fromkeys((*(outage.name for outage in state.outages), *state.fence_devices_down)))
+    return [
+        name
+        for name, instances in instances_by_name(earlier.situation.moment).items()
+        if not any(instance.active_on for instance in instances)
+    ]
 
 
 def _state(incident: Incident, at: str | None, zone: tzinfo | None) -> Evaluated | None:
@@ -98,16 +168,14 @@ def _state(incident: Incident, at: str | None, zone: tzinfo | None) -> Evaluated
         return latest(incident)
     if not inputs:
         raise UserError(
-            "These files contain no input of the scheduler, which --at needs.\n"
+            "--at needs scheduler inputs, and these files contain none.\n"
             "Give a bundle with its pengine or scheduler folder (pe-input-*.bz2), or leave out --at."
         )
     last_us = max(inputs[-1][0], incident.window_us[1] or 0)
     state = state_at(incident, options.moment_of("--at", at, zone, instant(last_us)))
     if state is None:
         first = f"{instant(inputs[0][0]):%Y-%m-%d %H:%M:%S} UTC"
-        raise UserError(
-            f"No input of the scheduler is that old.\nThe first one is from {first}; give a later time with --at."
-        )
+        raise UserError(f"No scheduler input is that old.\nThe first one is from {first}; give a later time with --at.")
     return evaluated(incident, state)
 
 
@@ -118,27 +186,18 @@ def _answers(state: Evaluated, resource: str, node: str | None) -> list[Answer]:
         names = dict.fromkeys(
             base_name(member.id) for top in moment.resources for member in top.walk() if not member.removed
         )
-        raise click.BadParameter(f"{resource!r} is not a resource there; {_some(names)}.", param_hint="RESOURCE")
+        raise click.BadParameter(
+            f"{resource!r} is not a resource of this cluster; {_some(names)}.", param_hint="RESOURCE"
+        )
     if node is None:
         return answers
     chosen = [answer for answer in answers if answer.node.lower() == node.lower()]
     if not chosen:
         names = dict.fromkeys(answer.node for answer in answers)
-        raise click.BadParameter(f"{node!r} is not a node there; {_some(names)}.", param_hint="NODE")
+        raise click.BadParameter(f"{node!r} is not a node of this cluster; {_some(names)}.", param_hint="NODE")
     return chosen
 
 
 def _some(names: dict[str, None]) -> str:
     shown = list(names)[:_MOST_NAMED]
-    return f"there are {listed(shown)}" + (f" and {len(names) - len(shown)} more" if len(names) > len(shown) else "")
-
-
-def _without_state(incident: Incident, mask: Mask, resource: str, page: Page) -> str:
-    """Return what the rules of the diagnosis found on a resource, where no CIB shows the state of the cluster."""
-    findings = [finding for finding in findings_of(incident) if resource in affected_resources(incident, finding)]
-    if not findings:
-        raise UserError(
-            f"These files do not show why {resource} is where it is: they contain no CIB with the state of the cluster.\n"
-            "Give a bundle with cib.xml or inputs of the scheduler (pe-input-*.bz2), or the output of `cibadmin --query`."
-        )
-    return page.findings(resource, mask(findings))
+    return f"it has {listed(shown)}" + (f" and {len(names) - len(shown)} more" if len(names) > len(shown) else "")

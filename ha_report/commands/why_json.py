@@ -17,46 +17,42 @@ from ha_report.times import instant
 from reports.control_characters import encodable
 
 
-def answers_as_json(incident: Incident, mask: Mask, state: Evaluated, answers: Sequence[Answer]) -> str:
+def answers_as_data(incident: Incident, mask: Mask, state: Evaluated, answers: Sequence[Answer]) -> dict[str, Any]:
     """Return the answers for the nodes, which are masked already; `mask` is for what is added to them."""
     file = mask(state.file)
-    return _text(
-        {
-            "resource": answers[0].resource,
-            "file": file,
-            "time": _time(state.time_us),
-            "nodes": [
-                {
-                    "node": answer.node,
-                    "verdict": answer.verdict.value,
-                    "role": answer.role,
-                    "stays": answer.stays,
-                    "reasons": [_reason(incident, mask, file, reason) for reason in answer.reasons],
-                }
-                for answer in answers
-            ],
-        }
-    )
+    return {
+        "resource": answers[0].resource,
+        "file": file,
+        "time": _time(state.time_us),
+        "nodes": [
+            {
+                "node": answer.node,
+                "verdict": answer.verdict.value,
+                "role": answer.role,
+                "stays": answer.stays,
+                "reasons": [_reason(incident, mask, file, reason) for reason in answer.reasons],
+            }
+            for answer in answers
+        ],
+    }
 
 
-def moves_as_json(incident: Incident, mask: Mask, name: str, moves: Sequence[Move]) -> str:
+def moves_as_data(incident: Incident, mask: Mask, name: str, moves: Sequence[Move]) -> dict[str, Any]:
     """Return the moves of a resource."""
-    return _text(
-        {
-            "resource": name,
-            "moves": [
-                {
-                    "time": _time(move.time_us),
-                    "from": move.before,
-                    "to": move.after,
-                    "file": move.source.file,
-                    "line": move.source.line,
-                    "reasons": [_reason(incident, mask, move.source.file, reason) for reason in move.reasons],
-                }
-                for move in moves
-            ],
-        }
-    )
+    return {
+        "resource": name,
+        "moves": [
+            {
+                "time": _time(move.time_us),
+                "from": move.before,
+                "to": move.after,
+                "file": move.source.file,
+                "line": move.source.line,
+                "reasons": [_reason(incident, mask, move.source.file, reason) for reason in move.reasons],
+            }
+            for move in moves
+        ],
+    }
 
 
 def _reason(incident: Incident, mask: Mask, file: str, reason: Reason) -> dict[str, Any]:
@@ -80,5 +76,6 @@ def _time(time_us: int | None) -> str | None:
     return instant(time_us).isoformat() if time_us is not None else None
 
 
-def _text(content: dict[str, Any]) -> str:
+def as_json(content: dict[str, Any]) -> str:
+    """Return answers or moves as the text to print."""
     return encodable(json.dumps(content, ensure_ascii=False, indent=2))

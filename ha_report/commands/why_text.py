@@ -1,12 +1,14 @@
-"""Writes the answers of `ha-report why` for a terminal, 80 columns wide."""
+"""Writes the answers of `ha-report why` for a terminal."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.placement_remedies import remedies
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.incident import Incident
 from ha_report.incident.phrases import listed
 from ha_report.masking.mask import Mask
@@ -16,14 +18,15 @@ from ha_report.placement.reasons.reason import Answer, Reason, Verdict
 from ha_report.times import instant
 from ha_report.translation import Phrase
 from reports.control_characters import one_line
-from reports.language import Language
-from reports.terminal import wrapped
+from reports.remedy_steps import all_steps, remedy_steps
+from reports.terminal_finding import command_line, explanation, step_lines
+from reports.terminal_style import Terminal
 
 _VERDICTS = {
     Verdict.RUNS: Phrase("runs"),
     Verdict.MAY_RUN: Phrase("may run"),
     Verdict.MAY_NOT_RUN: Phrase("may not run"),
-    Verdict.UNKNOWN: Phrase("may still run: nobody knows until the node is fenced or back"),
+    Verdict.UNKNOWN: Phrase("may still run: unknown until the node is fenced or rejoins"),
 }
 _EFFECTS = {
     "reads": Phrase("changes nothing"),
@@ -32,22 +35,27 @@ _EFFECTS = {
     "destroys": Phrase("can destroy data"),
     "powers off": Phrase("powers a node off"),
 }
-_COLOURS = {Verdict.RUNS: "1;32", Verdict.MAY_RUN: "1", Verdict.MAY_NOT_RUN: "1;31", Verdict.UNKNOWN: "1;33"}
+_COLOURS = {Verdict.RUNS: "notice", Verdict.MAY_RUN: "head", Verdict.MAY_NOT_RUN: "error", Verdict.UNKNOWN: "warning"}
 
 
 class Page:
     """The lines about one incident."""
 
-    def __init__(self, incident: Incident, mask: Mask, say: Language, *, colour: bool) -> None:
+    def __init__(self, incident: Incident, mask: Mask, terminal: Terminal) -> None:
         """Prepare for one incident; what the methods are given is masked already, and `mask` is for the rest."""
-        self._incident, self._mask, self._say, self._colour = incident, mask, say, colour
-        self._shown: set[tuple[str, ...]] = set()  # remedies that stand above
+        self._incident, self._mask, self._terminal, self._say = incident, mask, terminal, terminal.say
+        self._nodes = mask(tuple(cluster_nodes(incident)))
+        self._shown: set[tuple[str, ...]] = set()  # remedies that were printed already
+
+    def sentence(self, text: str) -> str:
+        """Return a sentence by itself."""
+        return "\n".join(self._text(text))
 
     def answers(self, state: Evaluated, answers: Sequence[Answer], node: str | None) -> str:
         """Return the answers for the nodes; for a single node with the causes of all reasons."""
         name, file = answers[0].resource, self._mask(state.file)
         lines = [
-            *self._text(self._headline(name, state, answers, node)),
+            *self._text(self._headline(name, answers, node)),
             *self._text(self._origin(state, file), "  "),
             "",
         ]
@@ -58,11 +66,11 @@ class Page:
             reasons = [reason for reason in answer.reasons if reason not in common]
             lines += self._answer(answer)
             if common and not reasons:
-                lines += self._text(Phrase("Nothing else keeps it from there."), "  ")
+                lines += self._text(Phrase("Nothing else keeps it off this node."), "  ")
             lines += [*self._reasons(reasons, file, "  ", deep=node is not None), ""]
         return "\n".join(lines[:-1])
 
-    def _headline(self, name: str, state: Evaluated, answers: Sequence[Answer], node: str | None) -> str:
+    def _headline(self, name: str, answers: Sequence[Answer], node: str | None) -> str:
         if node is not None:
             return Phrase("{resource} on {node}", resource=name, node=answers[0].node)
         running = [answer.node for answer in answers if answer.verdict == Verdict.RUNS]
@@ -74,16 +82,17 @@ class Page:
         starts = [answer.node for answer in answers if answer.stays]
         if starts:
             return Phrase(
-                "{resource} does not run yet. The cluster starts it on {nodes}.", resource=name, nodes=listed(starts)
+                "{resource} is not running yet. The cluster will start it on {nodes}.",
+                resource=name,
+                nodes=listed(starts),
             )
-        del state
-        return Phrase("{resource} runs nowhere.", resource=name)
+        return Phrase("{resource} is not running on any node.", resource=name)
 
     def _origin(self, state: Evaluated, file: str) -> str:
         if state.time_us is None:
             return Phrase("State when the files were gathered ({file})", file=file)
         time = f"{instant(state.time_us):%Y-%m-%d %H:%M:%S} UTC"
-        return Phrase("State of {time} ({file})", time=time, file=file)
+        return Phrase("State at {time} ({file})", time=time, file=file)
 
     def _common(self, answers: Sequence[Answer]) -> list[Reason]:
         """Return the reasons that hold on each node, if the resource runs nowhere."""
@@ -96,9 +105,8 @@ class Page:
         if answer.role is not None:
             text = Phrase("{verdict}, {role}", verdict=text, role=Phrase(answer.role))
         if answer.verdict == Verdict.RUNS and not answer.stays:
-            text = Phrase("{verdict}, but the cluster takes it away from there", verdict=text)
-        for line in wrapped(f"{answer.node}: {self._say.text(text)}"):
-            yield self._paint(line, _COLOURS[answer.verdict])
+            text = Phrase("{verdict}, but the cluster is moving it off this node", verdict=text)
+        yield from self._terminal.wrapped(f"{answer.node}: {self._say.text(text)}", style=_COLOURS[answer.verdict])
 
     def _reasons(
         self, reasons: Iterable[Reason], file: str, indent: str, *, deep: bool = False, with_remedy: bool = True
@@ -117,9 +125,13 @@ class Page:
                 yield from self._causes(cause, file, f"{indent}  ", deep=deep)
 
     def _reason(self, reason: Reason, file: str, indent: str, mark: str = "") -> Iterator[str]:
-        yield from wrapped(self._say.text(reason.text + "."), indent + mark, indent + " " * len(mark))
-        if reason.line:
-            yield self._paint(f"{indent}{' ' * len(mark)}{one_line(file)}:{reason.line}", "2")
+        later = indent + " " * len(mark)
+        yield from self._terminal.wrapped(reason.text + ".", indent + mark, later)
+        places = [f"{file}:{reason.line}"] if reason.line else []
+        if reason.element and reason.element not in re.findall(r"[\w.:-]*\w", reason.text):
+            places.insert(0, self._say("constraint {id}", id=reason.element))
+        if places:
+            yield self._terminal.paint(later + one_line(", ".join(places)), "soft")
 
     def _remedy(self, reason: Reason, indent: str) -> Iterator[str]:
         steps = self._mask(remedies(self._incident, reason))
@@ -129,15 +141,15 @@ class Page:
         for step in steps:
             if isinstance(step, Command):
                 effect = self._say.text(step.side_effect or _EFFECTS[step.effect])
-                yield f"{indent}{one_line(step)}   # {effect}"
+                [command] = remedy_steps([step], self._nodes, resource=reason.resource)[0].commands
+                yield f"{indent}{command_line(command, self._terminal)}   # {effect}"
             else:
-                yield from wrapped(self._say.text(step), indent)
+                yield from self._text(step, indent)
 
     def moves(self, name: str, found: Sequence[Move]) -> str:
         """Return the moves of a resource in order of time."""
         if not found:
-            text = Phrase("These files show no start, stop or move of {resource}.", resource=name)
-            return "\n".join(self._text(text))
+            return self.sentence(Phrase("These files show no start, stop or move of {resource}.", resource=name))
         lines: list[str] = []
         for move in found:
             lines += [
@@ -145,7 +157,7 @@ class Page:
                 *self._reasons(move.reasons, move.source.file, "  ", with_remedy=False),
             ]
             if not any(reason.line for reason in move.reasons):
-                lines.append(self._paint(f"  {one_line(move.source.file)}:{move.source.line}", "2"))
+                lines.append(self._terminal.paint(f"  {one_line(move.source.file)}:{move.source.line}", "soft"))
             lines.append("")
         return "\n".join(lines[:-1])
 
@@ -154,26 +166,26 @@ class Page:
         lines = [
             *self._text(
                 Phrase(
-                    "These files contain no CIB with the state of the cluster, which the answer for each node needs. What"
-                    " they show about {resource}:",
+                    "An answer for each node needs a CIB with the cluster's status, which these files lack. They show this"
+                    " about {resource}:",
                     resource=name,
                 )
             ),
             "",
         ]
         for finding in findings:
-            lines += [*self._text(finding.title + "."), *self._text(finding.cause, "  ")]
-            lines += [self._paint(f"  {one_line(source.file)}:{source.line}", "2") for source in finding.evidence[:3]]
-            for step in finding.remedy:
-                lines += [f"    {one_line(step)}"] if step.startswith("$ ") else self._text(step, "    ")
+            lines += [*self._text(finding.title + "."), *explanation(finding, self._terminal, "  ")]
+            lines += [
+                self._terminal.paint(f"  {one_line(source.file)}:{source.line}", "soft")
+                for source in finding.evidence[:3]
+            ]
+            for number, step in enumerate(all_steps(finding, self._nodes)[0], 1):
+                lines += step_lines(number, step, self._terminal)
             lines.append("")
         return "\n".join(lines[:-1])
 
     def _text(self, text: str, indent: str = "") -> Iterable[str]:
-        return wrapped(self._say.text(text), indent)
-
-    def _paint(self, text: str, style: str) -> str:
-        return f"\x1b[{style}m{text}\x1b[0m" if self._colour else text
+        return self._terminal.wrapped(text, indent)
 
 
 def _moved(move: Move) -> str:

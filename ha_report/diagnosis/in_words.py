@@ -14,6 +14,13 @@ if TYPE_CHECKING:
     from ha_report.diagnosis.rule import Rule
 
 _PLACE = re.compile(r"\{(\w+)(?:\|([^{}]*))?\}")
+_BARE = re.compile(r"\{(\w+)\}")
+_GENERAL = {
+    "resource": "the resource",
+    "node": "the node",
+    "nodes": "the nodes",
+    "peer": "the peer",
+}
 _DETAILS = re.compile(r", (?:and )?(?:which|whether|why|what|with the|so that|if|where)\b.*")
 
 
@@ -24,10 +31,16 @@ def summary(rule: Rule) -> str:
 
 
 def in_short(template: str) -> str:
-    """Return a template of a symptom as people read it: "the device DEVICE does not exist there"."""
-    while (plain := _PLACE.sub(lambda found: found[1].upper(), template)) != template:
+    """Return the template of a command with its names marked: "ls -l <DEVICE>"."""
+    while (plain := _PLACE.sub(lambda found: f"<{found[1].upper()}>", template)) != template:
         template = plain
     return " ".join(template.split())
+
+
+def in_general(template: str, *, is_sentence: bool = False) -> str:
+    """Return a text of a symptom for no cluster in particular: "the device … does not exist on the node"."""
+    text = without_values(_BARE.sub(lambda found: _GENERAL.get(found[1], found[0]), template))
+    return re.sub(r"(?:^|(?<=\. ))(?:the|an?)\b", lambda found: found[0].capitalize(), text) if is_sentence else text
 
 
 def cause_in_words(rule: str, symptom: str | None = None) -> str:

@@ -143,7 +143,7 @@ class Manifest:
 
 def _missing_of(node: NodeRecord) -> list[str]:
     if node.state == UNREACHABLE:
-        return [f"{node.name}: nothing came: {node.problem}"]
+        return [f"{node.name}: not gathered: {node.problem}"]
     lost = [item.name for item in node.items if item.status == FAILED and not item.came]
     words = (
         [f"{node.name}: not all came: {node.problem}" + (f"; missing: {_listed(lost)}" if lost else "")]

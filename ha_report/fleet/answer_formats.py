@@ -9,48 +9,86 @@ import csv
 import io
 import json
 from datetime import datetime
+from itertools import zip_longest
 from typing import TYPE_CHECKING, Any
 
 from ha_report.fleet.query import plain
 from reports.control_characters import one_line
 from reports.csv_report import guarded
+from reports.terminal_wrapping import columns, padded, wrapped
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator, Sequence
+
     from ha_report.fleet.query import Answer
 
-WIDEST = 60  # characters of a column in the terminal
+WIDEST = 60  # characters of a cell, where the width of the output is not known
+NARROWEST = 19  # a column is not wrapped to less; a time has as many characters
+GAP = "  "
 
 
-def format_answer(answer: Answer, form: str) -> str:
-    """Return an answer as "table", "csv" or "json"."""
-    return {"table": table, "csv": as_csv, "json": as_json}[form](answer)
+def format_answer(answer: Answer, form: str, width: int | None = None) -> str:
+    """Return an answer as "table", "csv" or "json"; a table fits `width` columns."""
+    return table(answer, width) if form == "table" else {"csv": as_csv, "json": as_json}[form](answer)
 
 
-def table(answer: Answer) -> str:
-    """Return aligned columns with their names above; numbers are aligned to the right."""
-    cells = [list(answer.columns), *([cell(value) for value in row] for row in answer.rows)]
-    widths = [max(map(len, column)) for column in zip(*cells, strict=True)]
+def table(answer: Answer, width: int | None = None) -> str:
+    """Return aligned columns with their names above, numbers to the right; long cells are wrapped to fit `width`."""
+    cells = [list(answer.columns), *([cell(value, whole=bool(width)) for value in row] for row in answer.rows)]
+    widths = _fitted([max(map(columns, column)) for column in zip(*cells, strict=True)], width)
+    if widths is None:
+        return _records(cells, width or WIDEST)
     numeric = [
         any(row[place] is not None for row in answer.rows)
         and all(isinstance(row[place], int | float | None) for row in answer.rows)
         for place in range(len(answer.columns))
     ]
-    lines = (
-        "  ".join(
-            text.rjust(width) if right else text.ljust(width)
-            for text, width, right in zip(row, widths, numeric, strict=True)
+    return "".join(f"{line.rstrip()}\n" for row in cells for line in _row_lines(row, widths, numeric))
+
+
+def _fitted(widths: list[int], width: int | None) -> list[int] | None:
+    """Return the widths of the columns, the widest reduced until all fit; None if they cannot."""
+    if width is None:
+        return widths
+    room = width - len(GAP) * (len(widths) - 1)
+    limits = range(max(room, NARROWEST), NARROWEST - 1, -1)
+    most = next((limit for limit in limits if sum(min(own, limit) for own in widths) <= room), None)
+    return None if most is None else [min(own, most) for own in widths]
+
+
+def _row_lines(row: Sequence[str], widths: Sequence[int], numeric: Sequence[bool]) -> Iterator[str]:
+    parts = [
+        [text] if columns(text) <= width else wrapped(text, width, "", "")
+        for text, width in zip(row, widths, strict=True)
+    ]
+    for texts in zip_longest(*parts, fillvalue=""):
+        yield GAP.join(
+            text.rjust(width) if right else padded(text, width)
+            for text, width, right in zip(texts, widths, numeric, strict=True)
         )
-        for row in cells
+
+
+def _records(cells: Sequence[Sequence[str]], width: int) -> str:
+    """Return each row as a block with a line for each column, for tables with too many columns."""
+    names, *rows = cells
+    indent = min(max(map(columns, names)), width // 2) + len(GAP)
+    blocks = (
+        "".join(
+            f"{line}\n"
+            for name, text in zip(names, row, strict=True)
+            for line in wrapped(text or "-", width, padded(name + GAP, indent), " " * indent)
+        )
+        for row in rows
     )
-    return "".join(f"{line.rstrip()}\n" for line in lines)
+    return "\n".join(blocks) or "No rows.\n"
 
 
-def cell(value: Any) -> str:
+def cell(value: Any, *, whole: bool = False) -> str:
     """Return a value as text for the terminal."""
     if value is None:
         return "-"
     text = f"{value:%Y-%m-%d %H:%M:%S}" if isinstance(value, datetime) else one_line(str(plain(value)))
-    return text if len(text) <= WIDEST else f"{text[: WIDEST - 1]}…"
+    return text if whole or len(text) <= WIDEST else f"{text[: WIDEST - 1]}…"
 
 
 def as_csv(answer: Answer) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import timedelta, timezone
 
 from ha_report.files.rotation import file_order
+from ha_report.incident.asked_window import empty_window_caveats
 from ha_report.incident.canonical_names import name_clone_members, name_nodes_alike
 from ha_report.incident.cluster_from_logs import cluster_of, in_order
 from ha_report.incident.history.listing import last_status, listed_nodes, listed_resources
@@ -65,8 +66,8 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         snapshots=snapshots,
         inputs=readings.inputs,
         facts=sorted(readings.facts, key=lambda file: (file.time_us is not None, file.time_us or 0, file.file)),
-        window_us=_window(readings.inputs, failed),
-        zone=timezone(max(readings.offsets, key=readings.offsets.__getitem__, default=timedelta(0))),
+        window_us=period_of(readings.inputs, failed),
+        zone=zone_of(readings),
         notes=readings.notes,
         other_hosts=readings.other_hosts,
         caveats=readings.caveats,
@@ -77,6 +78,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         line_maps=readings.line_maps,
     )
     _add_last_state(incident, agents)
+    incident.caveats = [*incident.caveats, *empty_window_caveats(incident, window)]
     return incident
 
 
@@ -129,7 +131,12 @@ def _last_fail_counts(snapshots: list[Snapshot]) -> list[FailCount]:
     return shown[-1].fail_counts if shown else []
 
 
-def _window(inputs: list[InputFile], failed: list[FailedOperation]) -> tuple[int | None, int | None]:
+def zone_of(readings: Readings) -> timezone:
+    """Return the zone in which most events were logged."""
+    return timezone(max(readings.offsets, key=readings.offsets.__getitem__, default=timedelta(0)))
+
+
+def period_of(inputs: list[InputFile], failed: list[FailedOperation]) -> tuple[int | None, int | None]:
     """Return the first and the last time in the files; a CIB alone has no time itself, but its failures have."""
     firsts = [file.first_time_us for file in inputs if file.first_time_us is not None]
     lasts = [file.last_time_us for file in inputs if file.last_time_us is not None]

@@ -133,6 +133,11 @@ class Window(NamedTuple):
     begin_us: int | None = None
     end_us: int | None = None
 
+    @property
+    def is_reversed(self) -> bool:
+        """Whether it begins after its end."""
+        return self.begin_us is not None and self.end_us is not None and self.begin_us > self.end_us
+
     def holds(self, time_us: int | None) -> bool:
         """Say whether a time is in the window; an unknown time counts as inside."""
         if time_us is None:

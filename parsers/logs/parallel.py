@@ -7,8 +7,8 @@ from the preceding parts, so that the result does not depend on the number of pa
 from __future__ import annotations
 
 from array import array
-from collections.abc import Iterator, Sequence
-from itertools import pairwise
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from itertools import accumulate, pairwise
 from pathlib import Path
 from typing import NamedTuple
 
@@ -28,6 +28,12 @@ _PART_SIZE = 32 << 20  # least bytes of a part: a smaller one takes less time th
 _MIN_SIZE = 64 << 20  # bytes of all files from which on processes are used
 _PARTS_PER_JOB = 4  # several, as some parts take longer than others
 
+OnRead = Callable[[int, int], None]  # bytes that are read, and bytes of all logs
+
+
+def ignore_progress(_done_bytes: int, _all_bytes: int) -> None:
+    """Do nothing."""
+
 
 class Log(NamedTuple):
     """A log to read."""
@@ -44,18 +50,30 @@ class _Task(NamedTuple):
     whole: slice | None = None  # in the first part of a log: the range of all its parts
 
 
-def read_logs(logs: Sequence[Log], jobs: int) -> Iterator[ParsedLog]:
+def read_logs(logs: Sequence[Log], jobs: int, on_read: OnRead = ignore_progress) -> Iterator[ParsedLog]:
     """Yield the content of each log, in their order; `jobs` processes share the work if there is much."""
     sizes = [_size(log) for log in logs]
     in_processes = sum(sizes) >= _MIN_SIZE and jobs > 1 and may_fork()
     tasks = [task for number, log in enumerate(logs) for task in _tasks(number, log, jobs if in_processes else 1)]
     if not in_processes:
-        yield from _joined(logs, zip(tasks, map(_read, tasks), strict=True), jobs)
+        yield from _joined(logs, _counted(tasks, map(_read, tasks), sizes, on_read), jobs)
         return
     # So all processes end at about the same time.
     largest_first = sorted(range(len(tasks)), key=lambda number: -sizes[tasks[number].number])
     parts = map_in_processes(_read, tasks, min(jobs, len(tasks)), largest_first)
-    yield from _joined(logs, zip(tasks, parts, strict=True), jobs)
+    yield from _joined(logs, _counted(tasks, parts, sizes, on_read), jobs)
+
+
+def _counted(
+    tasks: Sequence[_Task], parts: Iterable[ParsedLog], sizes: Sequence[int], on_read: OnRead
+) -> Iterator[tuple[_Task, ParsedLog]]:
+    """Yield each task with its result, and report how much is read."""
+    lengths = [task.part.stop - task.part.start if task.part else sizes[task.number] for task in tasks]
+    total = sum(lengths)
+    on_read(0, total)
+    for task, part, done in zip(tasks, parts, accumulate(lengths), strict=True):
+        on_read(done, total)
+        yield task, part
 
 
 def _size(log: Log) -> int:

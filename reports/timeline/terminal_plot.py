@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
     from reports.report_data import Lane, Timeline
 
-COLUMNS, NAMES = 60, 16
+COLUMNS, NAMES = 60, 16  # on a terminal of 80 columns
 MOST_NODES, MOST_RESOURCES = 8, 10  # lines
 # The sign of each state, from the least to the most severe.  Capital letters stand for nodes.
 STATES = {
@@ -79,12 +79,12 @@ class Row(NamedTuple):
     has_failure: bool
 
 
-def rows(timeline: Timeline, encoding: str = "utf-8", say: Language = ENGLISH) -> list[Row]:
+def rows(timeline: Timeline, encoding: str = "utf-8", say: Language = ENGLISH, columns: int = COLUMNS) -> list[Row]:
     """Return the lines of the timeline, in ASCII where `encoding` lacks the blocks."""
     lines = [
-        *_failures_first([_row(lane, timeline) for lane in _nodes(timeline)], MOST_NODES),
-        *_failures_first([_row(lane, timeline) for lane in _resources(timeline)], MOST_RESOURCES),
-        _density(timeline, say),
+        *_failures_first([_row(lane, timeline, columns) for lane in _nodes(timeline)], MOST_NODES),
+        *_failures_first([_row(lane, timeline, columns) for lane in _resources(timeline)], MOST_RESOURCES),
+        _density(timeline, say, columns),
     ]
     return lines if can(encoding) else [row._replace(cells=row.cells.translate(PLAIN)) for row in lines]
 
@@ -124,21 +124,21 @@ def _failures_first(lines: list[Row], most: int) -> list[Row]:
     return [lines[number] for number in kept]
 
 
-def _row(lane: Lane, timeline: Timeline) -> Row:
-    cells = [" "] * COLUMNS
-    rank = [-1] * COLUMNS
+def _row(lane: Lane, timeline: Timeline, columns: int) -> Row:
+    cells = [" "] * columns
+    rank = [-1] * columns
     order = [*STATES]
     for bar in lane.bars:
         sign = DC if bar.dc and bar.state == "online" else STATES.get(bar.state) or _letter(bar.node, timeline.letters)
         if bar.state == "silent":
             continue
         severity = order.index(bar.state) if bar.state in STATES else 0
-        for column in range(_column(bar.begin, timeline), _column(bar.end, timeline, last=True) + 1):
+        for column in range(_column(bar.begin, timeline, columns), _column(bar.end, timeline, columns, last=True) + 1):
             if severity >= rank[column]:
                 cells[column], rank[column] = sign, severity
     marks = [*MARKS]
     for mark in sorted((mark for mark in lane.marks if mark.kind in MARKS), key=lambda mark: marks.index(mark.kind)):
-        cells[_column(mark.time, timeline)] = MARKS[mark.kind]
+        cells[_column(mark.time, timeline, columns)] = MARKS[mark.kind]
     text = "".join(cells)
     letter = timeline.letters.get(lane.name) if lane.kind == "node" else None
     name = one_line(lane.name)
@@ -151,20 +151,20 @@ def _letter(node: str | None, letters: Mapping[str, str]) -> str:
     return letter if len(letter) == 1 else "*"
 
 
-def _column(time: datetime, timeline: Timeline, *, last: bool = False) -> int:
+def _column(time: datetime, timeline: Timeline, columns: int, *, last: bool = False) -> int:
     """Return the column of a time; with `last`, the last column of a stretch that ends at that time."""
     part = (time - (timedelta(microseconds=1) if last else timedelta(0)) - timeline.begin) / (
         timeline.end - timeline.begin
     )
-    return min(max(int(part * COLUMNS), 0), COLUMNS - 1)
+    return min(max(int(part * columns), 0), columns - 1)
 
 
-def _density(timeline: Timeline, say: Language) -> Row:
+def _density(timeline: Timeline, say: Language, columns: int) -> Row:
     """Return the number of log lines over time as a line of the plot."""
-    coarse = timeline.density[0]
-    sums = [0] * COLUMNS
+    coarse = next((density for density in timeline.density if density.bins >= 3 * columns), timeline.density[-1])
+    sums = [0] * columns
     for number, count, _errors in coarse.counts:
-        sums[number * COLUMNS // coarse.bins] += count
+        sums[number * columns // coarse.bins] += count
     most = max(sums)
     cells = "".join(BLOCKS[-(-count * (len(BLOCKS) - 1) // most)] if most else " " for count in sums)
     return Row(say("log lines"), cells, has_failure=False)

@@ -24,7 +24,7 @@ LINES = [
     "node01: connecting, 0 kB, 0.0 s",
     "node01: cib.xml, 99 kB, 0.5 s",
     "node01: done, 1 items, 0.1 MB, 1.0 s",
-    "node02: nothing came: it does not answer",
+    "node02: not gathered: it does not answer",
 ]
 RESULT = (
     "Nov 23 02:01:35.575 node01 pacemaker-controld  [96] (log_executor_event) \tnotice: Result of start operation for r_ip on"
@@ -74,7 +74,9 @@ def test_the_verdict_says_first_if_the_cluster_runs_on_no_node(tmp_path, capsys,
     given = collect.make_context("collect", ["-d", "--lang", "en"]).params
     options = Options(**{name: given[name] for name in Options._fields})
     finish(options, tmp_path / "came", tmp_path / "incident", Manifest("1", None, NOW, NOW, NOW, {}, nodes))
-    *verdict, _ = capsys.readouterr().out.splitlines()
+    printed = capsys.readouterr().out.splitlines()
+    verdict = [line for line in printed if line.startswith(("No ", "r_ip "))]
+    assert printed[0] == verdict[0] or len(stopped) < len(nodes)
     assert [line[: len(beginning)] for line, beginning in zip(verdict, beginnings, strict=True)] == beginnings
 
 

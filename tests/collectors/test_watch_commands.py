@@ -20,9 +20,12 @@ def home(tmp_path, monkeypatch):
 
 
 def test_an_empty_list_says_whether_it_is_switched_on(home):
-    assert CliRunner().invoke(watch, ["list"]).output == "It is not switched on. To do that: ha-report watch on\n"
+    assert (
+        CliRunner().invoke(watch, ["list"]).output
+        == "Automatic collection is off. To enable it, run: ha-report watch on\n"
+    )
     home.mkdir()
-    assert CliRunner().invoke(watch, ["list"]).output == "Nothing has failed since it was switched on.\n"
+    assert CliRunner().invoke(watch, ["list"]).output == "Nothing has failed since automatic collection was enabled.\n"
 
 
 def test_the_latest_bundle_is_listed_last(home):

@@ -36,8 +36,15 @@ def run(*arguments):
 
 def test_analyze_counts_in_the_singular_and_the_plural(log):
     done = run("analyze", log, "-o", "out", "-t", "2026-11-23T12:00:00Z")
-    assert done.stdout == "Wrote out/index.html: 1 failed operation, 1 node.\n"
-    assert run("analyze", log, "-o", "all").stdout == "Wrote all/index.html: 2 failed operations, 2 nodes.\n"
+    assert done.stdout.endswith("\nWrote out/index.html: 1 failed operation, 1 node.\n")
+    assert run("analyze", log, "-o", "all").stdout.endswith("\nWrote all/index.html: 2 failed operations, 2 nodes.\n")
+
+
+def test_analyze_prints_the_state_and_the_headline_unless_it_is_quiet(log):
+    state, _, headline = run("show", "--brief", log).stdout.partition("\n\n")
+    assert run("analyze", log, "-o", "out").stdout.startswith(f"{state}\n{headline.splitlines()[0]}\n")
+    assert "r_db could not start" in headline
+    assert run("analyze", log, "-o", "quiet", "-q").output == ""
 
 
 def test_show_draws_with_blocks_where_the_terminal_has_them():
@@ -50,7 +57,7 @@ def test_the_page_of_a_diff_keeps_the_ending_that_it_is_given(log, tmp_path):
 
 
 def test_a_window_may_be_a_single_moment():
-    window = window_of("2026-11-23 21:00", "2026-11-23 21:00", TOKYO)
+    window = window_of("2026-11-23 21:00", "2026-11-23 21:00", TOKYO).today()
     assert (window.begin_us, window.end_us) == (NOON_US, NOON_US)
 
 

@@ -253,3 +253,18 @@ def test_a_folder_that_is_no_index_is_refused(tmp_path):
 
 def test_a_cell_without_a_value_is_empty():
     assert format_answer(Answer(("cluster", "n"), [(None, 1), ("plain", None)]), "csv") == "cluster,n\n,1\nplain,\n"
+
+
+WIDE = Answer(("cluster", "cause", "n"), [("shop", "the disk of the database is full " * 4, 12)])
+
+
+def test_a_table_fits_the_width_and_loses_no_word():
+    lines = format_answer(WIDE, "table", 50).splitlines()
+    assert max(map(len, lines)) <= 50
+    assert " ".join(line[9:46].strip() for line in lines[1:]) == WIDE.rows[0][1].strip()
+
+
+def test_too_many_columns_become_a_block_for_each_row():
+    answer = Answer(tuple(f"column{number}" for number in range(9)), [tuple(range(9))] * 2)
+    block = "".join(f"column{number}  {number}\n" for number in range(9))
+    assert format_answer(answer, "table", 50) == f"{block}\n{block}"

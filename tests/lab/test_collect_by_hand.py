@@ -95,7 +95,7 @@ def test_ctrl_c_while_it_gathers_keeps_what_came_and_says_where(slow_node, tmp_p
         lambda lines: any(line.startswith("node01: done") for line in lines),
     )
     assert done.returncode == 3
-    assert f"What came will be in {tmp_path / 'got'}" in done.stderr
+    assert f"The files received so far will be in {tmp_path / 'got'}" in done.stderr
     assert nodes_of(tmp_path / "got")["node01"]["state"] == "complete"
     assert (tmp_path / "got/index.html").exists()
 

@@ -42,7 +42,7 @@ def test_a_frozen_node_of_three_does_not_hold_up_the_others(three, tmp_path):
             while sum(line.startswith(("node01: done", "node03: done")) for line in lines) < 2:
                 lines.append(process.stderr.readline())
                 assert lines[-1], lines
-                assert not lines[-1].startswith("node02: nothing came")
+                assert not lines[-1].startswith("node02: not gathered")
         finally:
             three("exec", "node02", "kill", "-CONT", pid)
         _, more = process.communicate()

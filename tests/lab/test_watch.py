@@ -53,7 +53,7 @@ def wait_for_bundle(lab, node, within_s=600):
 
 def test_a_failure_gives_one_bundle_and_off_leaves_nothing(watching):
     lab, before = watching
-    assert bundles(lab, "node01") == ["Nothing has failed since it was switched on."]
+    assert bundles(lab, "node01") == ["Nothing has failed since automatic collection was enabled."]
     lab("exec", "node01", "sh", "-c", PLANT_LINK)
     for _ in range(3):
         lab("exec", "node01", "sh", "-c", KILL)
@@ -131,4 +131,4 @@ def test_a_shutdown_is_no_failure(pair, request):
 def test_an_ordinary_user_is_refused(pair):
     done = pair.run_on("node01", "watch", "on", user="nobody")
     assert done.returncode == 1
-    assert "Only root may do that" in done.stderr
+    assert "This command needs root" in done.stderr

@@ -36,7 +36,7 @@ DB_ON_NODE02 = location("node02", "INFINITY", "db")
 SITES = [state("node01", site="east"), state("node02", site="east"), state("node03", site="west")]
 AT_ONE_SITE = colocate("app", "db", node_attribute="site")
 HARD_ERROR = ran("node02", "app", operation("app", "start", rc=5), operation("app", "stop", call=2))
-HARD_ERROR_TEXT = "app failed on node02 in a way that the cluster does not retry there (rc=5)"
+HARD_ERROR_TEXT = "app failed on node02 with an error that the cluster does not retry there (not installed)"
 NO_SCORE = "The agent of app has not set a promotion score for {} (attribute master-app), so the cluster does not promote it there"
 HIGHER_SCORE = "{} may have 1 promoted instance, and {} has the higher promotion score"
 NO_TICKET = "c needs the ticket east, which this site does not have"
@@ -100,7 +100,7 @@ CASES = {
     ),
     "another instance is not configured": (
         cib(clone(APP), states=[runs("node01", "app"), ran("node02", "app", *failed_monitor("app", 6))]), "app", "node01",
-        ["app reported that it is not configured (rc=6), so the cluster starts it nowhere"],
+        ["app reported a configuration error, so the cluster does not start it on any node"],
     ),
     "another instance is left alone": (
         cib(clone(on_fail("monitor", "block", "10s")), states=[runs("node01", "app"), ran("node02", "app", *failed_monitor("app"))]),

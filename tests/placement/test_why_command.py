@@ -8,7 +8,8 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
-from tests.placement.cibs import ONLINE, cib, primitive, started, state
+from tests.placement.cibs import ONLINE, cib, operation, primitive, started, state
+from tests.placement.elements import ran
 
 ROOT = Path(__file__).resolve().parents[2]
 NOON = 1795435200  # 2026-11-23 12:00:00 UTC
@@ -42,7 +43,7 @@ def bundle(tmp_path):
 
 def test_the_answer_names_reason_line_and_remedy(banned):
     output = why(banned, "app").output
-    assert output.startswith("app runs nowhere.")
+    assert output.startswith("app is not running on any node.")
     for part in (
         "db is disabled",
         "The constraint cli-ban-app-on-node01 bans app from node01",
@@ -62,7 +63,7 @@ def test_json_has_the_same_reasons(banned):
 
 
 def test_the_last_input_counts_unless_a_time_is_given(bundle):
-    assert "node01: runs, but the cluster takes it away from there" in why(bundle, "app").output
+    assert "node01: runs, but the cluster is moving it off this node" in why(bundle, "app").output
     assert "The cluster is about to start app on node01" in why(bundle, "app", "--at", "2026-11-23 12:30").output
 
 
@@ -86,9 +87,9 @@ def test_without_inputs_the_log_explains_a_move():
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
-        (("nothing",), "'nothing' is not a resource there; there are app"),
-        (("app", "node09"), "'node09' is not a node there; there are node01, node02"),
-        (("app", "--at", "2026-11-23 11:00"), "No input of the scheduler is that old"),
+        (("nothing",), "'nothing' is not a resource of this cluster; it has app"),
+        (("app", "node09"), "'node09' is not a node of this cluster; it has node01, node02"),
+        (("app", "--at", "2026-11-23 11:00"), "No scheduler input is that old"),
         (("app", "--at", "noon"), "--at"),
     ],
 )
@@ -99,7 +100,7 @@ def test_a_mistake_is_named(bundle, arguments, message):
 
 
 def test_a_time_needs_inputs_of_the_scheduler(banned):
-    assert "no input of the scheduler" in why(banned, "app", "--at", "12:00").output
+    assert "--at needs scheduler inputs" in why(banned, "app", "--at", "12:00").output
 
 
 def test_without_a_cib_it_says_what_is_missing(tmp_path):
@@ -108,3 +109,36 @@ def test_without_a_cib_it_says_what_is_missing(tmp_path):
     done = why(log, "app")
     assert done.exit_code != 0
     assert "pe-input-*.bz2" in done.output
+
+
+def test_a_constraint_is_named_by_its_id_once(banned):
+    output = why(banned, "app").output
+    assert "constraint db-first, " in output
+    assert output.count("constraint cli-ban-app-on-node01") == 1
+
+
+@pytest.fixture
+def not_installed(tmp_path):
+    """A CIB in which app failed on both nodes with the agent's reason, and db runs."""
+    failed = operation("app", "start", rc=5).replace("/>", ' exit-reason="The licence has lapsed"/>')
+    history = ran("node02", "app", failed, operation("app", "stop", call=2))
+    resources = primitive("app") + primitive("db")
+    (tmp_path / "cib.xml").write_text(cib(resources, BAN, states=[state("node01", ONLINE, started("db")), history]))
+    return tmp_path / "cib.xml"
+
+
+def test_without_a_resource_it_answers_for_those_that_are_down(not_installed):
+    assert why(not_installed).output == why(not_installed, "app").output
+    answers = json.loads(why(not_installed, "--format", "json").stdout)
+    assert [answer["resource"] for answer in answers["resources"]] == ["app"]
+
+
+def test_a_failure_has_its_reason_instead_of_a_return_code(not_installed):
+    output = " ".join(why(not_installed, "app").output.split())
+    assert "The licence has lapsed" in output
+    assert "rc=" not in output
+
+
+def test_it_says_so_if_nothing_is_down(bundle):
+    assert why(bundle, "--at", "2026-11-23 13:30").output == "These files show no resource that is down.\n"
+    assert why(bundle, "--at", "2026-11-23 12:30").output.startswith("app is not running yet.")

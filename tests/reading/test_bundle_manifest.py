@@ -61,7 +61,7 @@ def test_of_what_needs_root_six_are_named_and_the_most_important_first(more, end
 
 
 def test_a_node_that_sent_nothing_is_named_with_the_reason():
-    assert manifest(NodeRecord("node02", problem="it is down")).missing() == ["node02: nothing came: it is down"]
+    assert manifest(NodeRecord("node02", problem="it is down")).missing() == ["node02: not gathered: it is down"]
 
 
 @pytest.mark.parametrize("option", ["ha_logs", "extra_logs"])

@@ -3,7 +3,8 @@ import unicodedata
 
 from ha_report.incident.model import FailCount, NodeState
 from reports.build_report import build_report
-from reports.terminal import WIDTH, lines
+from reports.terminal import lines
+from reports.terminal_style import WIDTH
 from tests.reports.incidents import NO_ROUTE, VERSION, event, incident, nic_none, quiet, repeating
 
 

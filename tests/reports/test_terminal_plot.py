@@ -2,7 +2,8 @@ from datetime import timedelta
 
 from ha_report.incident.model import NodeState
 from reports.build_report import build_report
-from reports.terminal import WIDTH, lines
+from reports.terminal import lines
+from reports.terminal_style import WIDTH
 from reports.timeline import terminal_plot
 from tests.reports.incidents import NO_ROUTE, VERSION, event, incident, nic_none, quiet, result
 from tests.reports.long_incidents import months

@@ -100,8 +100,8 @@ def test_headings_name_the_zone_of_the_logs():
 
 @pytest.mark.parametrize(
     ("text", "expected"),
-    [("再起動します", ["再起動", "します"]), ("a fail-count", ["a", "fail-", "count"])],
-    ids=["Japanese fills the width", "English breaks at hyphens"],
+    [("再起動します", ["再起動", "します"]), ("an on-go", ["an", "on-go"])],
+    ids=["Japanese fills the width", "English keeps names with hyphens whole"],
 )
 def test_a_line_ends_where_its_language_allows(text, expected):
     assert wrapped(text, 6, "", "") == expected

@@ -278,7 +278,7 @@ class Trial:
             errors = [line for line in lines if line.startswith("Error: ")]
             assert len(errors) == 1, "not one line says what went wrong"
             assert len(lines[lines.index(errors[0]) :]) <= 2
-            unpacked = self.name.startswith("collect") and "out is there and whole" in done.said
+            unpacked = self.name.startswith("collect") and "out is complete" in done.said
             if before and not lasts:
                 changed = {path for path, data in contents(self.disk).items() if before.get(path) != data}
                 assert before.keys() <= contents(self.disk).keys(), "what was there is gone"

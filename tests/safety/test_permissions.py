@@ -136,7 +136,7 @@ def test_a_comparison_is_not_written_through_a_link(here, target):
 def test_what_is_no_bundle_is_not_called_clean(here):
     (here / "empty").mkdir()
     assert CliRunner().invoke(main, ["analyze", "bundle", "-o", "report"]).exit_code == 0
-    for source, said in (("empty", "empty holds no files."), ("report", "report is a report, not a bundle.")):
+    for source, said in (("empty", "empty contains no files."), ("report", "report is a report, not a bundle.")):
         done = CliRunner().invoke(main, ["redact", source, "out"])
         assert (done.exit_code, done.stderr.splitlines()[0]) == (1, f"Error: {said}")
     assert not (here / "out").exists()
@@ -173,7 +173,7 @@ def test_a_source_that_may_not_be_read_is_called_so(nobody):
         source.chmod(0o777)
         assert (done.exit_code, done.stderr) == (1, f"Error: {source} could not be read: Permission denied.\n")
     os.mkfifo(nobody.folder / "pipe")
-    assert "neither a folder nor a file" in nobody(nobody.folder / "pipe").stderr
+    assert "neither a directory nor a file" in nobody(nobody.folder / "pipe").stderr
 
 
 def test_what_may_not_be_read_in_a_source_is_left_out_and_named(nobody):
@@ -188,7 +188,7 @@ def test_what_may_not_be_read_in_a_source_is_left_out_and_named(nobody):
         f"ha-report: node02/{name}: left out: it could not be read: Permission denied"
         for name in ("ha-log", "pengine/")
     ]
-    assert "secrets that only these files name can remain in the others" in warned
+    assert "secrets that only these files identify may remain in the other files" in warned
 
 
 def test_of_what_nothing_could_be_taken_nothing_is_called_clean(here):

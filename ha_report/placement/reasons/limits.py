@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ha_report.incident.model import OcfRc
 from ha_report.placement.assignment.assign import reaches_threshold
 from ha_report.placement.assignment.capacity import colocated, strategy
 from ha_report.placement.cib.fail_counts import fail_count
@@ -122,10 +123,11 @@ def _kinds_of_nodes(resource: Resource, node: Node) -> Iterator[Reason]:
         yield Reason("bundle-node", text, node.line, node=node.name)
 
 
+_RESULTS: dict[int | None, str] = {rc.value: rc.name.lower().replace("_", " ") for rc in OcfRc}
 _HERE = {
     "stop-failed": Phrase("{resource} could not be stopped on {node}"),
-    "hard-error": Phrase("{resource} failed on {node} in a way that the cluster does not retry there (rc={rc})"),
-    "probe-failed": Phrase("The agent of {resource}, or something that it needs, is missing on {node} (rc={rc})"),
+    "hard-error": Phrase("{resource} failed on {node} with an error that the cluster does not retry there ({result})"),
+    "probe-failed": Phrase("The agent of {resource}, or something that it needs, is missing on {node}"),
     "banned-after-failure": Phrase("{resource} failed on {node}, and its configuration then moves it away"),
 }
 
@@ -134,7 +136,7 @@ def _failures(moment: Moment, resource: Resource, node: Node) -> Iterator[Reason
     name = shown_name(resource)
     alike = [part for part in resource.top.walk() if shown_name(part) == name] if not resource.unique else [resource]
     for ban in (ban for instance in alike for ban in instance.bans if ban.node is node and ban.why in _HERE):
-        text = with_words(_HERE[ban.why], resource=name, node=node.name, rc="" if ban.rc is None else str(ban.rc))
+        text = with_words(_HERE[ban.why], resource=name, node=node.name, result=_RESULTS.get(ban.rc, "unknown error"))
         yield Reason(ban.why, text, ban.line, resource=name, node=node.name)
     reached = next((instance for instance in alike if _is_worn_out(moment, instance, node)), None)
     if reached is not None:

@@ -88,7 +88,7 @@ def _tickets(moment: Moment, resource: Resource) -> Iterator[Reason]:
 
 
 _EVERYWHERE = {
-    "fatal-error": Phrase("{resource} reported that it is not configured (rc=6), so the cluster starts it nowhere"),
+    "fatal-error": Phrase("{resource} reported a configuration error, so the cluster does not start it on any node"),
     "stopped-after-failure": Phrase("{resource} failed, and its configuration then has it stay stopped (on-fail=stop)"),
     "blocked-after-failure": Phrase("{resource} failed, and since then the cluster leaves it alone (on-fail=block)"),
     "left-multiply-active": Phrase(

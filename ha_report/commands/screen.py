@@ -1,0 +1,70 @@
+"""What standard input and output are connected to: width, colours, the pager, and piped input."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import stat
+import sys
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager, suppress
+
+import click
+
+PIPED_WIDTH = 80
+NARROWEST = 40
+PAGER_HELP = "On a terminal, show long output in a pager. [default: yes]"
+# As in git: quit if the text fits, pass colours on, and leave the text on the screen.
+_LESS = "-FRX"
+
+
+def is_capable(*, errors: bool = False) -> bool:
+    """Return whether standard output, or standard error, is a terminal that understands escape sequences."""
+    return (sys.stderr if errors else sys.stdout).isatty() and os.environ.get("TERM") != "dumb"
+
+
+def wants_colour() -> bool:
+    """Return whether to print in colour: on a terminal, unless NO_COLOR has a value."""
+    return is_capable() and not os.environ.get("NO_COLOR")
+
+
+def terminal_width() -> int | None:
+    """Return the columns of the terminal; None if the output goes elsewhere."""
+    return max(shutil.get_terminal_size().columns, NARROWEST) if sys.stdout.isatty() else None
+
+
+def width() -> int:
+    """Return the columns to wrap text to."""
+    return terminal_width() or PIPED_WIDTH
+
+
+def has_piped_input() -> bool:
+    """Return whether standard input is a pipe or a redirected file."""
+    try:
+        mode = os.fstat(sys.stdin.fileno()).st_mode
+    except (AttributeError, OSError, ValueError):  # closed, or no file at all
+        return False
+    return stat.S_ISFIFO(mode) or stat.S_ISREG(mode)
+
+
+def print_paged(text: str, *, pager: bool = True) -> None:
+    """Print a text; through the user's pager if it is too long for the terminal."""
+    if not (pager and is_capable()) or text.count("\n") + 1 < shutil.get_terminal_size().lines:
+        click.echo(text)
+        return
+    os.environ.setdefault("LESS", _LESS)
+    with _keyboard():
+        click.echo_via_pager(text)
+
+
+@contextmanager
+def _keyboard() -> Iterator[None]:
+    """Make the terminal standard input, without which click starts no pager; a piped log has been read by now."""
+    before = sys.stdin
+    with ExitStack() as stack:
+        with suppress(OSError):
+            sys.stdin = stack.enter_context(open("/dev/tty", encoding="utf-8"))  # noqa: PTH123
+        try:
+            yield
+        finally:
+            sys.stdin = before

@@ -1,0 +1,71 @@
+"""The window that --from and --to ask for.  A time of day means today, or the logs' last day if today lies outside them."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta, timezone, tzinfo
+from typing import NamedTuple
+
+from ha_report.incident.incident import Incident, Window
+from ha_report.times import TimeWord, instant, is_time_of_day, local_zone, microseconds, parse_time
+from ha_report.translation import Phrase
+
+_DAY = timedelta(days=1)
+
+
+class AskedWindow(NamedTuple):
+    """The two times as the user wrote them; None is no bound."""
+
+    begin: str | None = None
+    end: str | None = None
+    zone: tzinfo | None = None  # of times that name none; None: the user gave no zone
+
+    @property
+    def depends_on_logs(self) -> bool:
+        """Whether one of the times has no date."""
+        return any(text is not None and is_time_of_day(text) for text in (self.begin, self.end))
+
+    def today(self) -> Window:
+        """Return the window for logs that include today.  Raises ValueError, in words for the user."""
+        zone = self.zone or local_zone()
+        now = datetime.now(zone)
+        return Window(
+            *(None if text is None else microseconds(parse_time(text, now, zone)) for text in (self.begin, self.end))
+        )
+
+    def for_logs(self, period_us: tuple[int | None, int | None], logs_zone: tzinfo) -> Window:
+        """Return the window for logs of a period; on their last day, times are in the zone that the report shows."""
+        window, zone = self.today(), self.zone or logs_zone
+        if period_us[0] is None or period_us[1] is None:
+            return window
+        first, last = instant(period_us[0]).astimezone(zone), instant(period_us[1]).astimezone(zone)
+        if first.date() <= datetime.now(zone).date() <= last.date():
+            return window
+        begin, end = _on_day_of(last, self.begin), _on_day_of(last, self.end)
+        # Logs that end at 00:20 have 23:13 on the day before.
+        if begin and begin > last and begin - _DAY >= first.replace(hour=0, minute=0, second=0, microsecond=0):
+            begin -= _DAY
+            end = end - _DAY if end and end - _DAY >= begin else end
+        return Window(microseconds(begin) if begin else window.begin_us, microseconds(end) if end else window.end_us)
+
+
+def _on_day_of(last: datetime, text: str | None) -> datetime | None:
+    """Return a time of day on the day of `last`; None for any other time."""
+    if text is None or not is_time_of_day(text):
+        return None
+    midnight = last.replace(hour=23, minute=59, second=59, microsecond=999_999)
+    return parse_time(text, midnight, last.tzinfo or timezone.utc)
+
+
+def empty_window_caveats(incident: Incident, window: Window) -> list[str]:
+    """Return that the window contains no event, with the period of the logs; nothing if it contains one."""
+    first_us, last_us = incident.window_us
+    has_events = any(event.time_us is not None for event in incident.event_rows) or incident.failed_operations
+    if has_events or window == Window() or first_us is None or last_us is None:
+        return []
+    times = {"begin": window.begin_us, "end": window.end_us, "first": first_us, "last": last_us}
+    words = {name: TimeWord(time_us, dated=True) for name, time_us in times.items() if time_us is not None}
+    if window.end_us is None:
+        return [Phrase("no events after {begin}; the logs cover {first} to {last}", **words)]
+    if window.begin_us is None:
+        return [Phrase("no events before {end}; the logs cover {first} to {last}", **words)]
+    return [Phrase("no events from {begin} to {end}; the logs cover {first} to {last}", **words)]

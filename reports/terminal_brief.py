@@ -1,0 +1,162 @@
+"""The answer on one screen: what is down and since when, why, and the first steps.
+
+Explanations are cut to fit.  Steps never are: a sentence may warn of the command that follows it.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from ha_report.incident.finding import Aspect
+from ha_report.translation import Phrase
+from reports.finding_parts import labelled_parts, short_title
+from reports.local_times import in_local_time
+from reports.remedy_steps import all_steps
+from reports.terminal_finding import answer, confidence_of, quotation, quoted_line, step_lines
+from reports.terminal_wrapping import columns
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Sequence
+
+    from reports.finding_parts import LabelledParts
+    from reports.remedy_steps import RemedyStep
+    from reports.report_data import Report, Verdict
+    from reports.terminal_style import Terminal
+
+ROWS = 23  # of a screen of 24, so that the prompt after them leaves the first one visible
+ANSWER_ROWS, TITLE_ROWS = 6, 3
+EXPLANATION_ROWS = 5  # kept from the steps, unless then no command would be shown
+_FIRST_ROWS = 2  # each part gets these before any gets more
+_IMPORTANCE = (Aspect.SAID, Aspect.CAUSE, Aspect.DIFFERS, Aspect.CHANGED, Aspect.OPEN, Aspect.IMPACT, Aspect.RULED_OUT)
+_SENTENCE_END = re.compile(r"(?<=\.)(?= )|(?<=。)")
+_OPEN_QUOTATION = re.compile(r"“[^”]*$|「[^」]*$")
+_COLOUR = re.compile(r"\x1b\[[\d;]*m")
+
+
+def state_and_headline(report: Report, terminal: Terminal) -> list[str]:
+    """Return what is down, and the headline."""
+    report = in_local_time(report)
+    return [*_state(report, terminal), *_title(report.verdict, terminal)]
+
+
+def lines(report: Report, terminal: Terminal) -> list[str]:
+    """Return lines that take at most ROWS rows of the terminal."""
+    report = in_local_time(report)
+    headline = report.verdict
+    head = [*_state(report, terminal), "", *_title(headline, terminal)]
+    finding = headline.finding or headline.reminder
+    remedy, verify = all_steps(finding, report.node_names) if finding else ([], [])
+    steps = [*remedy, *verify]
+    room = ROWS - len(head) - len(_footer(len(steps), terminal))
+    reserved = len(_explanation(headline, terminal, EXPLANATION_ROWS))
+    shown = _first_steps(steps, terminal, room - reserved)
+    if not any(step.commands for step in shown):
+        more = _first_steps(steps, terminal, room - min(reserved, _FIRST_ROWS))
+        shown = more if any(step.commands for step in more) else shown
+    todo = _step_block(shown, terminal)
+    why = _explanation(headline, terminal, room - _rows(todo, terminal))
+    proof = _deciding_line(report, terminal)
+    proof = proof if _rows([*why, *todo, *proof], terminal) <= room else []
+    whole = sum(step == original for step, original in zip(shown, steps, strict=False))
+    return [*head, *why, *todo, *proof, *_footer(len(steps) - whole, terminal)]
+
+
+def _state(report: Report, terminal: Terminal) -> list[str]:
+    state = list(answer(report, terminal))
+    return state if len(state) <= ANSWER_ROWS else [*state[: ANSWER_ROWS - 1], "  …"]
+
+
+def _title(headline: Verdict, terminal: Terminal) -> list[str]:
+    confidence = confidence_of(headline, terminal)
+    title = terminal.say.text(short_title(headline.sentence))
+    rows = _cut(title, TITLE_ROWS, terminal, after=f" ({confidence})" if confidence else "", later="")
+    return [terminal.paint(row, headline.severity) for row in rows]
+
+
+def _explanation(headline: Verdict, terminal: Terminal, room: int) -> list[str]:
+    """Return the parts of the explanation in at most `room` rows; the less important ones are cut first."""
+    groups = labelled_parts(headline)
+    texts = [_labelled(group, terminal) if headline.finding else terminal.say.text(group.text) for group in groups]
+    order = sorted(range(len(groups)), key=lambda number: _IMPORTANCE.index(groups[number].aspect))
+    shown: list[list[str]] = [[] for _ in groups]
+    for most in (_FIRST_ROWS, room):
+        for number in order:
+            free = room - sum(map(len, shown)) + len(shown[number])
+            rows = _cut(texts[number], min(most, free), terminal, later="  " if headline.finding else "")
+            # One row of a longer text says too little.
+            shown[number] = [] if len(rows) == 1 and rows[0].endswith(" …") else rows
+    return [row for rows in shown for row in rows]
+
+
+def _labelled(group: LabelledParts, terminal: Terminal) -> str:
+    text = Phrase.joined(quotation(part.words) if part.words else part.sentence for part in group.parts)
+    return terminal.say("{label}: {text}", label=group.label, text=text)
+
+
+def _cut(text: str, most: int, terminal: Terminal, *, later: str, after: str = "") -> list[str]:
+    """Return a text and `after` in at most `most` rows: its first sentences, or else its first words."""
+    if most <= 0:
+        return []
+    rows = terminal.wrapped(text + after, "", later)
+    if len(rows) <= most:
+        return rows
+    start = text[: most * terminal.width]
+    ends = [found.start() for found in _SENTENCE_END.finditer(start)]
+    cuts = (
+        *(start[:end] for end in reversed(ends) if not _OPEN_QUOTATION.search(start, 0, end)),
+        *(f"{start[:end].rstrip()} …" for end in range(len(start) - 1, 0, -1) if _may_end(start, end)),
+    )
+    tried = (terminal.wrapped(cut + after, "", later) for cut in cuts)
+    return next((fitting for fitting in tried if len(fitting) <= most), rows[:most])
+
+
+def _may_end(text: str, place: int) -> bool:
+    return text[place] == " " or columns(text[place]) > 1
+
+
+def _first_steps(steps: Sequence[RemedyStep], terminal: Terminal, room: int) -> list[RemedyStep]:
+    """Return the first steps that fit; the one with the first command may lose its last commands."""
+    shown: list[RemedyStep] = []
+    for step in steps:
+        fitting = (
+            part for part in _beginnings(step, shown) if _rows(_step_block([*shown, part], terminal), terminal) <= room
+        )
+        part = next(fitting, None)
+        shown += [part] if part else []
+        if part != step:
+            break
+    return shown
+
+
+def _beginnings(step: RemedyStep, before: Sequence[RemedyStep]) -> Iterator[RemedyStep]:
+    yield step
+    if not any(earlier.commands for earlier in before):
+        counts = range(min(len(step.commands), ROWS) - 1, 0, -1)
+        yield from (step._replace(commands=step.commands[:count]) for count in counts)
+
+
+def _step_block(steps: Sequence[RemedyStep], terminal: Terminal) -> list[str]:
+    rows = [row for number, step in enumerate(steps, 1) for row in step_lines(number, step, terminal)]
+    return ["", *rows] if rows else []
+
+
+def _deciding_line(report: Report, terminal: Terminal) -> list[str]:
+    proof = report.proof(report.verdict.evidence)
+    return ["", *quoted_line(proof.first[0], proof.marked, terminal)] if proof.first else []
+
+
+def _footer(steps_left: int, terminal: Terminal) -> list[str]:
+    if not steps_left:
+        return terminal.wrapped(Phrase("For the full report, leave out --brief."), style="soft")
+    text = Phrase.counted(
+        "For {count} more step and the full report, leave out --brief.",
+        "For {count} more steps and the full report, leave out --brief.",
+        steps_left,
+    )
+    return terminal.wrapped(text, style="soft")
+
+
+def _rows(text: Iterable[str], terminal: Terminal) -> int:
+    """Return how many rows lines take; the terminal itself wraps a long command."""
+    return sum(max(-(-columns(_COLOUR.sub("", line)) // terminal.width), 1) for line in text)

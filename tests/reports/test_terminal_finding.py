@@ -1,0 +1,114 @@
+"""A finding in the terminal: by its parts, and on one screen."""
+
+import re
+import subprocess
+
+import pytest
+
+from ha_report.diagnosis.advice import Command
+from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.model import Evidence
+from reports import terminal, terminal_brief
+from reports.build_report import build_report
+from reports.language import language_of
+from reports.terminal_style import Terminal
+from reports.terminal_wrapping import columns
+from tests.reports.incidents import NO_ROUTE, VERSION, nic_none
+
+WORDS = 'could not translate host name "db.example.org"'
+SAID = Evidence("node02/syslog", 138, f"Nov 23 02:01:35 node02 postgres[7]: {'x' * 20} FATAL: {WORDS}")
+PARTS = (
+    Part(Aspect.CAUSE, "The name does not resolve."),
+    Part(Aspect.SAID, f"PostgreSQL said: {WORDS}.", (SAID,), "PostgreSQL", WORDS),
+    Part(Aspect.DIFFERS, "Only node01 has it in /etc/hosts.", (Evidence("node01/hosts", 5, "10.0.0.1 db"),)),
+    Part(Aspect.CHANGED, "The package libc6 was updated."),
+    Part(Aspect.RULED_OUT, "A slow start."),
+    Part(Aspect.RULED_OUT, "A full disk."),
+    Part(Aspect.OPEN, "A firewall."),
+    Part(Aspect.IMPACT, "r_ip is down."),
+)
+FINDING = NO_ROUTE._replace(parts=PARTS, evidence=(*NO_ROUTE.evidence, SAID))
+LONG = "This sentence is one of many that explain the failure at length. " * 30
+
+
+def report_of(**changes):
+    return build_report(nic_none(), [FINDING._replace(**changes)], version=VERSION)
+
+
+def shown(*, colour=False, **changes):
+    return "\n".join(terminal.lines(report_of(**changes), colour=colour))
+
+
+def brief(**changes):
+    return "\n".join(terminal_brief.lines(report_of(**changes), Terminal()))
+
+
+def rows(lines, width=80):
+    return sum(max(-(-columns(line) // width), 1) for line in lines)
+
+
+def test_each_part_has_its_label_and_its_line():
+    assert shown().split("\n\n")[2].splitlines() == [
+        "Cause            The name does not resolve.",
+        f"PostgreSQL said  “{WORDS}”",
+        "                 node02/syslog:138",
+        "What differs     Only node01 has it in /etc/hosts.  node01/hosts:5",
+        "What changed     The package libc6 was updated.",
+        "Ruled out        A slow start.",
+        "                 A full disk.",
+        "Still open       A firewall.",
+        "Impact           r_ip is down.",
+    ]
+
+
+def test_the_proof_begins_with_the_deciding_line_and_keeps_all_others():
+    places = re.findall(r"^  (\S+):(\d+)$", shown().partition("\nProof\n")[2], re.MULTILINE)
+    assert places[0] == ("node02/syslog", "138")
+    assert sorted(places) == sorted((line.file, str(line.line)) for line in FINDING.evidence)
+
+
+def test_the_deciding_words_are_marked_across_the_end_of_a_line():
+    marked = re.findall(r"\x1b\[7m(.*?)\x1b", shown(colour=True))
+    assert len(marked) == 2
+    assert " ".join(marked) == WORDS
+
+
+def test_a_pasted_command_with_a_placeholder_does_nothing(tmp_path):
+    text = shown(remedy=("Make it:", Command("touch made && touch PATH", "changes")))
+    [command] = re.findall(r"replace PATH first.*\n +\$ (.*)", text)
+    assert command == "# touch made && touch <PATH>"
+    subprocess.run(["sh", "-c", command], cwd=tmp_path, check=True)
+    assert list(tmp_path.iterdir()) == []
+
+
+def test_commands_for_two_shells_are_alternatives():
+    text = shown(remedy=("Start it:", Command("crm resource start r_ip"), Command("pcs resource enable r_ip")))
+    assert re.search(r"with crm, .*\n +\$ crm .*\n +or with pcs, .*\n +\$ pcs ", text)
+
+
+@pytest.mark.parametrize("width", [40, 132])
+def test_text_and_plot_have_the_width_of_the_terminal(width):
+    lines = [line for line in terminal.lines(report_of(), colour=False, width=width) if "$ " not in line]
+    assert max(map(len, lines)) <= width
+    assert [len(line) for line in lines if line.startswith("  r_ip   ")] == [width - 2]
+
+
+@pytest.mark.parametrize(("language", "width"), [("en", 80), ("ja", 80), ("en", 40)])
+def test_the_brief_answer_fits_one_screen(report, language, width):
+    lines = terminal_brief.lines(report, Terminal(say=language_of(language), width=width))
+    assert 0 < rows(lines, width) <= terminal_brief.ROWS
+    assert all("\x1b" not in line for line in lines)
+
+
+def test_a_long_explanation_leaves_room_for_the_command_with_its_node_and_effect():
+    parts = (Part(Aspect.CAUSE, LONG), *PARTS[1:])
+    text = brief(parts=parts, remedy=("Restart it:", Command("systemctl restart db", "interrupts", "node02")))
+    assert rows(text.splitlines()) <= terminal_brief.ROWS
+    assert WORDS in text
+    assert "on node02, interrupts a service:\n     $ systemctl restart db\n" in text
+
+
+def test_a_command_is_never_shown_without_the_warning_before_it():
+    text = brief(remedy=(LONG, "Then:", Command("drbdadm invalidate r0", "destroys")), verify=())
+    assert "drbdadm" not in text
+    assert text.endswith("For 2 more steps and the full report, leave out --brief.")
