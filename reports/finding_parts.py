@@ -59,7 +59,7 @@ def without_clue(title: str) -> str:
         return title
     if title.template is None:
         return Phrase.joined(map(without_clue, title.parts), title.gap)
-    return title.words["title"] if title.words.keys() == {"title", "words"} else title
+    return title.words["title"] if title.words.keys() in ({"title", "words"}, {"title", "quotation"}) else title
 
 
 def short_title(title: str) -> str:

@@ -7,7 +7,9 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import cleanup
 from ha_report.diagnosis.advice.resources import CLEAN_UP
+from ha_report.diagnosis.evidence.machines.ipaddr2_starts import is_address
 from ha_report.diagnosis.evidence.resources.consequences import aftermath_of
+from ha_report.diagnosis.investigation.faults.explanation import with_faults
 from ha_report.incident.claim import Claim
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_about, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
@@ -15,7 +17,7 @@ from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failure_wording import NO_RESULT, attempted
+from ha_report.incident.operations.failure_wording import NO_RESULT
 from ha_report.incident.operations.failures import failures, lines_of_agent, result_lines
 from ha_report.incident.phrases import listed
 from ha_report.times import microseconds, utc
@@ -76,6 +78,7 @@ def _is_long_after(before: Failure, after: Failure) -> bool:
 
 def finding_from(incident: Incident, failures: list[Failure], why: Conclusion, also: Iterable[Failure] = ()) -> Finding:
     """Build the finding for `failures` from the conclusion `why`; `also` are failures that followed from them."""
+    why = why if is_address(failures[0]) else with_faults(incident, failures, why)
     followed = aftermath_of(incident, failures)
     lines = [line for failure in failures for line in _proof(incident, failure)]
     lines += [line for failure in also for line in result_lines(incident, failure)]
@@ -124,18 +127,6 @@ def joined(*parts: Iterable[Evidence]) -> tuple[Evidence, ...]:
     return tuple(dict.fromkeys(line for part in parts for line in part))[:_MOST_EVIDENCE]
 
 
-def failure_title(failures: list[Failure], why: str) -> Phrase:
-    """Return a title such as "r_ip could not start on node02: no nic"."""
-    first = failures[0]
-    return Phrase(
-        "{resource} {attempted}{where}: {why}",
-        resource=first.resource,
-        attempted=attempted(first),
-        where=where(failures),
-        why=why,
-    )
-
-
 def cleanups(incident: Incident, failures: Iterable[Failure]) -> tuple[str, ...]:
     """Return the clean-up commands for `failures`, each once; what was cleaned up or deleted since needs none."""
     listed_still = (failure for failure in failures if not _is_forgotten(incident, failure))
@@ -150,9 +141,3 @@ def _is_forgotten(incident: Incident, failure: Failure) -> bool:
     since_us = END_OF_TIME if last is None else microseconds(last)
     cleaned = between(events_about(incident, [failure.resource], "resource-cleaned"), since_us, END_OF_TIME - 1)
     return any(event.writer == failure.node for event in cleaned)
-
-
-def where(failures: list[Failure]) -> str:
-    """Return " on node02", or "" if no line names a node."""
-    nodes = listed(failure.node for failure in failures if failure.node)
-    return Phrase(" on {nodes}", nodes=nodes) if nodes else ""

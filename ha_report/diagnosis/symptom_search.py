@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, watch
 from ha_report.diagnosis.advice.symptom_steps import lines_of
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, finding_from
+from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import lines_of_service, system_lines, words_of
 from ha_report.diagnosis.evidence.lines.original_words import original_words
@@ -33,6 +33,7 @@ from ha_report.incident.event_lookups import results_of
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failure_wording import failure_title
 from ha_report.incident.operations.failures import agent_message, lines_of_agent
 from ha_report.incident.phrases import clock, listed
 from ha_report.knowledge.model import Candidate, Symptom

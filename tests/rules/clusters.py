@@ -71,6 +71,7 @@ CALLS = {
     "forget_failures": [("r_app",), ()],
     "grant_ticket": [("siteA",)],
     "installed_fence_agents": [()],
+    "install_package": [("nginx",)],
     "journal": [(TIME_US,), (None,)],
     "keep_newest_data": [("r_st",)],
     "kernel_log": [("r_app", TIME_US)],

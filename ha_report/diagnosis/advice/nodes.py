@@ -10,12 +10,13 @@ from shlex import quote
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.command_type import Command
-from ha_report.diagnosis.advice.fixed_commands import cluster, cluster_daemons, networking
+from ha_report.diagnosis.advice.fixed_commands import cluster, cluster_daemons, networking, repairs
 from ha_report.diagnosis.advice.tools_and_versions import (
     has_pacemaker,
     has_systemd,
     is_1_0,
     is_heartbeat,
+    package_manager,
     package_version,
     shells,
 )
@@ -202,3 +203,10 @@ def _has_votequorum(incident: Incident) -> bool:
     version = package_version(incident, "corosync")
     old = is_1_0(incident) or is_heartbeat(incident) or not has_pacemaker(incident, 1, 1, 8)
     return not old and (not version or version >= (2,))
+
+
+def install_package(incident: Incident, package: str) -> tuple[Command, ...]:
+    """Return the command that installs a package; one for each package manager if the distribution is not known."""
+    commands = {"apt": repairs.INSTALL_DEB, "yum": repairs.INSTALL_YUM, "zypper": repairs.INSTALL_ZYPPER}
+    own = package_manager(incident)
+    return tuple(command.given(package=package) for name, command in commands.items() if own in (name, None))

@@ -73,6 +73,12 @@ def is_suse(incident: Incident) -> bool:
     return _SUSE.search(_releases(incident)) is not None
 
 
+def package_manager(incident: Incident) -> str | None:
+    """Return "apt", "yum" or "zypper"; None if the distribution is not known."""
+    families = {"apt": _DEBIAN, "yum": _RED_HAT, "zypper": _SUSE}
+    return next((name for name, family in families.items() if family.search(_releases(incident))), None)
+
+
 def has_systemd(incident: Incident) -> bool:
     """Say whether the nodes run systemd; True unless the distribution or the cluster's software is older than that."""
     corosync = _numbers(incident.cluster.versions.get("corosync") or "") or package_version(incident, "corosync")

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from pathlib import PurePosixPath
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import Command, agent_log
@@ -13,8 +12,6 @@ from ha_report.diagnosis.investigation.messages import Level, Weight, clause_of,
 from ha_report.diagnosis.investigation.quotations import in_passing, of_message, of_statement, words_in
 from ha_report.diagnosis.investigation.statements import Origin, Statement
 from ha_report.diagnosis.symptom_match import symptom_in_messages
-from ha_report.incident.configuration import FileSystem, MachineFacts
-from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.finding import Aspect
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.operations.failure_wording import reported_reason
@@ -27,8 +24,6 @@ if TYPE_CHECKING:
     from ha_report.incident.operations.failure import Failure
 
 EXAMINED = 3  # failures of one finding
-_NO_SPACE = "No space left on device"
-_FULL_PERCENT = 100
 
 
 def with_lead(
@@ -47,7 +42,7 @@ def with_lead(
     if found:
         said = () if found.symptom.restates else (of_message(incident, failures[0], found.message, why.sources),)
         why = why._replace(parts=(*said, *(part for part in why.parts if part.aspect is not Aspect.SAID)))
-        why = _with_full_disk(incident, failures[0], _with_whole_sentence(why, found), found.message)
+        why = _with_whole_sentence(why, found)
         why = _without_search(incident, failures[0], why) if found.of_service and not found.symptom.restates else why
     examined = list(dict.fromkeys(failures))[:EXAMINED]
     leads = [(failure, lead) for failure in examined if (lead := lead_of(incident, failure, known))]
@@ -67,8 +62,7 @@ def with_lead(
         why = _without_search(incident, failure, why) if lead.origin is Origin.SERVICE else why
         why = why._replace(parts=(quoted.pop(0), *why.parts))
     new = [part for part in quoted if not is_mentioned(part.words or "", *words_in(why.parts))]
-    why = why._replace(parts=(*why.parts, *new), sources=(*(line.source for _, line in lines), *why.sources))
-    return why if found and _NO_SPACE in found.message else _with_full_disk(incident, failure, why, lead.words)
+    return why._replace(parts=(*why.parts, *new), sources=(*(line.source for _, line in lines), *why.sources))
 
 
 def _with_whole_sentence(why: Conclusion, found: FoundSymptom) -> Conclusion:
@@ -165,35 +159,3 @@ def _on_other_nodes(leads: list[tuple[Failure, Statement]]) -> Iterator[tuple[Fa
         is_own_reason = lead.origin <= Origin.AGENT and lead.weight is Weight.REASON
         if failure.node != first.node and is_own_reason and shape_of(lead.words) != shape_of(first_lead.words):
             yield failure, lead
-
-
-def _with_full_disk(incident: Incident, failure: Failure, why: Conclusion, message: str) -> Conclusion:
-    """Return `why` with the node's full file systems if a program found no space: its message is the same for inodes."""
-    disks = _full_disks(incident, failure, message) if _NO_SPACE in message else []
-    sentences = [
-        Phrase("df shows that {mount} has no inodes left on {node}.", mount=disk.mount, node=failure.node)
-        if disk.of_inodes
-        else Phrase("df shows that {mount} is full on {node}.", mount=disk.mount, node=failure.node)
-        for disk in disks
-    ]
-    if not disks:
-        return why
-    return why._replace(
-        cause=Phrase.joined([*sentences, why.cause]), sources=(*(disk.source for disk in disks), *why.sources)
-    )
-
-
-def _full_disks(incident: Incident, failure: Failure, message: str) -> list[FileSystem]:
-    """Return the full file systems that hold a path of the message or of the resource's parameters."""
-    disks = [
-        disk
-        for file in incident.facts
-        if failure.node and file.node == failure.node and isinstance(file.facts, MachineFacts)
-        for disk in file.facts.file_systems
-    ]
-    words = [*message.split(), *dict(parameters_of(incident, failure.resource) or {}).values()]
-    paths = [PurePosixPath(path) for word in words if (path := word.strip("\"':,()")).startswith("/")]
-    holders = {
-        max((disk.mount for disk in disks if path.is_relative_to(disk.mount)), key=len, default=None) for path in paths
-    }
-    return [disk for disk in disks if disk.mount in holders and disk.used_percent >= _FULL_PERCENT]

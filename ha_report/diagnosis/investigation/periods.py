@@ -68,6 +68,12 @@ def good_periods(incident: Incident, failure: Failure) -> list[tuple[str | None,
     return found
 
 
+def last_success(incident: Incident, failure: Failure, node: str | None) -> int:
+    """Return when the resource last started on a node before a failure; 0 if it never did."""
+    starts = _starts(incident, failure.resource).get(node, [])
+    return max((time_us for time_us in starts if time_us < (failure.time_us or time_us + 1)), default=0)
+
+
 def before(trouble_us: int) -> Period:
     """Return the minutes before a trouble, without the last ones."""
     return Period(trouble_us - _EARLIER, trouble_us - _ONSET)

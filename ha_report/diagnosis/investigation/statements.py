@@ -89,7 +89,7 @@ def statements_in(incident: Incident, failure: Failure, node: str | None, period
         )
         for time_us, path, line in service_log_between(incident, failure, node, *period)
     ]
-    return [*found, *system_statements(incident, node, period, _names(incident, failure))]
+    return [*found, *system_statements(incident, node, period, service_names(incident, failure))]
 
 
 def system_statements(incident: Incident, node: str | None, period: Period, names: frozenset[str]) -> list[Statement]:
@@ -163,7 +163,7 @@ def _is_one_of(program: str, names: frozenset[str]) -> bool:
     return not names.isdisjoint((program, stem, stem.removesuffix("d")))
 
 
-def _names(incident: Incident, failure: Failure) -> frozenset[str]:
+def service_names(incident: Incident, failure: Failure) -> frozenset[str]:
     """Return the names under which the service may log: by its agent, its resource, and the programs in its parameters."""
     values = dict(parameters_of(incident, failure.resource) or {}).values()
     programs = [PurePosixPath(value.split()[0]).name for value in values if re.match(r"/\S*bin/\S", value)]
@@ -174,4 +174,4 @@ def _names(incident: Incident, failure: Failure) -> frozenset[str]:
 @per_incident
 def _names_of_failed(incident: Incident) -> frozenset[str]:
     one_each = {failure.resource: failure for failure in failures(incident)}
-    return frozenset(name for failure in one_each.values() for name in _names(incident, failure))
+    return frozenset(name for failure in one_each.values() for name in service_names(incident, failure))

@@ -9,7 +9,7 @@ from ha_report.incident.lines.message_clarity import clearest_message, without_t
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message, lines_of_agent
-from ha_report.incident.phrases import shortened
+from ha_report.incident.phrases import listed, shortened
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -97,3 +97,21 @@ def answer_text(failure: Failure) -> str:
         words = ""
     text = failure.first.rc_text or words
     return f"{failure.rc} ({text})" if text else str(failure.rc)
+
+
+def failure_title(failures: list[Failure], why: str) -> Phrase:
+    """Return a title such as "r_ip could not start on node02: no nic"."""
+    first = failures[0]
+    return Phrase(
+        "{resource} {attempted}{where}: {why}",
+        resource=first.resource,
+        attempted=attempted(first),
+        where=where(failures),
+        why=why,
+    )
+
+
+def where(failures: list[Failure]) -> str:
+    """Return " on node02", or "" if no line names a node."""
+    nodes = listed(failure.node for failure in failures if failure.node)
+    return Phrase(" on {nodes}", nodes=nodes) if nodes else ""

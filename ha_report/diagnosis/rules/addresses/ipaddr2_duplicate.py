@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, locate, networking, set_parameter, watch
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, finding_from, related_failures, where
+from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.machines.ipaddr2_starts import addresses, is_address, other_stopped, sharing
 from ha_report.diagnosis.rule import Rule
@@ -24,6 +24,7 @@ from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.nodes.node_network import NodeNetwork, last_networks
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failure_wording import failure_title, where
 from ha_report.incident.operations.failures import agent_message, lines_of_agent
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, delete_parameter, journal, networking
-from ha_report.diagnosis.build_finding import Conclusion, failure_title, finding_from, related_failures
+from ha_report.diagnosis.build_finding import Conclusion, finding_from, related_failures
 from ha_report.diagnosis.evidence.machines.ipaddr2_starts import Attempt, may_be_findif
 from ha_report.diagnosis.evidence.machines.lost_interfaces import attempts_without_nic, is_gone, start_without_nic
 from ha_report.diagnosis.rule import Rule
@@ -18,6 +18,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_network import last_networks
 from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failure_wording import failure_title
 from ha_report.incident.operations.failures import failures as all_failures
 from ha_report.incident.phrases import clock, listed
 from ha_report.translation import Phrase

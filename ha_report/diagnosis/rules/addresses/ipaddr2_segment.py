@@ -17,7 +17,7 @@ from ha_report.diagnosis.advice import (
     set_parameter,
     show_configuration,
 )
-from ha_report.diagnosis.build_finding import Conclusion, failure_title, finding_from, related_failures, where
+from ha_report.diagnosis.build_finding import Conclusion, finding_from, related_failures
 from ha_report.diagnosis.evidence.machines.ipaddr2_starts import (
     NO_ROUTE,
     WRONG,
@@ -36,6 +36,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc, Source
 from ha_report.incident.nodes.node_network import NodeNetwork, ip_of, last_networks
 from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failure_wording import failure_title, where
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase

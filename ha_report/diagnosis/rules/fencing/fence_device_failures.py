@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, confirm_off, fence_devices, fence_devices_now, system, watch
 from ha_report.diagnosis.advice.symptom_steps import lines_of
-from ha_report.diagnosis.build_finding import Conclusion, finding_from, related_failures, where
+from ha_report.diagnosis.build_finding import Conclusion, finding_from, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.fencing.fence_explanations import Explanation, explain
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
@@ -19,7 +19,7 @@ from ha_report.incident.nodes.fence_devices import agent_statements, program_of,
 from ha_report.incident.nodes.fence_devices import fence_devices as configured_devices
 from ha_report.incident.nodes.fencing import fencings, worked
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failure_wording import answer_text, attempted
+from ha_report.incident.operations.failure_wording import answer_text, attempted, where
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import clock
 from ha_report.times import SECOND, utc

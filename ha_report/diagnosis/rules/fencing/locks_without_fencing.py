@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, add_fence_devices, storage, turn_on_fencing, watch
-from ha_report.diagnosis.build_finding import cleanups, joined, where
+from ha_report.diagnosis.build_finding import cleanups, joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.lines.daemon_problems import daemon_problems
 from ha_report.diagnosis.symptom_search import symptom_of_failure
@@ -20,6 +20,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failure_wording import where
 from ha_report.incident.operations.failures import failures, result_lines
 from ha_report.incident.phrases import listed
 from ha_report.times import utc

@@ -22,7 +22,7 @@ from ha_report.diagnosis.advice import (
     validate,
     watch,
 )
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, finding_from, related_failures
+from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
 from ha_report.diagnosis.evidence.lines.agent_words import NO_ROW, agent_words
 from ha_report.diagnosis.evidence.machines.ipaddr2_starts import attempt_of, is_address, is_link_down
 from ha_report.diagnosis.evidence.resources.drbd_devices import failures_by_split
@@ -36,7 +36,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_network import ip_of
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failure_wording import reported_reason
+from ha_report.incident.operations.failure_wording import failure_title, reported_reason
 from ha_report.incident.operations.failures import agent_message, lines_of_agent, runs_elsewhere
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase

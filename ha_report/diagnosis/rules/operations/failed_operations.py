@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, look_again, look_closer, watch
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, finding_from, related_failures, where
+from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.lines.agent_words import NO_ROW, agent_words
 from ha_report.diagnosis.evidence.machines.ipaddr2_starts import is_link_down
@@ -21,7 +21,7 @@ from ha_report.diagnosis.symptom_search import findings_by_cause, symptom_of_fai
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failure_wording import answer_text, reported_reason
+from ha_report.incident.operations.failure_wording import answer_text, failure_title, reported_reason, where
 from ha_report.incident.operations.failures import failures
 from ha_report.translation import Phrase
 

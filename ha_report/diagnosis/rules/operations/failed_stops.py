@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, look_closer, watch
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, related_failures
+from ha_report.diagnosis.build_finding import Conclusion, cleanups, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.fencing.fenced_for_failure import Outcome, fenced_for
 from ha_report.diagnosis.evidence.resources.silent_answers import meaning_of, steps_of
@@ -20,7 +20,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failure_wording import answer_text, reported_reason
+from ha_report.incident.operations.failure_wording import answer_text, failure_title, reported_reason
 from ha_report.incident.operations.failures import is_complete
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, journal, networking, watch
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures, where
+from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import names_service, system_lines, words_of
 from ha_report.diagnosis.evidence.machines.ipaddr2_starts import is_address, other_stopped, sharing
@@ -28,7 +28,7 @@ from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.model import Event, Evidence, OcfRc, Source
 from ha_report.incident.nodes.node_network import canonical_form
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failure_wording import reported_reason
+from ha_report.incident.operations.failure_wording import reported_reason, where
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND
 from ha_report.translation import Phrase

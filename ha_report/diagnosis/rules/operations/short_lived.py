@@ -11,6 +11,7 @@ from ha_report.diagnosis.build_finding import Conclusion, cleanups, joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.machines.ipaddr2_starts import is_address
 from ha_report.diagnosis.investigation.conclusions import with_lead
+from ha_report.diagnosis.investigation.faults.explanation import with_faults
 from ha_report.diagnosis.investigation.leads import lead_of
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_search import symptom_of_failure
@@ -128,7 +129,7 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
         ),
         remedy=(*(() if has_lead else read_log), CLEAN_UP, *cleanups(incident, failures)),
     )
-    why = with_lead(incident, failures, why)
+    why = with_faults(incident, failures, with_lead(incident, failures, why))
     return Finding(
         rule=why.rule,
         severity=why.severity,

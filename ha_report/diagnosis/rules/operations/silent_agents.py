@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, kernel_log, look_closer, watch
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, failure_title, finding_from, related_failures, where
+from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.machines.ipaddr2_starts import is_address
 from ha_report.diagnosis.investigation.conclusions import with_lead
@@ -20,7 +20,7 @@ from ha_report.incident.event_lookups import between, events_of, file_rank
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Event, OcfRc
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failure_wording import answer_text, reported_reason
+from ha_report.incident.operations.failure_wording import answer_text, failure_title, reported_reason, where
 from ha_report.incident.operations.failures import is_complete
 from ha_report.incident.resource_names import base_name
 from ha_report.numerals import whole_number

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, look_closer, set_timeout, watch, watch_operations
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, related_failures, where
+from ha_report.diagnosis.build_finding import Conclusion, cleanups, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import system_lines
 from ha_report.diagnosis.evidence.resources.simultaneous_failures import failed_alike
@@ -28,7 +28,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.operations.agent_log import last_lines, words_in
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failure_wording import attempted, reported_reason
+from ha_report.incident.operations.failure_wording import attempted, reported_reason, where
 from ha_report.incident.operations.failures import sources_of
 from ha_report.times import SECOND
 from ha_report.translation import Phrase

@@ -1,0 +1,82 @@
+"""The question, what is wrong for a resource on a node, and the form of an answer."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from enum import IntEnum
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.diagnosis.advice import Command
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Aspect, Part
+
+if TYPE_CHECKING:
+    from ha_report.diagnosis.investigation.faults.named import Error, Message
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.model import Source
+    from ha_report.incident.operations.failure import Failure
+
+
+class Bearing(IntEnum):
+    """How closely a fault belongs to a failure, the closest first."""
+
+    PROVED = 0  # a message names the thing, with the error that this fault causes
+    NAMED = 1  # a message names the thing, in words of unknown meaning
+    NEARBY = 2  # the resource uses the thing
+
+
+class Fault(NamedTuple):
+    """Something that the files show to be wrong on a node."""
+
+    bearing: Bearing
+    thing: str
+    title: str  # a clause without the node; empty if the program's own words are the better title
+    parts: tuple[Part, ...]
+    fix: tuple[str, ...]  # for this node
+    verify: tuple[str, ...] = ()
+
+
+class Inquiry(NamedTuple):
+    """A failure, and the node on which its cause is looked for."""
+
+    incident: Incident
+    failure: Failure
+    node: str
+    peers: tuple[str, ...]  # nodes on which it has not failed so; first those on which it ran
+    messages: tuple[Message, ...]  # that the finding quotes
+    context: tuple[Message, ...]  # its parameters, and the other lines of the operation; these have no errors
+    parameters: Mapping[str, str]
+    service_names: frozenset[str]
+
+    def texts(self, *errors: Error) -> Iterator[tuple[Bearing, Message]]:
+        """Yield all texts, each with the bearing of a fault that causes one of `errors` and concerns a thing in it."""
+        for message in self.messages:
+            yield (
+                Bearing.PROVED if message.errors & {*errors} else Bearing.NEARBY if message.errors else Bearing.NAMED,
+                message,
+            )
+        yield from ((Bearing.NEARBY, message) for message in self.context)
+
+    def reports(self, *errors: Error) -> bool:
+        """Say whether a quoted message has one of `errors`."""
+        return any(message.errors & {*errors} for message in self.messages)
+
+    def fact(self, sentence: str, *sources: Source | None) -> Part:
+        """Return a sentence on the cause with its proof."""
+        return Part(Aspect.CAUSE, sentence, quotes(self.incident, sources))
+
+    def difference(self, sentence: str, *sources: Source | None) -> Part:
+        """Return a sentence on what differs between two nodes, with its proof."""
+        return Part(Aspect.DIFFERS, sentence, quotes(self.incident, sources))
+
+    def here(self, *steps: str | None) -> tuple[str, ...]:
+        """Return steps with their commands bound to this node; one that could not be filled in is left out."""
+        return tuple(step.on(self.node) if isinstance(step, Command) else step for step in steps if step)
+
+
+def closest(faults: Iterable[Fault | None]) -> list[Fault]:
+    """Return one fault for each thing, the closest first."""
+    found: dict[str, Fault] = {}
+    for fault in sorted(filter(None, faults), key=lambda fault: (fault.bearing, not fault.title)):
+        found.setdefault(fault.thing, fault)
+    return list(found.values())

@@ -1,0 +1,106 @@
+"""Faults of parameters: one is a letter off a real one, or the resource has not started since one was changed."""
+
+from __future__ import annotations
+
+from ha_report.incident.nodes.node_paths import is_below
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import delete_parameter, set_parameter
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.changes.listing import changes_of
+from ha_report.incident.configuration_lookups import resource_of
+from ha_report.incident.history.stays import stays_of
+from ha_report.incident.model import OcfRc
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.phrases import clock
+from ha_report.incident.typing_errors import similar_names
+from ha_report.knowledge.base import stock_parameters
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.operations.failure import Failure
+
+_OF_PARAMETERS = (OcfRc.INVALID_PARAM, OcfRc.NOT_CONFIGURED)
+_SECRET = when_used(r"(?i)pass|pwd|secret|token|key$")  # its values stay out of sentences and commands
+
+
+def defaults_of(incident: Incident, failure: Failure) -> dict[str, str]:
+    """Return the parameters of a failed agent with their defaults, by its meta-data or else by its releases."""
+    agents = system_of(incident, failure.node).agents if failure.node else ()
+    for agent in agents:
+        if agent.name == failure.agent and agent.parameters:
+            return {parameter.name: parameter.default or "" for parameter in agent.parameters}
+    return stock_parameters(failure.agent or "")
+
+
+def misspelt_parameters(inquiry: Inquiry) -> Iterator[Fault]:
+    """Yield the typing errors; one is the cause if a message has the name or the default of the parameter that was meant."""
+    incident, failure = inquiry.incident, inquiry.failure
+    resource = resource_of(incident, failure.resource)
+    if resource is None or not resource.parameters:
+        return
+    defaults = defaults_of(incident, failure)
+    for name, value in resource.parameters.items():
+        unset = [other for other in similar_names(name, defaults) if other not in resource.parameters]
+        named = [other for other in unset if _is_named(inquiry, other, defaults[other])]
+        if len(named or unset) != 1:
+            continue
+        meant, is_named = (named or unset)[0], bool(named)
+        default = defaults[meant] if defaults[meant] != value else ""
+        bearing = Bearing.PROVED if is_named else Bearing.NAMED if failure.rc in _OF_PARAMETERS else Bearing.NEARBY
+        words = {"name": name, "meant": meant, "agent": failure.agent, "default": default}
+        fact = Phrase("{agent} has no parameter {name}, and ignores it.", **words)
+        instead = Phrase("It uses the default of {meant}, {default}.", **words) if default else ""
+        fix = (
+            Phrase("Set {meant} instead:", **words),
+            *set_parameter(incident, resource.id, meant, value),
+            Phrase("Delete {name}:", **words),
+            *delete_parameter(incident, resource.id, name),
+        )
+        part = inquiry.fact(Phrase.joined([fact, instead]), resource.parameter_sources.get(name, resource.source))
+        yield Fault(bearing, name, Phrase("its parameter {name} is a misspelling of {meant}", **words), (part,), fix)
+
+
+def _is_named(inquiry: Inquiry, name: str, default: str) -> bool:
+    """Say whether a message has a parameter's name, or the path that is its default."""
+    return any(
+        not {name, f"OCF_RESKEY_{name}"}.isdisjoint(message.names) or any(is_below(path, default) for path in message.paths if default)
+        for message in inquiry.messages
+    )
+
+
+def changed_parameters(inquiry: Inquiry) -> Iterator[Fault]:
+    """Yield the parameters that were changed while the resource worked, if it has not started since."""
+    incident, resource = inquiry.incident, inquiry.failure.resource
+    stays, failed_us = stays_of(incident, resource), inquiry.failure.time_us
+    for change in changes_of(incident) if stays and failed_us else ():
+        kind, _, name = (change.name or "").partition(" ")
+        is_current = change.subject == resource and kind == "params" and inquiry.parameters.get(name) == change.after
+        if not is_current or not stays[-1].begin_us < (change.since_us or change.time_us) <= (failed_us or 0):
+            continue
+        is_named = any(change.after and change.after in message.words for message in inquiry.messages)
+        title = Phrase("its parameter {name} was changed", name=name)
+        undo: tuple[str, ...] = ()
+        if not _SECRET.search(name):
+            title = (
+                Phrase("its parameter {name} was changed to {value}", name=name, value=change.after)
+                if change.after
+                else title
+            )
+            before = change.before
+            undo = (
+                set_parameter(incident, resource, name, before)
+                if before
+                else delete_parameter(incident, resource, name)
+            )
+        fact = Phrase(
+            "{resource} has not started since that change, at {time}.", resource=resource, time=clock(change.time_us)
+        )
+        step = (
+            Phrase("Undo the change of {name}:", name=name) if undo else Phrase("Undo the change of {name}.", name=name)
+        )
+        part = inquiry.fact(fact, *change.sources[:1])
+        yield Fault(Bearing.PROVED if is_named else Bearing.NAMED, name, title, (part,), (step, *undo))

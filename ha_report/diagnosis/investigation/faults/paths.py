@@ -1,0 +1,152 @@
+"""Faults of files and directories: one is missing, closed to the service, of other content, or on a full file system."""
+
+from __future__ import annotations
+
+import posixpath
+import shlex
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import repairs, system
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.named import Error
+from ha_report.diagnosis.investigation.faults.rights import wrong_rights
+from ha_report.diagnosis.investigation.lookups import first_missing, full_file_system, mount_of
+from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_log, is_volatile, status_of, statuses_of
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.system_facts import PathStatus
+
+_OF_KERNEL = ("/dev", "/proc", "/sys")  # agents create these by activating storage; their symptoms know more
+_SHARED_FOLDERS = ("/", "/etc", "/etc/default", "/etc/sysconfig")
+
+
+def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
+    """Yield what is wrong with each path that a message or a parameter names, and with the service's configuration."""
+    for find, errors in (
+        (_missing, (Error.MISSING,)),
+        (wrong_rights, (Error.DENIED,)),
+        (_full, (Error.NO_SPACE,)),
+        (_read_only, (Error.READ_ONLY,)),
+        (_other_content, ()),
+    ):
+        named = {path: bearing for bearing, text in reversed([*inquiry.texts(*errors)]) for path in text.paths}
+        if inquiry.reports(*errors) and not any(message.paths for message in inquiry.messages):
+            named = dict.fromkeys(named, Bearing.NAMED)  # the message has a relative name, or none
+        for path, bearing in (dict.fromkeys(_configuration_files(inquiry), Bearing.NEARBY) | named).items():
+            if not is_below(path, *_OF_KERNEL):
+                yield find(inquiry, path, bearing)
+
+
+def _configuration_files(inquiry: Inquiry) -> Iterator[str]:
+    """Yield the known paths below the folders of the files that parameters name, and below /etc/SERVICE."""
+    folders = {posixpath.dirname(value) for value in inquiry.parameters.values() if value.startswith("/etc/")}
+    folders = (folders | {f"/etc/{name}" for name in inquiry.service_names}) - {*_SHARED_FOLDERS}
+    return (path for path in statuses_of(inquiry.incident, inquiry.node) if is_below(path, *folders))
+
+
+def _on_peer(inquiry: Inquiry, path: str) -> tuple[str, PathStatus] | None:
+    statuses = ((peer, status_of(inquiry.incident, peer, path)) for peer in inquiry.peers)
+    return next(((peer, status) for peer, status in statuses if status and status.exists), None)
+
+
+def _missing(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+    gap = first_missing(inquiry.incident, inquiry.node, path)
+    if gap is None:
+        return None
+    is_folder, is_output = gap.path != path, is_log(path) or is_volatile(path)
+    if is_output and not (is_folder and (bearing is Bearing.PROVED or not is_volatile(path))):
+        return None  # the service would make it
+    words = {"path": gap.path, "node": inquiry.node}
+    title = Phrase("the directory {path} is missing", **words) if is_folder else Phrase("{path} is missing", **words)
+    verify = inquiry.here(Phrase("{path} must exist:", **words), system.PATH_PARTS.given(path=gap.path))
+    if (found := _on_peer(inquiry, gap.path)) is not None:
+        peer, good = found
+        differs = Phrase("{peer} has {path}; {node} does not.", peer=peer, **words)
+        fix = _created(inquiry, good) if is_output else _copied(inquiry, peer, good.path)
+        return Fault(bearing, gap.path, title, (inquiry.difference(differs, gap.source, good.source),), fix, verify)
+    if bearing is Bearing.NEARBY:
+        return None
+    step = (
+        Phrase("Create the directory {path} on {node}, and let the service's account write to it.", **words)
+        if is_output
+        else Phrase("Restore {path} on {node}, or correct the setting that names it.", **words)
+    )
+    fact = inquiry.fact(Phrase("{path} does not exist on {node}.", **words), gap.source)
+    return Fault(bearing, gap.path, title, (fact,), (step,), verify)
+
+
+def _created(inquiry: Inquiry, good: PathStatus) -> tuple[str, ...]:
+    mode = "" if good.mode is None else f"{good.mode:o}"
+    names = {"path": good.path, "owner": good.owner or "", "group": good.group or "", "mode": mode}
+    step = Phrase(
+        "Create {path} on {node}, with the owner and mode of the other node:", path=good.path, node=inquiry.node
+    )
+    again = Phrase("/run is emptied at each boot, so add the directory to /etc/tmpfiles.d, too.")
+    return inquiry.here(
+        step, repairs.CREATE_DIRECTORY.given(**names), again if is_below(good.path, "/run", "/var/run") else None
+    )
+
+
+def _copied(inquiry: Inquiry, peer: str, path: str) -> tuple[str, ...]:
+    """Return how to fetch a file or folder; a copy of a service's data would be out of date, or in use."""
+    words = {"path": path, "peer": peer, "node": inquiry.node}
+    if not has_fixed_content(path):
+        return (Phrase("Find out why {path} is missing on {node}: it may be on a file system that is not mounted.", **words),)
+    copy = repairs.COPY_FROM.given(peer=peer, remote=shlex.quote(f".{path}"))
+    return inquiry.here(Phrase("Copy {path} from {peer} to {node}:", **words), copy)
+
+
+def _other_content(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+    own, found = status_of(inquiry.incident, inquiry.node, path), _on_peer(inquiry, path)
+    if own is None or found is None or not has_fixed_content(path):
+        return None
+    peer, good = found
+    if None in (own.checksum, good.checksum) or own.checksum == good.checksum:
+        return None
+    words = {"path": path, "peer": peer, "node": inquiry.node}
+    differs = inquiry.difference(Phrase("{path} differs between {node} and {peer}.", **words), own.source, good.source)
+    compare = (
+        Phrase("Compare {path} on {node} with that of {peer}:", **words),
+        repairs.COMPARE_WITH.given(peer=peer, remote=shlex.quote(path), path=path),
+    )
+    replace = (
+        Phrase("If no line has to differ between the nodes, keep a copy and take the file of {peer}:", **words),
+        repairs.KEEP_COPY.given(path=path),
+        repairs.COPY_FROM.given(peer=peer, remote=shlex.quote(f".{path}")),
+    )
+    return Fault(bearing, path, "", (differs,), inquiry.here(*compare, *replace))
+
+
+def _full(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+    disk = full_file_system(inquiry.incident, inquiry.node, path)
+    mount = mount_of(inquiry.incident, inquiry.node, path)
+    if disk is None or (mount and "ro" in mount.options):  # images are always full
+        return None
+    words = {"mount": disk.mount, "node": inquiry.node}
+    if inquiry.reports(Error.NO_SPACE):
+        bearing = Bearing.PROVED
+    if disk.of_inodes:
+        title = Phrase("the file system {mount} has no inodes left", **words)
+        fact = Phrase("df shows that {mount} has no inodes left on {node}.", **words)
+        step = Phrase("Remove files that are not needed from {mount} on {node}. These folders have the most:", **words)
+    else:
+        title = Phrase("the file system {mount} is full", **words)
+        fact = Phrase("df shows that {mount} is full on {node}.", **words)
+        step = Phrase("Free some space on {mount} of {node}, or enlarge it. These folders are the largest:", **words)
+    search = repairs.MOST_FILES if disk.of_inodes else repairs.LARGEST_FOLDERS
+    verify = (
+        Phrase("{mount} must be below 100 %:", **words),
+        system.FREE_INODES if disk.of_inodes else system.FREE_SPACE,
+    )
+    fix = inquiry.here(step, search.given(path=disk.mount))
+    return Fault(bearing, disk.mount, title, (inquiry.fact(fact, disk.source),), fix, inquiry.here(*verify))
+
+
+def _read_only(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+    mount = mount_of(inquiry.incident, inquiry.node, path) if inquiry.reports(Error.READ_ONLY) else None
+    if mount is None or "ro" not in mount.options:
+        return None
+    fact = Phrase("{mount} is mounted read-only on {node}.", mount=mount.directory, node=inquiry.node)
+    return Fault(bearing, mount.directory, "", (inquiry.fact(fact, mount.source),), ())

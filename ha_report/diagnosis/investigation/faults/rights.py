@@ -1,0 +1,123 @@
+"""Finds the owner or mode that keeps a service from a path: one that differs from the other node, or denies its account."""
+
+from __future__ import annotations
+
+import posixpath
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import repairs, system
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.parameters import defaults_of
+from ha_report.diagnosis.investigation.lookups import ENTER, READ, WRITE, account_of, is_allowed
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.nodes.node_paths import from_the_top, has_fixed_content, is_volatile, rights_of, status_of
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.finding import Part
+    from ha_report.incident.system_facts import Account, PathStatus
+
+OF_ACCOUNT = when_used(r"(?i)(?:^|_)(?:user(?:name)?|pgdba|owner|account|run_?as)$")
+_OF_PROGRAMS = ("bin", "sbin", "libexec")
+_LETTERS = {READ: "r", WRITE: "w", ENTER: "x"}
+_ANYBODY_RUNS = 0o111
+
+
+def wrong_rights(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+    """Return the first part of a path whose owner or mode is in the way."""
+    way = [
+        status
+        for part in from_the_top(path)
+        if (status := status_of(inquiry.incident, inquiry.node, part)) and status.exists and rights_of(status)
+    ]
+    account = service_account(inquiry)
+    closed = next(((status, bits) for status in way if (bits := _lacking(account, status, path))), None)
+    for status in [closed[0]] if closed else reversed(way):
+        if fault := _unlike_peer(inquiry, status, bearing):
+            return fault
+    return _closed(inquiry, account, *closed, bearing) if closed and bearing is not Bearing.NEARBY else None
+
+
+def service_account(inquiry: Inquiry) -> Account | None:
+    """Return the account under which the service runs, by a parameter or by the agent's default."""
+    settings = {**defaults_of(inquiry.incident, inquiry.failure), **inquiry.parameters}
+    names = [value for name, value in settings.items() if value and OF_ACCOUNT.search(name)]
+    found = (account_of(inquiry.incident, inquiry.node, name) for name in names)
+    return next((account for account in found if account and account.exists), None)
+
+
+def _lacking(account: Account | None, status: PathStatus, path: str) -> int:
+    """Return the permissions that the service needs on the way to `path`, and lacks."""
+    if status.kind == "file" and posixpath.basename(posixpath.dirname(path)) in _OF_PROGRAMS:
+        is_closed = not (status.mode or 0) & _ANYBODY_RUNS or (account and not is_allowed(account, status, ENTER))
+        return ENTER if is_closed else 0
+    if account is None:
+        return 0
+    needed = [ENTER] if status.kind == "directory" else []
+    if status.path == path:
+        needed += [READ] if has_fixed_content(path) else [READ, WRITE]
+    elif status.path == posixpath.dirname(path) and not has_fixed_content(path) and status.owner != account.name:
+        needed += [WRITE] if is_volatile(path) or status.mode == 0 else []
+    return sum(bit for bit in needed if is_allowed(account, status, bit) is False)
+
+
+def _unlike_peer(inquiry: Inquiry, own: PathStatus, bearing: Bearing) -> Fault | None:
+    statuses = ((peer, status_of(inquiry.incident, peer, own.path)) for peer in inquiry.peers)
+    peer, good = next(((peer, status) for peer, status in statuses if status and rights_of(status)), (None, own))
+    if rights_of(good) == rights_of(own):
+        return None
+    words = {"path": own.path, "node": inquiry.node, "peer": peer}
+    owners = [f"{status.owner}:{status.group}" for status in (own, good)]
+    modes = [f"{status.mode:03o}" for status in (own, good)]
+    commands = []
+    if modes[0] != modes[1]:
+        title = Phrase("{path} has mode {own} instead of {good}", own=modes[0], good=modes[1], **words)
+        commands.append(repairs.SET_MODE.given(mode=modes[1], path=own.path))
+    if owners[0] != owners[1]:
+        title = Phrase("{path} belongs to {own} instead of {good}", own=owners[0], good=owners[1], **words)
+        commands.insert(0, repairs.SET_OWNER.given(owner=good.owner, group=good.group, path=own.path))
+    differs = Phrase(
+        "{path} is {own} on {node}, and {good} on {peer}.", own=rights_of(own), good=rights_of(good), **words
+    )
+    step = Phrase("Give {path} on {node} the owner and mode that it has on {peer}:", **words)
+    part = inquiry.difference(differs, own.source, good.source)
+    return _fault(inquiry, own, bearing, title, part, (step, *commands))
+
+
+def _closed(inquiry: Inquiry, account: Account | None, own: PathStatus, bits: int, bearing: Bearing) -> Fault:
+    """Return the fault that no other node shows; a file that others own may be theirs for a reason."""
+    letters = "".join(letter for bit, letter in _LETTERS.items() if bits & bit)
+    words = {"path": own.path, "node": inquiry.node, "account": account.name if account else ""}
+    fact = Phrase(
+        "On {node}, {path} belongs to {owner} and has mode {mode}.",
+        owner=f"{own.owner}:{own.group}",
+        mode=f"{own.mode:03o}",
+        **words,
+    )
+    fix: tuple[str, ...]
+    if account is None or (own.kind == "file" and bits == ENTER):
+        title = Phrase("{path} is not executable", **words)
+        fix = Phrase("Make {path} executable on {node}:", **words), repairs.SET_MODE.given(mode="a+x", path=own.path)
+    else:
+        title = Phrase("the permissions of {path} deny {account} access", **words)
+        step = Phrase("Give {account} access to {path} on {node}:", **words)
+        if own.owner != account.name:
+            step = Phrase("If {path} is meant for this service alone, give it to {account} on {node}:", **words)
+        fix = step, *_opened(account, own, letters)
+    return _fault(inquiry, own, bearing, title, inquiry.fact(fact, own.source), fix)
+
+
+def _opened(account: Account, own: PathStatus, letters: str) -> tuple[str, ...]:
+    owned = own._replace(owner=account.name)
+    still_closed = any(
+        is_allowed(account, owned, bit) is False for bit, letter in _LETTERS.items() if letter in letters
+    )
+    return (
+        *([repairs.GIVE_TO.given(owner=account.name, path=own.path)] if own.owner != account.name else ()),
+        *([repairs.SET_MODE.given(mode=f"u+{letters}", path=own.path)] if still_closed else ()),
+    )
+
+
+def _fault(inquiry: Inquiry, own: PathStatus, bearing: Bearing, title: str, part: Part, fix: tuple[str, ...]) -> Fault:
+    verify = Phrase("This shows owner and mode:"), system.PATH_PARTS.given(path=own.path)
+    return Fault(bearing, own.path, title, (part,), inquiry.here(*fix), inquiry.here(*verify))
