@@ -87,6 +87,14 @@ def has_given_up(incident: Incident, failure: Failure) -> bool:
     return any(progress is None or line.time_us >= progress.time_us for line in reasons)
 
 
+def is_stuck(incident: Incident, failure: Failure) -> bool:
+    """Say whether more time would not have helped a start: the service gave up, or wrote lines and then made no progress."""
+    if has_given_up(incident, failure):
+        return True
+    has_spoken = any(line.origin is Origin.SERVICE and line.speaker != "systemd" for line in statements_of(incident, failure))
+    return failure.operation == "start" and has_spoken and last_progress(incident, failure) is None
+
+
 def beside_the_point(incident: Incident, failure: Failure) -> set[str]:
     """Return the shapes of messages that explain nothing: they are not new, or the service went on after them."""
     lines = statements_of(incident, failure)

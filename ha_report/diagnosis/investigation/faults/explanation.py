@@ -3,15 +3,11 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping
-from ha_report.diagnosis.advice import Command, is_command
-from ha_report.incident.finding import Part
-from ha_report.incident.phrases import listed
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import CLEAN_UP, watch
+from ha_report.diagnosis.advice import CLEAN_UP, Command, is_command, watch
 from ha_report.diagnosis.investigation.faults.addresses import address_faults
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry, closest
 from ha_report.diagnosis.investigation.faults.named import Message
@@ -23,11 +19,12 @@ from ha_report.diagnosis.investigation.statements import Origin, service_names, 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.claim import Depth
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.finding import Aspect
+from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.history.last_state import cluster_nodes, whereabouts
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.operations.failure_wording import failure_title
 from ha_report.incident.operations.failures import failures as all_failures
+from ha_report.incident.phrases import listed
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
 

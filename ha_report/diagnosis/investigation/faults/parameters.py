@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from ha_report.incident.nodes.node_paths import is_below
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
@@ -13,6 +12,7 @@ from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.configuration_lookups import resource_of
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.model import OcfRc
+from ha_report.incident.nodes.node_paths import is_below
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.phrases import clock
 from ha_report.incident.typing_errors import similar_names
@@ -67,7 +67,8 @@ def misspelt_parameters(inquiry: Inquiry) -> Iterator[Fault]:
 def _is_named(inquiry: Inquiry, name: str, default: str) -> bool:
     """Say whether a message has a parameter's name, or the path that is its default."""
     return any(
-        not {name, f"OCF_RESKEY_{name}"}.isdisjoint(message.names) or any(is_below(path, default) for path in message.paths if default)
+        not {name, f"OCF_RESKEY_{name}"}.isdisjoint(message.names)
+        or any(is_below(path, default) for path in message.paths if default)
         for message in inquiry.messages
     )
 

@@ -93,7 +93,11 @@ def _copied(inquiry: Inquiry, peer: str, path: str) -> tuple[str, ...]:
     """Return how to fetch a file or folder; a copy of a service's data would be out of date, or in use."""
     words = {"path": path, "peer": peer, "node": inquiry.node}
     if not has_fixed_content(path):
-        return (Phrase("Find out why {path} is missing on {node}: it may be on a file system that is not mounted.", **words),)
+        return (
+            Phrase(
+                "Find out why {path} is missing on {node}: it may be on a file system that is not mounted.", **words
+            ),
+        )
     copy = repairs.COPY_FROM.given(peer=peer, remote=shlex.quote(f".{path}"))
     return inquiry.here(Phrase("Copy {path} from {peer} to {node}:", **words), copy)
 

@@ -14,7 +14,7 @@ from ha_report.diagnosis.build_finding import Conclusion, cleanups, related_fail
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import system_lines
 from ha_report.diagnosis.evidence.resources.simultaneous_failures import failed_alike
-from ha_report.diagnosis.investigation.leads import has_given_up, lead_of
+from ha_report.diagnosis.investigation.leads import is_stuck, lead_of
 from ha_report.diagnosis.investigation.progress import last_progress
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.operations.failed_stops import blocked_or_fenced
@@ -62,7 +62,7 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
     limit, source = _limit(incident, first)
     after_limit = Phrase(" after {seconds}", seconds=_seconds(limit)) if limit else ""
     reason = reported_reason(incident, first)
-    in_vain = has_given_up(incident, first)
+    in_vain = is_stuck(incident, first)
     slow = [] if in_vain else _stalls(incident, failures)
     busy = [] if in_vain else _busy(incident, first, limit)
     progress = None if in_vain else last_progress(incident, first)
@@ -220,7 +220,7 @@ RULES = (
             "an operation with the status Timed Out (rc -2 in Pacemaker 1.0)",
             "its timeout, by the configuration or the log",
             "the agent's last messages",
-            "unless the service had given up, signs of load in the same half minute: throttling, blocked tasks, lockups",
+            "unless the service had given up or come to a halt, signs of load in the same half minute: throttling, blocked tasks, lockups",
         ),
         example="Nov 23 02:03:45.735 node01 pacemaker-controld  [95] (log_executor_event) \terror: Result of start operation for"
         " r_delay on node01: Timed Out after 5s (Resource agent did not complete within 5s)",
