@@ -62,6 +62,7 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
     drop(graph.rival_obstacles(kept))
     drop(graph.covered(kept))
     drop(graph.repeats(kept, rows))
+    drop(graph.foreshadowed(incident, kept))
     if has_outage(incident) and all(map(_is_background, kept.values())):
         kept.clear()
     for rule in rules():

@@ -16,6 +16,8 @@ from ha_report.diagnosis.subjects import affected_nodes, affected_resources, fai
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import is_node_up
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import failures
 from ha_report.incident.resource_names import base_name
 from ha_report.knowledge.base import daemon_symptoms, links
 
@@ -35,6 +37,7 @@ class Relation(Enum):
     RIVAL = "explains the same failure better than"
     COVERS = "quotes or explains the message of"
     REPEAT = "is repeated by"
+    FORESHADOWED = "has the same cause as the earlier monitor of"
     CAUSES = "causes"
 
 
@@ -118,6 +121,33 @@ def repeats(claims: Claims, rules: Mapping[str, Rule]) -> Iterator[Edge]:
             first = firsts.setdefault((finding.rule, finding.severity, finding.resource, finding.node), number)
             if first != number:
                 yield Edge(first, Relation.REPEAT, number)
+
+
+def foreshadowed(incident: Incident, claims: Claims) -> Iterator[Edge]:
+    """Yield an edge from a failed start to the failed monitor before it on that node, if both have the same cause."""
+    known = failures(incident)
+    monitors: dict[tuple[str | None, ...], int] = {}
+    starts: list[tuple[int, list[Failure]]] = []
+    for (number, finding), numbers in zip(claims.items(), failures_of_each(incident, claims.values()), strict=True):
+        failed = [known[each] for each in numbers]
+        if len(failed) == 1 and failed[0].operation == "monitor" and not failed[0].is_probe and _cause_of(finding):
+            monitors[failed[0].resource, failed[0].node, _cause_of(finding)] = number
+        elif failed and all(failure.operation == "start" for failure in failed):
+            starts.append((number, failed))
+    for source, failed in starts:
+        key = (failed[0].resource, claims[source].node, _cause_of(claims[source]))
+        if key in monitors and _follows_soon(claims[monitors[key]], claims[source]):
+            yield Edge(source, Relation.FORESHADOWED, monitors.pop(key))
+
+
+def _cause_of(finding: Finding) -> str | None:
+    return finding.claim.faulty or finding.symptom
+
+
+def _follows_soon(first: Finding, second: Finding) -> bool:
+    if first.time is None or second.time is None:
+        return False
+    return 0 <= (second.time - first.time).total_seconds() <= _TOGETHER_S
 
 
 def causes(incident: Incident, claims: Claims) -> Iterator[Edge]:

@@ -15,6 +15,7 @@ from ha_report.diagnosis.evidence.lines.pasted_lines import PastedLine, open_lin
 from ha_report.diagnosis.investigation.excerpts import named_resources
 from ha_report.diagnosis.symptom_match import symptom_in_messages
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.lines.message_clarity import Clarity
 from ha_report.incident.resource_names import base_name
 from ha_report.translation import Phrase
@@ -90,4 +91,4 @@ def _with_line(finding: Finding, line: PastedLine) -> Finding:
         if line.writer
         else Phrase("This message may matter, too: {words}.", words=words)
     )
-    return finding._replace(cause=Phrase.joined([finding.cause, sentence]), evidence=(*finding.evidence, line.line))
+    return finding._replace(parts=(*finding.parts, Part(Aspect.OPEN, sentence, (line.line,))))

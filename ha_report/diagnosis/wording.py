@@ -1,9 +1,9 @@
-"""Puts the graph into words: how often a claim was repeated, what caused it, and what the leading one leaves out."""
+"""Puts the graph into words: how often a claim was repeated, what caused it, and what no claim tells."""
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import for_this_cluster
@@ -11,6 +11,7 @@ from ha_report.diagnosis.confidence import with_shown_confidence
 from ha_report.diagnosis.evidence.lines.original_words import is_mentioned
 from ha_report.diagnosis.evidence.machines.network_cards import pasted_card_fault
 from ha_report.diagnosis.graph import Edge, Relation, as_deep_as
+from ha_report.diagnosis.investigation.misspelt_nodes import with_misspelt_node
 from ha_report.diagnosis.rules.held_back.inactive_cluster import needs_quorum
 from ha_report.diagnosis.unmentioned_errors import with_unmentioned_error
 from ha_report.incident.claim import Depth, Topic
@@ -38,11 +39,24 @@ def findings_in_words(
         if edge.relation == Relation.REPEAT:
             repeated[edge.source].append(claims[edge.target])
     causes = {edge.target: claims[edge.source] for edge in edges if edge.relation == Relation.CAUSES}
-    findings = [_with_cause(_counted(claims[number], repeated[number]), causes.get(number)) for number in order]
-    if findings:
-        first = findings[0] if order[0] in causes else _with_card_fault(incident, findings[0])
-        findings[0] = _with_lost_quorum(incident, _with_planned_fencing(incident, first))
+    monitors = {edge.source: claims[edge.target] for edge in edges if edge.relation == Relation.FORESHADOWED}
+    findings = []
+    for number in order:
+        finding = _with_monitor(_counted(claims[number], repeated[number]), monitors.get(number))
+        findings.append(with_misspelt_node(incident, _with_cause(finding, causes.get(number))))
+    for addition in (_with_card_fault, _with_planned_fencing, _with_lost_quorum):
+        _add_once(incident, findings, addition)
     return [_finished(incident, finding) for finding in with_unmentioned_error(incident, findings)]
+
+
+def _add_once(
+    incident: Incident, findings: list[Finding], addition: Callable[[Incident, Finding], Finding | None]
+) -> None:
+    """Add what holds for the whole cluster to the first finding that it concerns."""
+    for place, finding in enumerate(findings):
+        if (longer := addition(incident, finding)) is not None:
+            findings[place] = longer
+            return
 
 
 def _finished(incident: Incident, finding: Finding) -> Finding:
@@ -69,6 +83,18 @@ def _counted(first: Finding, later: Sequence[Finding]) -> Finding:
     return first._replace(cause=Phrase.joined([first.cause, often]))
 
 
+def _with_monitor(start: Finding, monitor: Finding | None) -> Finding:
+    """Return a failed start with the failed monitor that made the cluster restart the resource."""
+    if monitor is None or monitor.time is None:
+        return start
+    sentence = Phrase(
+        "It began at {time}, when its monitor failed on {node} for the same reason.",
+        time=clock(microseconds(monitor.time)),
+        node=monitor.node,
+    )
+    return start._replace(time=monitor.time, parts=(Part(Aspect.IMPACT, sentence, monitor.evidence), *start.parts))
+
+
 def _with_cause(effect: Finding, cause: Finding | None) -> Finding:
     """Return a finding with its cause, unless it quotes that already; one that only knows a state takes the remedy of the cause, too."""
     if cause is None or (cause.evidence and cause.evidence[0] in effect.evidence):
@@ -82,44 +108,41 @@ def _with_cause(effect: Finding, cause: Finding | None) -> Finding:
     )
 
 
-def _with_card_fault(incident: Incident, first: Finding) -> Finding:
+def _with_card_fault(incident: Incident, finding: Finding) -> Finding | None:
     """Return a finding on lost nodes or lost quorum with the fault of a network card in a few pasted lines."""
-    is_of_network = first.claim.topic in _OF_NETWORK or (
-        first.claim.topic == Topic.HELD_BACK and needs_quorum(incident)
-    )
+    topic = finding.claim.topic
+    is_of_network = topic in _OF_NETWORK or (topic == Topic.HELD_BACK and needs_quorum(incident))
     card = pasted_card_fault(incident) if is_of_network else None
-    if card is None or card.lines[0] in first.evidence:
-        return first
+    if card is None:
+        return None
+    if card.lines[0] in finding.evidence:
+        return finding
     sentence = Phrase(
         "The kernel of {node|the node} reports a likely cause: {fault}.", node=card.node, fault=card.fault
     )
-    return first._replace(
-        cause=Phrase.joined([first.cause, sentence]),
-        evidence=(*first.evidence, *card.lines),
-        remedy=(*first.remedy, *card.remedy),
-    )
+    parts = (*finding.parts, Part(Aspect.CAUSE, sentence, tuple(card.lines)))
+    return finding._replace(parts=parts, remedy=(*finding.remedy, *card.remedy))
 
 
-def _with_planned_fencing(incident: Incident, first: Finding) -> Finding:
+def _with_planned_fencing(incident: Incident, finding: Finding) -> Finding | None:
     """Return a finding on lost links with the nodes that were to be fenced, if the logs end before the result."""
-    if first.claim.topic != Topic.NETWORK or fencings(incident):
-        return first
+    if finding.claim.topic != Topic.NETWORK or fencings(incident):
+        return None
     planned = {(event.writer, event.node): event for event in events_of(incident, "fencing-scheduled") if event.node}
     sentences = [
         Phrase("{writer|The cluster} decided to fence {node}.", writer=writer, node=node) for writer, node in planned
     ]
     if any((node, writer) in planned for writer, node in planned if node != writer):
         sentences.append(Phrase("This is a fence race: without a delay on one side, both nodes can be switched off."))
-    if not sentences:
-        return first
-    return first._replace(
-        cause=Phrase.joined([first.cause, *sentences]), evidence=(*first.evidence, *quotes(incident, planned.values()))
-    )
+    part = Part(Aspect.IMPACT, Phrase.joined(sentences), quotes(incident, planned.values()))
+    return finding._replace(parts=(*finding.parts, part))
 
 
-def _with_lost_quorum(incident: Incident, first: Finding) -> Finding:
+def _with_lost_quorum(incident: Incident, finding: Finding) -> Finding | None:
     """Return a finding on absent nodes with the worst consequence, if it does not have it yet."""
-    if first.claim.topic not in _OF_NETWORK or first.claim.includes_quorum or not needs_quorum(incident):
-        return first
+    if finding.claim.includes_quorum:
+        return finding
+    if finding.claim.topic not in _OF_NETWORK or not needs_quorum(incident):
+        return None
     sentence = Phrase("Quorum is lost, too. Without it, nodes by default run no resources.")
-    return first._replace(cause=Phrase.joined([first.cause, sentence]))
+    return finding._replace(parts=(*finding.parts, Part(Aspect.IMPACT, sentence)))

@@ -39,6 +39,7 @@ class Claim(NamedTuple):
     depth: Depth = Depth.CAUSE
     resources: tuple[str, ...] = ()  # that it affects besides its subject
     nodes: tuple[str, ...] = ()  # likewise
+    faulty: str | None = None  # the path, port or other thing that the files show to be the cause
     includes_quorum: bool = False  # it says that quorum is lost, or that the nodes ignore it
 
     @property

@@ -91,7 +91,9 @@ def is_stuck(incident: Incident, failure: Failure) -> bool:
     """Say whether more time would not have helped a start: the service gave up, or wrote lines and then made no progress."""
     if has_given_up(incident, failure):
         return True
-    has_spoken = any(line.origin is Origin.SERVICE and line.speaker != "systemd" for line in statements_of(incident, failure))
+    has_spoken = any(
+        line.origin is Origin.SERVICE and line.speaker != "systemd" for line in statements_of(incident, failure)
+    )
     return failure.operation == "start" and has_spoken and last_progress(incident, failure) is None
 
 

@@ -163,7 +163,7 @@ def _caused_by(
         title=failure_title(failures, fault.title),
         cause=Phrase.joined(why.outcome),
         confidence="certain" if is_proved else "possible" if fault.bearing is Bearing.NEARBY else "likely",
-        claim=why.claim._replace(depth=Depth.CAUSE),
+        claim=why.claim._replace(depth=Depth.CAUSE, faulty=fault.thing),
         parts=tuple(part for part in parts if part.aspect is not Aspect.OPEN),
         circumstances=(),
         remedy=(*fix, *rest),

@@ -113,24 +113,28 @@ def _is_clearer(lines: list[PastedLine], complaints: list[Complaint]) -> bool:
 
 
 def _explained(incident: Incident, findings: Sequence[Finding]) -> set[str]:
-    """Return the messages that findings quote, and those of failed operations, with their numbers replaced."""
+    """Return the messages that findings quote, and those of failed operations, with their numbers replaced.
+
+    The cluster's own errors on a failed resource are its reaction; so are the agent's other errors, once the cause is proved.
+    """
     quoted = {Source(line.file, line.line) for finding in findings for line in finding.evidence}
     quoted |= {source for failure in failures(incident) for source in failure.sources}
     agents = {_shape(event) for failure in failures(incident) for event in lines_of_agent(incident, failure)}
     ends = {_shape(event) for event in _errors(incident) if _is_of_problem(event, findings)}
-    subjects = {base_name(finding.resource) for finding in findings if finding.resource and finding.severity == "error"}
-    reactions = {_shape(event) for event in _errors(incident) if _is_reaction(event, subjects)}
+    errors = [finding for finding in findings if finding.resource and finding.severity == "error"]
+    subjects = {base_name(finding.resource or "") for finding in errors}
+    solved = {base_name(finding.resource or "") for finding in errors if finding.confidence == "certain"}
+    reactions = {
+        _shape(event)
+        for event in _errors(incident)
+        if base_name(event.resource or "") in (solved if event.kind.startswith("agent-") else subjects)
+    }
     return (
         agents
         | ends
         | reactions
         | {_shape(event) for event in _errors(incident) if Source(event.file, event.line) in quoted}
     )
-
-
-def _is_reaction(event: Event, subjects: set[str]) -> bool:
-    """Say whether a message is the cluster's own, on a resource whose failure a finding reports."""
-    return base_name(event.resource or "") in subjects and not event.kind.startswith("agent-")
 
 
 def _is_of_problem(event: Event, findings: Sequence[Finding]) -> bool:

@@ -1,0 +1,41 @@
+"""Finds the location constraint that would allow a resource on a node, but for a typing error in the node's name."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ha_report.incident.claim import Topic
+from ha_report.incident.configuration_lookups import configurations, known_nodes, parents_of
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.history.last_state import lists_nodes
+from ha_report.incident.typing_errors import similar_names
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.finding import Finding
+    from ha_report.incident.incident import Incident
+
+
+def with_misspelt_node(incident: Incident, finding: Finding) -> Finding:
+    """Return a finding on resources that are held back with such a constraint, and its correction as the first step."""
+    if finding.claim.topic != Topic.HELD_BACK or not lists_nodes(incident):
+        return finding
+    names = {name for name in (finding.resource, *finding.claim.resources) if name}
+    names |= {parent.id for name in names for parent in parents_of(incident, name)}
+    configuration = next(configurations(incident), None)
+    for constraint in configuration.constraints if configuration else ():
+        is_preference = constraint.kind == "location" and not (constraint.score or "-").startswith("-")
+        if not is_preference or constraint.node is None or names.isdisjoint(constraint.resources):
+            continue
+        if len(similar := similar_names(constraint.node, known_nodes(incident))) == 1:
+            words = {"constraint": constraint.id or constraint.text, "name": constraint.node, "node": similar[0]}
+            sentence = Phrase(
+                "The constraint {constraint} names {name}, which is not a node of this cluster: most likely a typing error"
+                " for {node}.",
+                **words,
+            )
+            part = Part(Aspect.CAUSE, sentence, quotes(incident, [constraint.source]))
+            step = Phrase("In the constraint {constraint}, replace {name} with {node}.", **words)
+            return finding._replace(parts=(part, *finding.parts), remedy=(step, *finding.remedy))
+    return finding
