@@ -36,7 +36,7 @@ def diagnosed_with(monkeypatch, incident, *findings):
     rows = {rule.id: rule for rule in rules()}
     made = [replace(rows[finding.rule], find=lambda *_, finding=finding: iter([finding])) for finding in findings]
     monkeypatch.setattr(engine, "rules", lambda: tuple(made))
-    return [finding._replace(claim=Claim()) for finding in findings_of(incident)]
+    return [finding._replace(claim=Claim(), parts=()) for finding in findings_of(incident)]
 
 
 def test_of_two_causes_of_one_failure_the_surer_stays(monkeypatch, failed):

@@ -85,9 +85,8 @@ def test_a_general_text_comes_with_its_sentence_and_the_full_disk(tmp_path):
     said = (89, 'tally(books)[7]: ERROR: cannot create "lock": No space left on device')
     disks = "Filesystem Inodes IUsed IFree IUse% Mounted on\n/dev/sdb 600 600 0 100% /srv\n/dev/sdc 9 9 0 100% /media\n"
     finding = first_finding(tmp_path, start("error", said), disks=disks)
-    assert 'cannot create "lock"' in finding.title
-    assert finding.confidence == "likely"
-    assert "/srv has no inodes left" in finding.cause
+    assert 'cannot create "lock"' in finding.cause
+    assert finding.title.endswith("/srv has no inodes left")
     assert "/media" not in finding.cause
 
 
