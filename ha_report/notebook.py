@@ -15,6 +15,8 @@ import pandas as pd
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.incident.asked_window import AskedWindow
+from ha_report.incident.changes.change import Change
+from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.history.model import Period
@@ -24,11 +26,13 @@ from ha_report.incident.incident import Incident, with_original_lines
 from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.model import FailedOperation, InputFile
 from ha_report.knowledge.site import site_files, using_files
+from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from ha_report.times import named_zone, utc
 from reports.control_characters import one_line
 
 _WHOLE_NUMBERS = ("interval_ms", "call", "rc")
+_OF_CHANGES = "time since node user command kind effect subject name before after resources text sources".split()
 
 
 @dataclass(frozen=True)
@@ -38,6 +42,7 @@ class Loaded:
     incident: Incident  # as rules see it; its archives are closed
     conclusions: tuple[Finding, ...]  # the root cause first
     problems: tuple[str, ...]  # parts of the sources that could not be read
+    change_rows: tuple[Change, ...] = ()  # without secrets
 
     @cached_property
     def events(self) -> pd.DataFrame:
@@ -87,6 +92,21 @@ class Loaded:
         frame = _timed(pd.DataFrame(rows, columns=["resource", "from", "to"]), "from", "to")
         frame["seconds"] = (frame["to"] - frame["from"]).dt.total_seconds()
         return frame
+
+    @cached_property
+    def changes(self) -> pd.DataFrame:
+        """One row for each change, in order of time; `since` is NaT if `time` is exact.  Secrets are masked."""
+        rows = [
+            _plain(row)
+            | {
+                "time": utc(row.time_us),
+                "since": utc(row.since_us),
+                "subject": row.subject or None,
+                "text": str(row.sentence),
+            }
+            for row in self.change_rows
+        ]
+        return _timed(pd.DataFrame(rows, columns=_OF_CHANGES), "time", "since")
 
     @cached_property
     def inputs(self) -> pd.DataFrame:
@@ -143,7 +163,14 @@ def load(
         read_incident([*map(str, sources)], zone, lambda _line: None, window, cluster=cluster) as (incident, problems),
     ):
         conclusions = in_original_lines(tuple(findings_of(incident)), incident.line_maps)
-        return Loaded(with_original_lines(incident), conclusions, (*unused, *problems))
+        return Loaded(with_original_lines(incident), conclusions, (*unused, *problems), _masked_changes(incident))
+
+
+def _masked_changes(incident: Incident) -> tuple[Change, ...]:
+    """Return the changes without secrets, and with the names of files that the other tables have."""
+    changes = in_original_lines(changes_of(incident), incident.line_maps)
+    masked = Mask(incident)(changes) if changes else ()
+    return tuple(new._replace(sources=old.sources) for old, new in zip(changes, masked, strict=True))
 
 
 def _period_row(period: Period) -> tuple[object, ...]:

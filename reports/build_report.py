@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.service_state import service_state
 from ha_report.incident.history.stays import placement
 from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.model import NodeState
+from ha_report.incident.story.changes import with_change_steps
 from ha_report.incident.story.chapters import is_outdated
 from ha_report.incident.story.step import Step
 from ha_report.incident.story.steps import steps
@@ -49,7 +51,7 @@ def build_report(
     begin, end = incident.window_us
     cards = node_cards(incident, failure_groups)
     timeline = build_timeline(incident, rows, [card.node.name for card in cards])
-    story = tuple(story_step(step) for step in steps(incident))
+    story = tuple(story_step(step) for step in with_change_steps(incident, steps(incident)))
     window, state = (utc(begin), utc(end)), service_state(incident)
     verdict = verdict_of(incident, findings, failure_groups, rows, state)
     tabs = chapter_tabs(incident, findings, verdict)
@@ -85,6 +87,7 @@ def build_report(
         event_rows=rows,
         excerpt=excerpt_of(merged, failure_times(failure_groups, findings)),
         story=story,
+        changes=changes_of(incident),
         inputs=tuple(map(input_row, incident.inputs)),
         notes=tuple(incident.notes),
         placement=tuple(

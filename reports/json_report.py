@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
     from datetime import datetime
 
+    from ha_report.incident.changes.change import Change
     from ha_report.incident.finding import Finding
     from ha_report.incident.history.service_state import ServiceState
     from ha_report.incident.model import FailedOperation, ResourceState, Source
@@ -97,6 +98,7 @@ def without_events(report: Report) -> dict[str, Any]:
         "why": why_entries(report.answers) if report.answers else [],
         "state": state_entry(report.state),
         "notes": [str(note) for note in report.notes],
+        "changes": [change_entry(change) for change in report.changes],
     }
 
 
@@ -214,6 +216,26 @@ def story_entry(step: StoryStep) -> dict[str, Any]:
         "kind": step.kind,
         "text": step.sentence,
         "source": place(step.source) if step.source else None,
+    }
+
+
+def change_entry(change: Change) -> dict[str, Any]:
+    """Return one change, with its sentence in English."""
+    return {
+        "time": iso(utc(change.time_us)),
+        "since": iso(utc(change.since_us)),
+        "node": change.node,
+        "user": change.user,
+        "command": change.command,
+        "kind": change.kind,
+        "effect": change.effect,
+        "subject": change.subject or None,
+        "name": change.name,
+        "before": change.before,
+        "after": change.after,
+        "resources": list(change.resources),
+        "text": change.sentence,
+        "sources": [place(source) for source in change.sources],
     }
 
 

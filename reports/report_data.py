@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
     from datetime import datetime
 
+    from ha_report.incident.changes.change import Change
     from ha_report.incident.finding import Finding
     from ha_report.incident.history.service_state import ServiceState
     from ha_report.incident.model import (
@@ -319,6 +320,7 @@ class Report:
     zone: timezone = timezone.utc  # of the cluster's logs
     timeline: Timeline | None = None  # None: no event has a time
     settings: tuple[Setting, ...] = ()
+    changes: tuple[Change, ...] = ()
     proof_contexts: Mapping[tuple[Evidence, ...], ProofContext] = field(default_factory=dict)  # by proof
     answers: ClusterAnswers | None = None  # None: no CIB shows the state of the nodes
     chapters: tuple[ChapterTab, ...] = ()  # the incidents, if there are several; the first has the verdict

@@ -22,6 +22,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from ha_report import translation
 from ha_report.diagnosis.checks.run import SUBJECTS
+from ha_report.incident.changes import change
 from ha_report.incident.story import step as story_step
 from ha_report.knowledge.base import built_in_symptoms, known_issues
 from ha_report.knowledge.checks import check_texts
@@ -42,6 +43,9 @@ def texts_in_tables() -> Iterator[tuple[str, str | tuple[str, str]]]:
     """Yield the file and the text of each entry of tables, which no call contains."""
     yield "ha_report/translation.py", translation.UNTOLD
     yield from (("ha_report/incident/story/step.py", text) for text in story_step.SENTENCES.values())
+    yield from (
+        ("ha_report/incident/changes/change.py", text) for text in (*change.SENTENCES.values(), change.OTHERWISE)
+    )
     yield from (("reports/formatting.py", text) for text in (*formatting.FAILED.values(), formatting.FAILED_OTHERWISE))
     counted = (*no_failure.COUNTED.values(), no_failure.NO_FAILURE, no_failure.NO_CLUSTER)
     yield from (("reports/no_failure.py", pair) for pair in counted)

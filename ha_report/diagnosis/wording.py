@@ -11,6 +11,7 @@ from ha_report.diagnosis.confidence import with_shown_confidence
 from ha_report.diagnosis.evidence.lines.original_words import is_mentioned
 from ha_report.diagnosis.evidence.machines.network_cards import pasted_card_fault
 from ha_report.diagnosis.graph import Edge, Relation, as_deep_as
+from ha_report.diagnosis.investigation.changes import with_changes
 from ha_report.diagnosis.investigation.misspelt_nodes import with_misspelt_node
 from ha_report.diagnosis.rules.held_back.inactive_cluster import needs_quorum
 from ha_report.diagnosis.unmentioned_errors import with_unmentioned_error
@@ -46,7 +47,9 @@ def findings_in_words(
         findings.append(with_misspelt_node(incident, _with_cause(finding, causes.get(number))))
     for addition in (_with_card_fault, _with_planned_fencing, _with_lost_quorum):
         _add_once(incident, findings, addition)
-    return [_finished(incident, finding) for finding in with_unmentioned_error(incident, findings)]
+    return [
+        _finished(incident, with_changes(incident, finding)) for finding in with_unmentioned_error(incident, findings)
+    ]
 
 
 def _add_once(

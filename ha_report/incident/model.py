@@ -203,6 +203,7 @@ class Revision(NamedTuple):
     node: str | None
     client: str | None
     user: str | None
+    source: Source
 
 
 class TicketState(NamedTuple):

@@ -12,6 +12,8 @@ from typing import TYPE_CHECKING, TypeVar
 
 from collectors.redaction.mask_file import MASK, Redactor
 from collectors.redaction.mask_texts import is_secret, learn_setting, without_found, without_known
+from ha_report.incident.changes.change import OF_CONFIGURATION, SETTING
+from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.configuration_lookups import configurations, known_nodes
 from ha_report.masking.input_paths import short_names, shortener
 from ha_report.masking.names import learn_names, with_pseudonyms
@@ -92,7 +94,7 @@ def _learn_secrets(redactor: Redactor, incident: Incident, settings: Collection[
 
 
 def _settings_in(incident: Incident) -> Iterator[tuple[str, str]]:
-    """Yield name and value of each parameter, attribute and property, also of earlier configurations."""
+    """Yield name and value of each parameter, attribute and property, also of earlier configurations and of diffs."""
     tables: list[Mapping[str, str]] = []
     for snapshot in incident.snapshots:
         tables += snapshot.attributes.values()
@@ -102,6 +104,11 @@ def _settings_in(incident: Incident) -> Iterator[tuple[str, str]]:
         for resource in configuration.resources:
             tables += [resource.parameters, resource.meta, *(operation.more for operation in resource.operations)]
             tables += [{name: value} for name, values in resource.by_rule.items() for value in values]
+    for change in changes_of(incident):
+        name = (change.name or "").rpartition(" ")[2] if change.kind == SETTING else "statement"
+        tables += [
+            {name: value} for value in (change.before, change.after) if value and change.kind in OF_CONFIGURATION
+        ]
     return (setting for table in tables for setting in table.items())
 
 

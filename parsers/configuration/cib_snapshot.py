@@ -54,15 +54,16 @@ def read(root: Element, file: str) -> Snapshot:
     names = {node.id: node.name for node in moment.nodes}
     snapshot.operations = cib_history.failed_operations(root, names, file)
     snapshot.last_actions = cib_history.last_actions(root, names, file)
-    snapshot.revision, snapshot.tickets = _revision(root), tuple(_tickets(root, file))
+    snapshot.revision, snapshot.tickets = _revision(root, file), tuple(_tickets(root, file))
     return snapshot if next(root.iter("node_state"), None) else _without_state(snapshot)
 
 
-def _revision(root: Element) -> Revision | None:
+def _revision(root: Element, file: str) -> Revision | None:
     epoch = whole_number(root.get("epoch"))
     if epoch is None or root.find("configuration") is None:
         return None
-    return Revision(epoch, *map(root.get, ("cib-last-written", "update-origin", "update-client", "update-user")))
+    written, node, client, user = map(root.get, ("cib-last-written", "update-origin", "update-client", "update-user"))
+    return Revision(epoch, written, node, client, user, Source(file, root.line))
 
 
 def _tickets(root: Element, file: str) -> Iterator[TicketState]:

@@ -26,8 +26,8 @@ from reports.timeline.decisions import decision_marks
 from reports.timeline.density import density_of
 from reports.timeline.marks import (
     LONGEST_QUOTE,
+    change_marks,
     cleanup_marks,
-    configuration_marks,
     failure_marks,
     merge_marks,
     node_marks,
@@ -156,7 +156,7 @@ def _cluster_lanes(incident: Incident, end: datetime) -> list[Lane]:
     lanes = [
         Lane("partitions", "partitions", split),
         Lane("transitions", "transitions", (), tuple(transition_marks(incident))),
-        Lane("changes", "changes", (), tuple(configuration_marks(incident))),
+        Lane("changes", "changes", (), tuple(change_marks(incident))),
     ]
     return [lane for lane in lanes if lane.bars or lane.marks]
 

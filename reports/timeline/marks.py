@@ -1,6 +1,6 @@
 """Marks of the timeline: what happened at one moment, with the log lines that report it.
 
-Failed operations, fencing, quorum, transitions, changes of the configuration.  A mark holds names and values; the page
+Failed operations, fencing, quorum, transitions, changes.  A mark holds names and values; the page
 makes a sentence of them (timeline_words.html.j2).
 """
 
@@ -16,7 +16,8 @@ from ha_report.incident.model import Event, Evidence, FailedOperation, Source
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.partitions import departures_from_cluster
 from ha_report.incident.resource_names import base_name
-from ha_report.times import SECOND, instant
+from ha_report.incident.story.changes import change_steps
+from ha_report.times import instant
 from reports.formatting import operation_text, result_text
 from reports.report_data import Mark
 
@@ -33,10 +34,10 @@ if TYPE_CHECKING:
 
 MOST_EVIDENCE = 3  # lines of one mark
 MOST_TRANSITIONS = 3_000  # that get a mark each; of more, those near each other are counted in one
+MOST_QUOTED_CHANGES, NEAR_LINES = 300, 10_000
 LONGEST_QUOTE = 300  # characters of a line
 _LOST = ("lost", "non-primary")
 _QUORUM_CHANGES = {(None, "lost"), ("has", "lost"), ("lost", "has")}
-_CONFIGURATION_CHANGES = frozenset({"cib_replace", "cib_apply_diff", "cib_apply_patch", "cib_create", "cib_modify", "cib_delete", "cib_erase"})  # fmt: skip
 
 # Of several marks at the same place, the one with the highest number is shown.
 GRAVITY = {
@@ -169,19 +170,28 @@ def _counted_transitions(ended: pd.DataFrame) -> list[Mark]:
     return marks
 
 
-def configuration_marks(incident: Incident) -> list[Mark]:
-    """Return the marks of configuration changes by users and tools; every node logs each of them."""
-    marks: dict[tuple[object, ...], Mark] = {}
-    for event in events_of(incident, "cib-changed"):
-        if event.time_us is None or event.operation not in _CONFIGURATION_CHANGES or event.rc not in (0, None):
-            continue
-        change = (event.operation, event.value, event.reason)
-        second = event.time_us // SECOND
-        key = (*change, second)
-        if key not in marks and (*change, second - 1) not in marks:
-            words = {"tool": event.value or "", "section": (event.reason or "").strip("'"), "node": event.writer or ""}
-            marks[key] = _mark(event, "change", words)
-    return list(marks.values())
+def change_marks(incident: Incident) -> list[Mark]:
+    """Return the marks of changes, as the story tells them; the latest have their line."""
+    steps = change_steps(incident)
+    quoted = {step.source: _message(incident, step.source) for step in steps[-MOST_QUOTED_CHANGES:] if step.source}
+    return [
+        Mark(
+            instant(step.time_us or 0),
+            "change",
+            (("change", step.sentence),),
+            quoted.get(step.source, ()) if step.source else (),
+        )
+        for step in steps
+    ]
+
+
+def _message(incident: Incident, source: Source) -> tuple[Evidence, ...]:
+    """Return a line without its time and host, unless a long compressed log would have to be unpacked for it."""
+    is_far = source.line > NEAR_LINES and incident.quotes.only_from_the_beginning(
+        source.file, [(source.line, source.line)]
+    )
+    text = "" if is_far else incident.fields_of(incident.quotes.evidence(source).text).message.strip()
+    return (Evidence(*source, text if len(text) <= LONGEST_QUOTE else ""),)
 
 
 def _mark(event: Event, kind: str, words: dict[str, str], more: Iterable[Event] = ()) -> Mark:

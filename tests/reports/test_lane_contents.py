@@ -10,7 +10,7 @@ from reports.event_rows import event_rows
 from reports.report_data import Bar, Mark
 from reports.timeline.affected import with_members
 from reports.timeline.build_timeline import merge_bars
-from reports.timeline.marks import configuration_marks, failure_marks, merge_marks, node_marks, transition_marks
+from reports.timeline.marks import failure_marks, merge_marks, node_marks, transition_marks
 from reports.timeline.missing_lines import missing_lines
 from reports.timeline.node_lanes import node_bars, node_spans
 from reports.timeline.outages import outage_bars, uncovered
@@ -97,17 +97,6 @@ def test_a_transition_is_marked_with_its_number_its_end_and_its_line(status, kin
     assert transition_marks(incident([ended])) == [
         Mark(second(5), kind, words, ((ended.file, ended.line, ended.text),))
     ]
-
-
-@pytest.mark.parametrize(
-    ("time", "changes", "marks"),
-    [(20, {}, 2), (11.1, {"writer": "node02"}, 1), (20, {"rc": -62}, 1), (20, {"operation": "cib_query"}, 1)],
-    ids=["later", "the same on another node", "refused", "only read"],
-)
-def test_only_a_further_change_of_the_configuration_that_worked_is_a_further_mark(time, changes, marks):
-    change = {"kind": "cib-changed", "operation": "cib_modify", "value": "cibadmin", "reason": "nodes", "rc": 0}
-    events = [event(10.9, "Completed", **change), event(time, "Completed", **(change | changes))]
-    assert len(configuration_marks(incident(events))) == marks
 
 
 def test_marks_are_merged_that_are_closer_than_the_grain():

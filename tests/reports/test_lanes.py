@@ -160,17 +160,6 @@ def test_a_clone_counts_its_nodes_and_names_the_promoted_one():
     assert [(member.name, member.kind) for member in lane.members] == [("node01", "instance"), ("node02", "instance")]
 
 
-def test_a_change_of_the_configuration_is_one_mark_however_many_nodes_tell_it():
-    defaults = {"kind": "cib-changed", "operation": "cib_modify", "value": "crm_attribute", "reason": "nodes", "rc": 0}
-    events = [event(0, "x", kind="controller-state")] + [
-        event(10 + number / 10, "Completed cib_modify", writer=writer, **defaults)
-        for number, writer in enumerate(("node01", "node02", "node03"))
-    ]
-    lanes = {lane.kind: lane for lane in timeline_of(incident(events, nodes=[NodeState("node01", "online")])).cluster}
-    [mark] = lanes["changes"].marks
-    assert dict(mark.words)["tool"] == "crm_attribute"
-
-
 HOUR = 3600
 
 

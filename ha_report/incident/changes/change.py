@@ -19,29 +19,30 @@ ADDED, CHANGED, DELETED = "added", "changed", "deleted"
 _MASK = when_used(r"\*{4,}")  # as collectors write it in place of a secret
 _LONGEST = 300  # characters of a value in a sentence; a longer one is left out, as a cut could hide that it is a secret
 
-_SENTENCES = {
+SENTENCES = {
     (TICKET, "granted"): "The ticket {subject} was granted",
     (TICKET, "revoked"): "The ticket {subject} was revoked",
     (TICKET, "standby"): "The ticket {subject} was put in standby",
     (TICKET, "activated"): "The ticket {subject} was taken out of standby",
-    (RULE, "ended"): "The end date in the rule of the constraint {subject} passed ({after})",
-    (RULE, "began"): "The start date in the rule of the constraint {subject} was reached ({after})",
+    (RULE, "ended"): "The rule of the constraint {subject} reached its end date ({after})",
+    (RULE, "began"): "The rule of the constraint {subject} reached its start date ({after})",
     (PACKAGE, "installed"): "The package {subject} was installed",
     (PACKAGE, "removed"): "The package {subject} was removed",
     (
         PACKAGE,
         "upgraded",
-    ): "The package {subject} was upgraded from {before|an unknown version} to {after|an unknown version}",
+    ): "The package {subject} was upgraded from {before|?} to {after|?}",
     (
         PACKAGE,
         "downgraded",
-    ): "The package {subject} was downgraded from {before|an unknown version} to {after|an unknown version}",
+    ): "The package {subject} was downgraded from {before|?} to {after|?}",
     (FILE, "modified"): "{subject} was modified",
     (FILE, CHANGED): "{subject} was replaced, or its owner or mode was set (now {after})",
     (COMMAND, "ran"): "{user} ran sudo {command}",
     (BOOT, "booted"): "{subject} booted",
     (KERNEL, CHANGED): "{subject} booted the kernel {after} (before: {before})",
 }
+OTHERWISE = "{subject} was changed"
 
 
 class Change(NamedTuple):
@@ -49,7 +50,7 @@ class Change(NamedTuple):
 
     time_us: int
     kind: str  # one of the names above
-    effect: str  # ADDED, CHANGED or DELETED for the configuration; else as in _SENTENCES
+    effect: str  # ADDED, CHANGED or DELETED for the configuration; else as in SENTENCES
     subject: str  # a resource, constraint, node, ticket, package, path or program; "": the cluster
     name: str | None = None  # of a setting as in the crm shell, "params ip"; of an object its keyword, "location"
     before: str | None = None  # None: there was none, or it is not known
@@ -57,7 +58,9 @@ class Change(NamedTuple):
     node: str | None = None  # on which it was done
     user: str | None = None
     command: str | None = None  # that sudo ran, else the program that wrote the CIB
-    since_us: int | None = None  # if `time_us` is not exact: it happened between the two
+    since_us: int | None = (
+        None  # if `time_us` is not exact: it happened between the two; of a reboot, when it was asked for
+    )
     resources: tuple[str, ...] = ()  # that it names
     sources: tuple[Source, ...] = ()
 
@@ -69,7 +72,7 @@ class Change(NamedTuple):
         if self.kind in OF_CONFIGURATION:
             return _object(self)
         words = {"before": self.before, "after": self.after, "user": self.user, "command": self.command}
-        template = _SENTENCES.get((self.kind, self.effect), "{subject} was changed")
+        template = SENTENCES.get((self.kind, self.effect), OTHERWISE)
         return Phrase(template, subject=self.subject, **{name: word for name, word in words.items() if word})
 
     @property
@@ -78,11 +81,17 @@ class Change(NamedTuple):
         return attributed(self, None if self.kind in (BOOT, KERNEL) else self.node)
 
 
-def attributed(change: Change, nodes: str | None) -> Phrase:
-    """Return what was changed, with the nodes, the user and the command as far as they are known."""
-    what = change.what
+def attributed(change: Change, nodes: str | None, when: str | None = None) -> Phrase:
+    """Return what was changed, with the nodes, the time, the user and the command as far as they are known."""
+    return with_author(change.what, change, nodes, when)
+
+
+def with_author(what: Phrase, change: Change, nodes: str | None, when: str | None = None) -> Phrase:
+    """Return the same with other words for what was changed."""
     if change.kind in OF_NODE and nodes:
         what = Phrase("{change} on {node}", change=what, node=nodes)
+    if when:
+        what = Phrase("{change} {when}", change=what, when=when)
     if change.kind == COMMAND:
         return what
     by = [

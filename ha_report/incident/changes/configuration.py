@@ -89,8 +89,7 @@ class _Follower:
         epoch = cib.revision.epoch
         if epoch < self._epoch and not (cib.is_input and cib.seen_us > self._time_us + _LATE):
             return []
-        is_known = self._tree.is_whole and not self._missed and epoch == self._epoch
-        tree = None if is_known else self._first[1] if cib is self._first[0] else self._read(cib)
+        tree = self._first[1] if cib is self._first[0] else self._read(cib)
         changes = []
         if tree is not None:
             changes = [*self._dated(self._tree.changes_until(tree), cib)] if self._tree.is_whole else []
@@ -105,7 +104,9 @@ class _Follower:
         since_us, revision = min(self._whole_us, cib.seen_us), cib.revision
         is_dated = cib.written_us is not None and since_us <= cib.written_us <= cib.seen_us
         time_us = cib.written_us if is_dated and cib.written_us else cib.seen_us
-        is_single = not self._missed and revision.epoch == self._epoch + 1
+        is_single = not self._missed and revision.epoch - self._epoch in (0, 1)
+        if is_single and revision.epoch == self._epoch:  # the log has only a part of its diff
+            time_us, is_dated = self._time_us, True
         for change in changes:
             dated = change._replace(time_us=time_us, since_us=None if is_single and is_dated else since_us)
             yield (

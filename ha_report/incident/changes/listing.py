@@ -103,7 +103,8 @@ def _with_commands(changes: Sequence[Change]) -> Iterator[Change]:
         else:
             used.add(command)
             sources = (*change.sources, *command.sources)
-            made.append(change._replace(user=command.user, command=command.command, sources=sources))
+            since_us = command.time_us if change.kind in (BOOT, KERNEL) else None
+            made.append(change._replace(user=command.user, command=command.command, since_us=since_us, sources=sources))
     return (change for change in sorted(made, key=lambda change: change.time_us) if change not in used)
 
 
@@ -116,10 +117,17 @@ def _made(command: Change, change: Change) -> bool:
         is_named = not {change.subject, *change.resources}.isdisjoint(words) or _names_setting(words, change)
         return command.subject in _CIB_TOOLS and delay_us <= (_NAMED if is_named else _AT_ONCE)
     if change.kind == PACKAGE:
-        return command.subject in _PACKAGE_TOOLS and not (command.subject.startswith("apt") and "update" in words)
+        return _installs(command.subject, words, change)
     if change.kind in (BOOT, KERNEL):
         return command.subject in _BOOT_TOOLS or words == ["systemctl", "reboot"]
     return change.subject in words
+
+
+def _installs(program: str, words: Sequence[str], change: Change) -> bool:
+    """Say whether a command changes packages, and this one: it names it, or it is about the whole system."""
+    is_upgrade = any(word.endswith("upgrade") or word in ("up", "dup", "patch", "autoremove") for word in words)
+    is_upgrade |= "update" in words and not program.startswith("apt")
+    return program in _PACKAGE_TOOLS and (is_upgrade or any(change.subject in word for word in words))
 
 
 def _names_setting(words: Sequence[str], change: Change) -> bool:

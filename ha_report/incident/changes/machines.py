@@ -43,9 +43,9 @@ def node_changes(incident: Incident) -> Iterator[Change]:
 
 
 def _packages(facts: SystemFacts) -> Iterator[Change]:
-    for time_us, action, package, before, after, source in (entry[:6] for entry in facts.package_changes):
+    for time_us, action, package, before, after, source, user in facts.package_changes:
         if time_us is not None:
-            yield Change(time_us, PACKAGE, action, package, before=before, after=after, sources=(source,))
+            yield Change(time_us, PACKAGE, action, package, before=before, after=after, user=user, sources=(source,))
 
 
 def _files(facts: SystemFacts) -> Iterator[Change]:

@@ -11,6 +11,7 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from html import unescape
+from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple
 from xml.etree.ElementTree import Element
 
@@ -23,9 +24,10 @@ if TYPE_CHECKING:
 CREATE, SET, DELETE = "create", "set", "delete"
 Path = tuple[tuple[str, str | None], ...]  # tags and ids below <configuration>
 
-_FIRST_READ, _COMPRESSED_DIFF, _LONGEST_DIFF = 24, 100, 1000  # lines
+# Lines before and behind the event of a diff that are read: at first, of a compressed log, and at most.
+_FIRST_READ, _COMPRESSED_DIFF, _LONGEST_DIFF = 12, 100, 1000
 _MOST_BETWEEN = 10  # lines of other programs within a diff
-_MOST_PATCHES = 20_000  # agents that keep their state in the CIB make one a minute
+_MOST_PATCHES = 5000  # agents that keep their state in the CIB make one a minute
 _LINE = re.compile(r"\s*(?:[\w:]+:\s+){0,4}(?P<sign>\+\+|--|\+~|\+|-) +(?P<rest>[/<].*)")
 _NEXT_DIFF = re.compile(r"Diff: --- |Local-only Change: |cib:diff: - <cib ")
 _RESULT = re.compile(r"(?:Completed|complete: op) (?P<operation>cib_\w+) .*?origin=(?P<node>[^/ ]*)/(?P<client>[^/]*)/")
@@ -88,15 +90,15 @@ def patches_of(incident: Incident) -> list[Patch]:
 
 
 def read_ahead(incident: Incident, heads: Iterable[Event]) -> set[str]:
-    """Read the lines behind some events in one pass through each compressed log, and return these logs."""
+    """Read the lines around some events in one pass through each compressed log, and return these logs."""
     ranges: dict[str, list[tuple[int, int]]] = defaultdict(list)
     for head in heads:
-        ranges[head.file].append((head.line, head.line + _COMPRESSED_DIFF))
-    slow = {file: incident.quotes.only_from_the_beginning(file, wanted) for file, wanted in ranges.items()}
-    for file, wanted in slow.items():
-        if wanted:
-            incident.quotes.read_ahead(file, wanted)
-    return {file for file, wanted in slow.items() if wanted}
+        ranges[head.file].append(_compressed_range(head))
+    slow = {file for file in ranges if incident.quotes.is_compressed(file)}
+    for file in slow:
+        if missing := incident.quotes.only_from_the_beginning(file, ranges[file]):
+            incident.quotes.read_ahead(file, missing)
+    return slow
 
 
 class _Line(NamedTuple):
@@ -106,35 +108,52 @@ class _Line(NamedTuple):
 
 
 def diff_at(incident: Incident, head: Event, *, is_ahead: bool) -> tuple[list[_Line], Origin]:
-    """Return the lines of the diff that begins with an event, and who asked for it."""
-    lines: list[_Line] = []
-    last, host = head.line, None
-    for line in _lines_from(incident, head, is_ahead=is_ahead):
-        fields = incident.fields_of(line.text)
-        message = fields.message.replace("#011", "\t")
-        if line.line - last > _MOST_BETWEEN:
+    """Return the lines of the diff to which an event belongs, and who asked for it."""
+    host = incident.fields_of(next(_lines_from(incident, head, 1, is_ahead=is_ahead), Evidence("", 0, "")).text).node
+    behind, origin = _part_of_diff(incident, head, host, _lines_from(incident, head, 1, is_ahead=is_ahead))
+    if "@epoch=" not in head.text:
+        return behind, origin
+    # Deletions are logged before the new epoch.
+    before, _ = _part_of_diff(incident, head, host, _lines_from(incident, head, -1, is_ahead=is_ahead))
+    return [*reversed(before), *behind], origin
+
+
+def _part_of_diff(
+    incident: Incident, head: Event, host: str | None, lines: Iterable[Evidence]
+) -> tuple[list[_Line], Origin]:
+    """Return the lines of a diff up to its border in one direction; a central log has those of other hosts between."""
+    found: list[_Line] = []
+    last = head.line
+    for line in lines:
+        if abs(line.line - last) > _MOST_BETWEEN:
             break
-        host = host or fields.node
-        if fields.node != host:  # a central log has the same diff of each node
-            continue
-        if line.line > head.line and _NEXT_DIFF.search(message):
+        fields = incident.fields_of(line.text)
+        message = fields.message.replace("#011", "\t") if fields.node == host else ""
+        if line.line != head.line and _NEXT_DIFF.search(message):
             break
         if result := _RESULT.search(message):
             node = head.writer if result["node"] == "local" else result["node"]
             client = None if result["client"] == "(null)" else result["client"]
-            return lines, Origin(node or None, client, result["operation"])
-        if found := _LINE.match(message):
-            lines.append(_Line(found["sign"], found["rest"], Source(line.file, line.line)))
+            return found, Origin(node or None, client, result["operation"])
+        if edit := _LINE.match(message):
+            found.append(_Line(edit["sign"], edit["rest"], Source(line.file, line.line)))
             last = line.line
-    return lines, Origin()
+    return found, Origin()
 
 
-def _lines_from(incident: Incident, head: Event, *, is_ahead: bool) -> Iterator[Evidence]:
+def _compressed_range(head: Event) -> tuple[int, int]:
+    return max(head.line - _FIRST_READ, 1), head.line + _COMPRESSED_DIFF
+
+
+def _lines_from(incident: Incident, head: Event, step: int, *, is_ahead: bool) -> Iterator[Evidence]:
+    """Yield the lines from an event on, or with a `step` of -1 those before it, the nearest first."""
     if is_ahead:
-        yield from incident.quotes.stretch(head.file, head.line, head.line + _COMPRESSED_DIFF)
+        lines = incident.quotes.stretch(head.file, *_compressed_range(head))
+        yield from [line for line in lines if (line.line >= head.line) == (step > 0)][::step]
         return
-    yield from incident.quotes.stretch(head.file, head.line, head.line + _FIRST_READ)
-    yield from incident.quotes.stretch(head.file, head.line + _FIRST_READ + 1, head.line + _LONGEST_DIFF)
+    for near, far in pairwise((0, _FIRST_READ, _COMPRESSED_DIFF, _LONGEST_DIFF)):
+        first, end = sorted((head.line + step * near, head.line + step * far))
+        yield from incident.quotes.stretch(head.file, max(first, 1), end - 1)[::step] if end > 1 else ()
 
 
 def _edits(lines: Sequence[_Line]) -> Iterator[Edit]:

@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from datetime import datetime
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.cache import per_incident
-from ha_report.times import microseconds
+from ha_report.times import SECOND, microseconds
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Revision
+    from ha_report.incident.model import Revision, Source
 
+_ANY_ZONE = 26 * 3600 * SECOND  # the most that two zones differ
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 
 
@@ -46,6 +48,17 @@ def saved_configurations(incident: Incident) -> list[Saved]:
             first = old if old.seen_us <= seen_us else new
             found[revision.epoch] = first._replace(last_seen_us=max(old.last_seen_us, seen_us))
     return sorted(found.values(), key=lambda cib: (cib.seen_us, cib.revision.epoch))
+
+
+def unchanged_configuration(incident: Incident, begin_us: int, end_us: int) -> Source | None:
+    """Return the line of a CIB whose epoch was in force for all of a time; None if no file proves that."""
+    saved = saved_configurations(incident)
+    place = bisect_right(saved, begin_us, key=lambda cib: cib.seen_us)
+    for cib in saved[max(place - 1, 0) : place + 1]:
+        is_older = cib.seen_us <= begin_us or (cib.written_us is not None and cib.written_us + _ANY_ZONE < begin_us)
+        if is_older and end_us // SECOND <= cib.last_seen_us // SECOND:
+            return cib.revision.source
+    return None
 
 
 def _written_us(incident: Incident, revision: Revision) -> int | None:

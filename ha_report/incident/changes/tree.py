@@ -101,6 +101,8 @@ class Tree:
                 lines.setdefault(key, edit.source)
         for key, view in old.items():
             now = self._elements.get(key)
+            if view and view.element in self._partial and now not in (None, view.element):
+                continue  # it has moved into a group or clone, and what it was before is not known
             for change, element in _differences(view, None if now is None else self._view(now)):
                 is_gone = change.effect == DELETED or change.kind != SETTING
                 yield change._replace(sources=(lines[key] if is_gone else self._sources.get(element, lines[key]),))
@@ -129,6 +131,8 @@ class Tree:
     def _create(self, parent: Element, edit: Edit) -> dict[_Key, _View | None]:
         before = self._owner_view(parent)
         if (known := self._elements.get(_key(edit.element))) is not None:
+            if known in self._ancestors(parent):  # only a damaged log puts an element into itself
+                return {}
             before = self._views(known) | self._owner_view(known) | before
             self._detach(known)
         self._attach(parent, edit.element, edit.source)
@@ -147,13 +151,14 @@ class Tree:
         parent.append(element)
         self._parents[element] = parent
         for inner in element.iter():
-            self._elements[_key(inner)] = inner
+            if _is_unique(_key(inner)):
+                self._elements[_key(inner)] = inner
             self._parents |= dict.fromkeys(inner, inner)
             if source:
                 self._sources[inner] = source
 
     def _detach(self, element: Element) -> None:
-        self._parents[element].remove(element)
+        self._parents[element][:] = (child for child in self._parents[element] if child is not element)
         for inner in element.iter():
             if self._elements.get(_key(inner)) is inner:
                 del self._elements[_key(inner)]
@@ -162,7 +167,8 @@ class Tree:
         """Return the element at a path; those that are not known are added as partial ones."""
         parent = self._root
         for tag, name in path:
-            element = self._elements.get((tag, name)) if name else parent.find(tag)
+            siblings = (child for child in parent if _key(child) == (tag, name))
+            element = self._elements.get((tag, name)) if _is_unique((tag, name)) else next(siblings, None)
             if element is None:
                 element = Element(tag, self._naming(tag, name, parent))
                 self._attach(parent, element, None)
@@ -220,6 +226,11 @@ class Tree:
 
 def _key(element: Element) -> _Key:
     return element.tag, element.get("id")
+
+
+def _is_unique(key: _Key) -> bool:
+    """Say whether only one element can have a key; the id of a reference is that of something else."""
+    return key[1] is not None and key[0] not in ("resource_ref", "obj_ref", "role")
 
 
 def _usual_path(element: Element) -> Path | None:

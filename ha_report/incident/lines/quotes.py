@@ -136,8 +136,13 @@ class Quotes:
 
     def only_from_the_beginning(self, file: str, ranges: Iterable[tuple[int, int]]) -> list[tuple[int, int]]:
         """Return the `wanted` ranges of lines that can be reached only by reading the file from its beginning."""
-        seekable = bool(self._places[file].passed)
-        return [] if seekable else [stretch for stretch in ranges if not self.is_at_hand(file, *stretch)]
+        return (
+            [stretch for stretch in ranges if not self.is_at_hand(file, *stretch)] if self.is_compressed(file) else []
+        )
+
+    def is_compressed(self, file: str) -> bool:
+        """Say whether no places are known in a file, so that it is read from its beginning."""
+        return not self._places[file].passed
 
     def read_ahead(self, file: str, wanted: Iterable[tuple[int, int]]) -> None:
         """Read ranges of lines, given by first and last line, in one pass, and keep them.

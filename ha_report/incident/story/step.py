@@ -54,6 +54,7 @@ SENTENCES = {
     "whole": "The two parts of the cluster are together again",
     "double": "{resource} runs on {source} and {node} at once",
     "standby": "{node} is in standby",
+    "changed": "{change}",
     "cleaned": "{resource}: failures were cleaned up on {node}",
 }
 

@@ -1,0 +1,313 @@
+"""What changed between the last success and a failure, and touches what failed.  A change is never called the cause."""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_left, bisect_right
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from enum import IntEnum
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import programs_of
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cache import per_incident
+from ha_report.incident.changes.change import (
+    ADDED,
+    BOOT,
+    COMMAND,
+    DELETED,
+    FILE,
+    KERNEL,
+    OF_CONFIGURATION,
+    OF_NODE,
+    PACKAGE,
+    SETTING,
+    TICKET,
+    Change,
+    attributed,
+    differ,
+)
+from ha_report.incident.changes.listing import changes_of
+from ha_report.incident.changes.revisions import unchanged_configuration
+from ha_report.incident.claim import Depth, Topic
+from ha_report.incident.configuration_lookups import agent_of, members_in, parameters_of, parents_of
+from ha_report.incident.event_lookups import END_OF_TIME, quotes
+from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.history.stays import stays_of
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.phrases import clock, date_and_clock, listed
+from ha_report.incident.resource_names import base_name
+from ha_report.times import SECOND, microseconds
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.operations.failure import Failure
+
+_MOST_TOLD, _MOST_ASKED, _MOST_RESOURCES = 3, 2000, 20
+_SETTLED = 120 * SECOND  # a start is a success if the resource does not fail so soon after it
+_AT_ONCE = 10 * SECOND  # from a change of the configuration to a daemon's complaint
+_MINUTES, _DAY = 600 * SECOND, 86400 * SECOND  # before the trouble of a node: for commands, and for all else
+_WORD, _PATH = when_used(r"[a-z]{3,}"), when_used(r"(?<![\w.])/[\w.@+-]+(?:/[\w.@+-]+)+")
+_ADDRESS = when_used(r"\b\d{1,3}(?:\.\d{1,3}){3}\b")
+_COMMON_WORDS = frozenset(
+    "res rsc ocf lsb bin var lib etc usr run service server cluster systemd resource agent".split()
+)
+_OF_STACK = when_used(
+    r"corosync|pacemaker|knet|kronosnet|libqb|\bsbd\b|fence[-_]|heartbeat|^linux-image|^kernel(?:-core|-default)?$|/etc/hosts\b"
+    r"|^(?:reboot|shutdown|poweroff|halt|ip6?tables|nft|firewall-cmd|ufw|ifdown|nmcli|date|timedatectl|hostnamectl)(?: |$)"
+    r"|^systemctl (?:reboot|poweroff)|^ip .*\b(?:set|del|flush)\b|^(?:crm|pcs) (?:cluster|node|stonith) "
+)
+_UNRESOLVED = when_used(r"(?i)resol[vu]|name or service|host ?name|unknown host|host not found")
+_UNREACHABLE = when_used(r"(?i)unreachable|no route")
+_OF_FENCING = when_used(r"property (?:stonith|fencing|priority-fencing|startup-fencing|no-quorum)")
+
+
+class _Touch(IntEnum):
+    """How closely a change touches a failure."""
+
+    NOT = 0
+    SURROUNDINGS = 1  # the node, the cluster, the rest of the group, the agents
+    SERVICE = 2
+    NAMED = 3  # by the message, or it is the resource itself
+
+
+class _Subject(NamedTuple):
+    """What a finding is about."""
+
+    topic: Topic
+    resources: frozenset[str]  # with their groups and clones
+    neighbours: frozenset[str]  # the other members of these
+    nodes: frozenset[str]
+    programs: frozenset[str]  # words in the names of the service's packages, files and units
+    agents: tuple[str, ...]  # how the names of the agents' packages begin
+    paths: frozenset[str]  # in the parameters
+    message: str
+
+
+def with_changes(incident: Incident, finding: Finding) -> Finding:
+    """Return a finding with the few changes that touch it, or with the proof that the configuration has not changed."""
+    claim = finding.claim
+    if claim.is_about_future or claim.depth is Depth.ADVICE or claim.topic in (Topic.MISSING_DATA, Topic.OLD_RECORD):
+        return finding
+    if finding.time is None and claim.topic is not Topic.HELD_BACK:
+        return finding
+    time_us = microseconds(finding.time) if finding.time else END_OF_TIME
+    touching = _touching(incident, finding, time_us) if changes_of(incident) else []
+    parts = [_told(incident, same, time_us) for same in touching] or _unchanged(incident, finding, time_us)
+    return finding._replace(parts=(*finding.parts, *parts)) if parts else finding
+
+
+def _touching(incident: Incident, finding: Finding, time_us: int) -> list[list[Change]]:
+    """Return the closest and latest changes in order of time, each with its like on other nodes."""
+    subject = _subject(incident, finding)
+    since = {node: _since_us(incident, finding, time_us, node) for node in (None, *subject.nodes)}
+    alike: dict[tuple[object, ...], list[Change]] = defaultdict(list)
+    ranks: dict[tuple[object, ...], tuple[_Touch, int]] = {}
+    recent = [
+        change
+        for change in _between(changes_of(incident), min(since.values()), time_us)
+        if change.time_us > since.get(change.node if change.kind in OF_NODE else None, END_OF_TIME)
+    ]
+    for change in _net(recent):
+        if touch := _touch(subject, change, time_us):
+            key = change.kind, change.effect, change.subject, change.name, change.user, change.command
+            alike[key].append(change)
+            ranks[key] = touch, change.time_us
+    chosen = sorted(ranks, key=ranks.__getitem__)[-_MOST_TOLD:]
+    closest = ranks[chosen[-1]][0] if chosen else _Touch.NOT
+    kept = (alike[key] for key in chosen if ranks[key][0] >= min(closest, _Touch.SERVICE))
+    return sorted(kept, key=lambda same: same[-1].time_us)
+
+
+def _between(changes: Sequence[Change], begin_us: int, end_us: int) -> list[Change]:
+    """Return the latest changes of a time.  A reboot that somebody asked for began before its line in the log."""
+    first, last, later = (
+        bisect_right(changes, time_us, key=lambda change: change.time_us)
+        for time_us in (begin_us, end_us + (0 if end_us % SECOND else SECOND - 1), end_us + _MINUTES)
+    )
+    reboots = (
+        change
+        for change in changes[last : min(later, last + _MOST_ASKED)]
+        if change.kind in (BOOT, KERNEL) and change.since_us is not None and change.since_us <= end_us
+    )
+    return [*changes[max(first, last - _MOST_ASKED) : last], *reboots]
+
+
+def _net(changes: Iterable[Change]) -> list[Change]:
+    """Return the changes with one for each setting or object, and without those that were taken back."""
+    found: dict[object, Change] = {}
+    for number, change in enumerate(changes):
+        if change.kind not in OF_CONFIGURATION and change.kind != TICKET:
+            found[number] = change
+            continue
+        first = found.pop(key := (change.kind, change.subject, change.name), None)
+        net = change if first is None else change._replace(before=first.before)
+        is_gone = first is not None and first.effect == ADDED and change.effect == DELETED
+        is_restored = first is not None and net.before is not None and not differ(net.before, net.after)
+        is_restarted = change.name == "meta target-role" and (change.after or "Started").lower() == "started"
+        if not (is_gone or is_restored or is_restarted):
+            found[key] = net
+    return list(found.values())
+
+
+def _since_us(incident: Incident, finding: Finding, time_us: int, node: str | None) -> int:
+    """Return from when on changes count.  A service reads its files when it starts, so that is its last good start."""
+    if finding.resource is None:
+        return 0 if time_us == END_OF_TIME else time_us - _DAY
+    return _last_start_us(incident, base_name(finding.resource), time_us, node) or 0
+
+
+def _last_start_us(incident: Incident, resource: str, time_us: int, node: str | None) -> int | None:
+    stays = stays_of(incident, resource)
+    before = bisect_left(stays, time_us, key=lambda stay: stay.begin_us)
+    for stay in reversed(stays[max(before - _MOST_ASKED, 0) : before]):
+        is_failing = (stay.end_us or END_OF_TIME) > time_us and time_us - stay.begin_us < _SETTLED
+        if node in (None, stay.node) and stay.first.is_exact and not is_failing and time_us != END_OF_TIME:
+            return stay.begin_us
+    return None
+
+
+@per_incident
+def _failures_by_resource(incident: Incident) -> dict[str, dict[str | None, Failure]]:
+    found: dict[str, dict[str | None, Failure]] = defaultdict(dict)
+    for failure in failures(incident):
+        found[failure.resource].setdefault(failure.node, failure)
+    return dict(found)
+
+
+def _subject(incident: Incident, finding: Finding) -> _Subject:
+    names = [base_name(name) for name in (finding.resource, *finding.claim.resources[:_MOST_RESOURCES]) if name]
+    holders = {parent.id for name in names for parent in parents_of(incident, name)}
+    failed = _failures_by_resource(incident).get(names[0], {}) if finding.resource else {}
+    agent = (agent_of(incident, names[0]) if finding.resource else None) or ""
+    values = " ".join((parameters_of(incident, names[0]) or {}).values()) if finding.resource else ""
+    words = [agent.rpartition(":")[2], *(path.rpartition("/")[2] for path in _PATH.findall(values) if "bin/" in path)]
+    words += [*names[:1], *(program for failure in failed.values() for program in programs_of(incident, failure))]
+    said = [
+        *(part.words or "" for part in finding.parts),
+        *(incident.fields_of(line.text).message for line in finding.evidence),
+    ]
+    return _Subject(
+        topic=finding.claim.topic,
+        resources=frozenset({*names, *holders}),
+        neighbours=frozenset(member for holder in holders for member in members_in(incident, holder)),
+        nodes=frozenset(filter(None, (finding.node, *finding.claim.nodes, *failed))),
+        programs=frozenset(_WORD.findall(" ".join(words).lower())) - _COMMON_WORDS if failed else frozenset(),
+        agents=("fence-agents",)
+        if agent.startswith("stonith:")
+        else ("resource-agents",) * agent.startswith("ocf:heartbeat:"),
+        paths=frozenset(_PATH.findall(values)),
+        message="\n".join(said),
+    )
+
+
+def _touch(subject: _Subject, change: Change, time_us: int) -> _Touch:
+    if change.kind not in OF_NODE:
+        is_answer = not subject.resources and subject.topic is Topic.MESSAGE and time_us - change.time_us <= _AT_ONCE
+        return max(_touch_in_cluster(subject, change), _Touch.SURROUNDINGS if is_answer else _Touch.NOT)
+    if not subject.resources:
+        is_near = change.kind != COMMAND or time_us - change.time_us <= _MINUTES
+        is_of_stack = _OF_STACK.search((change.command if change.kind == COMMAND else change.subject) or "")
+        is_reboot = change.kind == KERNEL or (change.kind == BOOT and change.time_us > time_us)
+        return _Touch.SERVICE if is_near and (is_of_stack or is_reboot) else _Touch.NOT
+    if subject.topic is Topic.HELD_BACK:
+        return _Touch.NOT
+    if change.kind in (BOOT, KERNEL):
+        return _Touch.SURROUNDINGS
+    if change.kind == PACKAGE:
+        return _touch_of_package(subject, change.subject)
+    return _touch_of_path(subject, change.subject) if change.kind == FILE else _touch_of_command(subject, change)
+
+
+def _touch_in_cluster(subject: _Subject, change: Change) -> _Touch:
+    is_held, name = subject.topic is Topic.HELD_BACK, change.name or ""
+    if not subject.resources.isdisjoint(change.resources):
+        return _Touch.NAMED
+    if change.resources:
+        is_named = is_held and any(_has_word(subject.message, word) for word in (change.subject, *change.resources))
+        is_near = not subject.neighbours.isdisjoint(change.resources)
+        return _Touch.NAMED if is_named else _Touch.SURROUNDINGS if is_near else _Touch.NOT
+    if change.kind != SETTING:
+        return _Touch.NAMED if change.subject in subject.nodes else _Touch.NOT
+    if is_held and _has_word(subject.message, name.rpartition(" ")[2]):
+        return _Touch.NAMED
+    is_near = bool(
+        (is_held and (change.subject in subject.nodes or name.endswith(("standby", "maintenance", "maintenance-mode"))))
+        or (subject.topic is Topic.FENCING and _OF_FENCING.match(name))
+        or (subject.topic is Topic.FAULT and subject.resources and name.startswith("op_defaults"))
+    )
+    return _Touch.SURROUNDINGS if is_near else _Touch.NOT
+
+
+def _has_word(text: str, word: str) -> bool:
+    return bool(word) and word in text and re.search(rf"(?<![\w-]){re.escape(word)}(?![\w-])", text) is not None
+
+
+def _is_of_service(subject: _Subject, name: str) -> bool:
+    """Say whether a name has a word of the service: libnginx-mod-stream, /etc/postgresql/15, apache2.service."""
+    words = {word.removeprefix("lib") for word in _WORD.findall(name.lower())}
+    return any(
+        not subject.programs.isdisjoint((word, word.removesuffix("ql"), word.removesuffix("d"))) for word in words
+    )
+
+
+def _touch_of_package(subject: _Subject, package: str) -> _Touch:
+    stem = re.escape(re.sub(r"[-\d.]*(?:t64)?(?::\w+)?$", "", package) or package)
+    if re.search(rf"\b{stem}[-\d.]*\.so\b|bin/{stem}\b|\b{stem}: (?:command )?not found", subject.message):
+        return _Touch.NAMED
+    if _is_of_service(subject, package):
+        return _Touch.SERVICE
+    return _Touch.SURROUNDINGS if package.startswith(subject.agents) else _Touch.NOT
+
+
+def _touch_of_path(subject: _Subject, path: str) -> _Touch:
+    def concerns(other: str) -> bool:
+        return f"{other}/".startswith(f"{path}/") or path.startswith(f"{other}/")
+
+    if any(concerns(named.rstrip(".")) for named in _PATH.findall(subject.message)):
+        return _Touch.NAMED
+    is_needed = path == "/etc/hosts" and _UNRESOLVED.search(subject.message)
+    return (
+        _Touch.SERVICE
+        if is_needed or any(map(concerns, subject.paths)) or _is_of_service(subject, path)
+        else _Touch.NOT
+    )
+
+
+def _touch_of_command(subject: _Subject, change: Change) -> _Touch:
+    command = change.command or ""
+    if any(_has_word(subject.message, address) for address in _ADDRESS.findall(command)):
+        return _Touch.NAMED
+    is_of_route = command.startswith(("ip ", "route ", "nmcli ", "ifdown ")) and _UNREACHABLE.search(subject.message)
+    is_named = not subject.resources.isdisjoint(command.split()) or _is_of_service(subject, command)
+    of_paths = (_touch_of_path(subject, path) for path in _PATH.findall(command))
+    return max((_Touch.SERVICE if is_named or is_of_route else _Touch.NOT, *of_paths))
+
+
+def _told(incident: Incident, same: Sequence[Change], time_us: int) -> Part:
+    """Return the part that tells the last of some changes, with the nodes of all."""
+    last = {change.node: change for change in same}
+    change, end_us = same[-1], min(time_us, incident.window_us[1] or time_us)
+    shown = clock if abs(end_us - (change.since_us or change.time_us)) < _DAY // 2 else date_and_clock
+    if change.since_us is None or change.kind in OF_NODE:
+        when = Phrase("at {time}", time=shown(change.time_us))
+    else:
+        when = Phrase("between {begin} and {end}", begin=shown(change.since_us), end=shown(change.time_us))
+    nodes = None if change.kind in (BOOT, KERNEL) else listed(sorted(filter(None, last)))
+    proof = quotes(incident, (source for change in last.values() for source in change.sources))
+    return Part(Aspect.CHANGED, Phrase("{change}.", change=attributed(change, nodes, when)), proof)
+
+
+def _unchanged(incident: Incident, finding: Finding, time_us: int) -> list[Part]:
+    """Return that the configuration is the one with which a failed resource last started, if the CIBs prove it."""
+    resource = base_name(finding.resource or "")
+    if finding.claim.topic is not Topic.FAULT or resource not in _failures_by_resource(incident):
+        return []
+    start_us = _last_start_us(incident, resource, time_us, None)
+    source = unchanged_configuration(incident, start_us, time_us) if start_us else None
+    if source is None:
+        return []
+    sentence = Phrase("The cluster's configuration had not changed since {resource} last started.", resource=resource)
+    return [Part(Aspect.CHANGED, sentence, quotes(incident, [source]))]

@@ -1,0 +1,87 @@
+"""Puts the changes into the story; many that one command made are one step."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from heapq import merge
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.cache import per_incident
+from ha_report.incident.changes.change import FILE, OF_CONFIGURATION, PACKAGE, Change, with_author
+from ha_report.incident.changes.listing import changes_of
+from ha_report.incident.phrases import date_and_clock, listed
+from ha_report.incident.story.step import Step
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_TOGETHER = 60 * SECOND  # between the packages of one upgrade
+_MOST_APART, _MOST_NAMED = 3, 5
+
+
+class _Batch(NamedTuple):
+    kind: str
+    changes: list[Change]
+
+
+def with_change_steps(incident: Incident, story: Sequence[Step]) -> list[Step]:
+    """Return the story with each change before what followed it; a step without fractions is at the end of its second."""
+
+    def place(step: Step) -> tuple[bool, int]:
+        is_rounded = step.sentence_key != "changed" and not (step.time_us or 0) % SECOND
+        return step.time_us is None, (step.time_us or 0) + (SECOND - 1 if is_rounded else 0)
+
+    return list(merge(change_steps(incident), story, key=place))
+
+
+@per_incident
+def change_steps(incident: Incident) -> list[Step]:
+    """Return the steps of the changes in order of time."""
+    found = [
+        Step(change.time_us, change.node, "changed", {"change": sentence}, next(iter(change.sources), None))
+        for batch in _batches(changes_of(incident))
+        for change, sentence in _sentences(batch)
+    ]
+    return sorted(found, key=lambda step: step.time_us or 0)
+
+
+def _batches(changes: Sequence[Change]) -> list[_Batch]:
+    """Return the changes of each diff, and the packages and files that changed together on a node."""
+    batches: list[_Batch] = []
+    latest: dict[tuple[object, ...], _Batch] = {}
+    for change in changes:
+        kind = "configuration" if change.kind in OF_CONFIGURATION else change.kind
+        reach_us = {PACKAGE: _TOGETHER, FILE: _TOGETHER, "configuration": 0}.get(kind, -1)
+        batch = latest.get(key := (kind, change.node, change.user, change.command))
+        if batch is None or change.time_us - batch.changes[-1].time_us > reach_us:
+            batches.append(batch := _Batch(kind, []))
+            latest[key] = batch
+        batch.changes.append(change)
+    return batches
+
+
+def _sentences(batch: _Batch) -> Iterator[tuple[Change, str]]:
+    first = batch.changes[0]
+    if len(batch.changes) <= _MOST_APART:
+        yield from ((change, _with_time(change, change.sentence)) for change in batch.changes)
+        return
+    names = [*dict.fromkeys(change.subject or (change.name or "").rpartition(" ")[2] for change in batch.changes)]
+    named = listed(names)
+    if len(names) > _MOST_NAMED:
+        first_names = Phrase.joined(names[:_MOST_NAMED], ", ")
+        named = Phrase("{items} and {count} more", items=first_names, count=f"{len(names) - _MOST_NAMED:,}")
+    if batch.kind == PACKAGE:
+        what = Phrase("The packages {names} were changed", names=named)
+    elif batch.kind == FILE:
+        what = Phrase("The files {names} were changed", names=named)
+    else:
+        what = Phrase("The configuration of {names} was changed", names=named)
+    yield first, _with_time(first, with_author(what, first, first.node))
+
+
+def _with_time(change: Change, sentence: str) -> str:
+    if change.since_us is None or change.kind not in (*OF_CONFIGURATION, "ticket"):
+        return sentence
+    return Phrase("{change}, at some time since {time}", change=sentence, time=date_and_clock(change.since_us))

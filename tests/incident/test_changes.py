@@ -1,0 +1,259 @@
+"""The one list of changes."""
+
+import gzip
+
+import pytest
+
+from ha_report.incident.changes.listing import changes_of
+from ha_report.incident.story.changes import with_change_steps
+from ha_report.incident.story.steps import steps
+from tests.incident.changes import (
+    PORT,
+    WEB,
+    based,
+    boot,
+    diff,
+    inputs,
+    package,
+    path,
+    saved,
+    setting,
+    sudo,
+    with_system,
+)
+from tests.incident.excerpts import line, seconds, start, stop
+from tests.rules.incidents import incident_of
+
+BAN = '<rsc_location id="ban" rsc="web" node="red" score="-INFINITY"/>'
+PROPERTIES = "/cib/configuration/crm_config/cluster_property_set[@id='cib-bootstrap-options']"
+RUNS = start(0)
+
+
+def told(incident):
+    return [change.what for change in changes_of(incident)]
+
+
+def test_a_diff_that_all_nodes_log_is_one_change_with_its_old_value_and_its_author(read):
+    log = [setting(10.5 + lag, 6, 81, node=node) for lag, node in ((0, "red"), (0.1, "blue"))]
+    [change] = changes_of(read(RUNS, *log, files=inputs(saved(1, 5, port=80), saved(10, 6, port=81))))
+    assert change.sentence == "params port=81 was set for web (before: port=80), by root from blue with cibadmin"
+    assert (seconds(change.time_us), change.since_us, change.sources) == (10.5, None, (("messages", 5),))
+
+
+def test_a_clock_that_is_ahead_repeats_no_change(read):
+    log = [
+        setting(second + lag, second, second, node=node)
+        for lag, node in ((0, "red"), (5, "blue"))
+        for second in (10, 11)
+    ]
+    assert [(change.before, change.after) for change in changes_of(read(RUNS, *log))] == [(None, "10"), ("10", "11")]
+
+
+@pytest.mark.parametrize(
+    ("edits", "expected"),
+    [
+        ([f"-- {PORT}"], ["params port=80 was deleted from web"]),
+        ([f"-- {WEB}"], ["primitive web was deleted"]),
+        (["-- /cib/configuration/constraints/rsc_location[@id='ban']"], ["location ban web -inf: red was deleted"]),
+        (
+            ["+  /cib/configuration/constraints/rsc_location[@id='ban']:  @score=50, @node=blue"],
+            ["location ban web 50: blue was set (before: location ban web -inf: red)"],
+        ),
+        (
+            [f"++ {WEB}:  <operations/>", '++     <op id="m" name="monitor" interval="9s" timeout="5s"/>', "++   </operations>"],
+            ["op monitor interval=9s timeout=5s was set for web"],
+        ),
+        (
+            [
+                f"-- {WEB}",
+                '++ /cib/configuration/resources:  <group id="g"/>',
+                '++   <primitive id="web" class="ocf" provider="heartbeat" type="nginx">',
+                '++     <instance_attributes id="new">',
+                '++       <nvpair id="new-port" name="port" value="80"/>',
+            ],
+            ["group g was added"],
+        ),
+        ([f'++ {PROPERTIES}:  <nvpair id="x" name="last-lrm-refresh" value="17"/>'], []),
+        ([f'++ {PROPERTIES}:  <nvpair id="x" name="batch-limit" value="a &amp; b"/>'], ['property batch-limit="a & b" was set for the cluster']),
+    ],
+)  # fmt: skip
+def test_each_edit_is_told_in_the_syntax_of_the_shell(read, edits, expected):
+    assert told(read(RUNS, diff(10, 6, *edits), files=inputs(saved(1, 5, port=80, constraints=BAN)))) == expected
+
+
+def test_a_resource_that_moves_into_a_group_is_not_new_even_if_no_cib_has_it(read):
+    moved = diff(
+        10, 6, f"-- {WEB}", '++ /cib/configuration/resources:  <group id="g"/>', '++   <primitive id="web" type="x"/>'
+    )
+    assert told(read(RUNS, moved)) == ["group g was added"]
+
+
+def test_elements_without_an_id_of_their_own_stay_with_their_resource(read):
+    def monitored(second, name):
+        path = WEB.replace("web", name)
+        return diff(
+            second, second, f"++ {path}:  <operations/>", f'++   <op id="{name}-m" name="monitor" interval="9s"/>'
+        )
+
+    longer = diff(12, 12, f"+  {WEB}/operations/op[@id='web-m']:  @interval=20s")
+    assert told(read(RUNS, monitored(10, "web"), monitored(11, "db"), longer))[2:] == [
+        "op monitor interval=20s was set for web (before: interval=9s)"
+    ]
+
+
+def test_the_copy_that_a_joining_node_gets_is_no_change(read):
+    copy = diff(10, 6, f"++ /cib/configuration/constraints:  {BAN}", origin="blue/crmd", operation="cib_replace")
+    assert told(read(RUNS, copy)) == []
+
+
+def test_a_compressed_log_has_the_same_changes(tmp_path):
+    filler = line(5, "red", "cron", "idle") * 400
+    log = RUNS + filler + diff(10, 6, f"-- {PORT}") + filler + setting(20, 7, 82)
+    (tmp_path / "messages.gz").write_bytes(gzip.compress(log.encode()))
+    with incident_of(tmp_path) as incident:
+        assert told(incident) == ["params port was deleted from web", "params port=82 was set for web"]
+
+
+def old_side(sign, epoch, pair):
+    opened = [f'cib admin_epoch="0" epoch="{epoch}"', "configuration", "resources", 'primitive id="web"', 'instance_attributes id="web-params"']  # fmt: skip
+    tags = [*(f"<{tag} >" for tag in opened), pair, *(f"</{tag.split()[0]}>" for tag in reversed(opened))]
+    return [f"log_data_element: cib:diff: {sign} {tag}" for tag in tags]
+
+
+OLD, NEW = '<nvpair value="80" id="web-instance_attributes-port" />', '<nvpair id="web-instance_attributes-port" name="port" value="81" />'  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        [*old_side("-", 5, OLD), *old_side("+", 6, NEW)],
+        [
+            "cib:diff: Diff: --- 0.5.3",
+            "cib:diff: Diff: +++ 0.6.1 4c",
+            f"cib:diff: --     {OLD}",
+            f"cib:diff: ++     {NEW}",
+        ],
+    ],
+    ids=["1.0", "1.1.10"],
+)
+def test_old_versions_log_the_old_value(read, lines):
+    assert told(read(RUNS, based(10, *lines))) == ["params port=81 was set for web (before: port=80)"]
+
+
+@pytest.mark.parametrize(("epoch", "since", "user"), [(6, None, "root"), (7, 5, None)])
+def test_inputs_of_the_scheduler_show_time_and_author_only_of_the_next_epoch(read, epoch, since, user):
+    files = inputs(saved(1, 5, port=80), saved(5, 5, port=80, written=1), saved(60, epoch, port=81, written=50))
+    [change] = changes_of(read(RUNS, files=files))
+    assert (change.before, change.after, seconds(change.time_us)) == ("80", "81", 50)
+    assert (seconds(change.since_us), change.user) == (since, user)
+
+
+def test_a_secret_that_only_one_file_has_masked_has_not_changed(read):
+    assert told(read(RUNS, files=inputs(saved(1, 5, key="****"), saved(9, 6, key="hunter22")))) == []
+
+
+@pytest.mark.parametrize(("epochs", "most_read"), [(1, 0), (2, 2), (450, 210)])
+def test_a_cib_is_read_again_only_for_a_new_epoch_and_only_so_many(read, epochs, most_read):
+    versions = [number * epochs // 450 for number in range(0, 450, 1 if epochs > 2 else 45)]
+    incident = read(
+        RUNS, files=inputs(*(saved(second, epoch + 1, port=epoch) for second, epoch in enumerate(versions)))
+    )
+    opened = []
+    incident.cibs = {name: lambda reader=reader: opened.append(1) or reader() for name, reader in incident.cibs.items()}
+    assert [change.after for change in changes_of(incident)][-1:] == [str(epochs - 1)] * (epochs > 1)
+    assert len(opened) <= most_read
+
+
+def test_the_set_up_of_a_new_cluster_is_left_out(read):
+    elected = diff(1, 2, f'++ {PROPERTIES}:  <nvpair id="v" name="dc-version" value="2.1.5"/>', origin="red/crmd")
+    added = diff(2, 3, '++ /cib/configuration/resources:  <primitive id="web" class="lsb" type="web"/>')
+    assert told(read(elected, added, setting(3, 4, 80), start(5), setting(9, 5, 81))) == [
+        "params port=81 was set for web (before: port=80)"
+    ]
+
+
+NEEDS = '<rsc_ticket id="t" rsc="web" ticket="site-a"/>'
+
+
+@pytest.mark.parametrize("is_logged", [True, False])
+def test_a_ticket_is_revoked_once(read, is_logged):
+    states = [f'<tickets><ticket_state id="site-a" granted="{granted}"/></tickets>' for granted in ("true", "false")]
+    files = inputs(
+        *(saved(second, 5, constraints=NEEDS, status=state) for second, state in zip((1, 10), states, strict=True))
+    )
+    log = based(
+        10.4,
+        "+  /cib/status/tickets/ticket_state[@id='site-a']:  @granted=false",
+        "Completed cib_modify operation for section status: OK (rc=0, origin=blue/crm_ticket/4, version=0.5.2)",
+    )
+    [change] = changes_of(read(RUNS, log * is_logged, files=files))
+    assert (change.what, change.resources) == ("The ticket site-a was revoked", ("web",))
+    assert (change.node, seconds(change.since_us)) == (("blue", None) if is_logged else (None, 1))
+
+
+@pytest.mark.parametrize(
+    ("expression", "expected"),
+    [
+        ('operation="lt" end="2026-05-04T10:00:30Z"', [("ended", 30)]),
+        ('operation="lt" end="2026-05-04 12:00:30 +02:00"', [("ended", 30)]),
+        ('operation="in_range" start="2026-05-04 10:00:20" end="2027-01-01"', [("began", 20)]),
+        ('operation="lt" end="2026-05-03"', []),
+        ('operation="lt" end="2026-15-45"', []),
+    ],
+)
+def test_a_date_of_a_rule_that_passes_is_a_change(read, expression, expected):
+    rule = f'<rsc_location id="l" rsc="web"><rule id="r" score="9"><date_expression id="d" {expression}/></rule></rsc_location>'
+    changes = changes_of(read(RUNS, stop(60), files=inputs(saved(1, 5, constraints=rule))))
+    assert [(change.effect, seconds(change.time_us)) for change in changes] == expected
+
+
+@pytest.mark.parametrize(
+    ("command", "node", "users"),
+    [
+        ("crm resource param web set port 81", "blue", ["alice"]),
+        ("crm resource param web set port 81", "red", ["alice", None]),
+        ("crm resource cleanup db", "blue", ["alice", None]),
+        ("crm status", "blue", [None]),
+    ],
+)
+def test_a_command_and_the_diff_that_it_made_are_one_change(read, command, node, users):
+    incident = read(RUNS, start(1, "db", "blue"), sudo(5, command, node), setting(10, 6, 81))
+    assert [change.user for change in changes_of(incident)] == users
+
+
+def test_a_package_has_the_command_that_removed_it(read):
+    incident = read(RUNS, sudo(5, "apt-get remove nginx"))
+    with_system(incident, package_changes=(package(9, "nginx"), package(300, "tzdata", "upgraded")))
+    assert [change.sentence for change in changes_of(incident)] == [
+        "The package nginx was removed on red, by alice with apt-get remove nginx",
+        "The package tzdata was upgraded from 1.0 to 1.1 on red",
+    ]
+
+
+def test_only_files_that_people_changed_since_the_cluster_is_known_are_listed(read):
+    paths = (
+        path("/etc/a.conf", 9),
+        path("/etc/old.conf", -99),
+        path("/var/lib/db/data", 9),
+        path("/srv", 5, 20, "directory"),
+    )
+    assert told(with_system(read(RUNS), paths=paths)) == [
+        "/etc/a.conf was modified",
+        "/srv was replaced, or its owner or mode was set (now root:root 0600)",
+    ]
+
+
+def test_a_boot_names_a_new_kernel(read):
+    incident = read(RUNS, boot(10, "6.1.0-1"), boot(11, "6.1.0-1"), sudo(400, "reboot"), boot(500, "6.1.0-2"))
+    assert [change.sentence for change in changes_of(incident)] == [
+        "red booted",
+        "red booted the kernel 6.1.0-2 (before: 6.1.0-1), by alice with reboot",
+    ]
+
+
+def test_the_story_has_a_change_before_its_effect_and_an_upgrade_in_one_step(read):
+    incident = read(RUNS, setting(10.5, 6, 81), stop(10), start(100))
+    with_system(incident, package_changes=tuple(package(20 + number, f"p{number}", "upgraded") for number in range(9)))
+    story = with_change_steps(incident, steps(incident))
+    assert [step.sentence_key for step in story][:4] == ["started", "changed", "stopped", "changed"]
+    assert story[3].sentence == "The packages p0, p1, p2, p3, p4 and 4 more were changed on red"
