@@ -1,0 +1,221 @@
+"""What a failure names is looked up on its node and on the other one, for an agent that no row knows."""
+
+import pytest
+
+from ha_report.diagnosis.engine import findings_of
+from ha_report.incident.finding import Aspect
+from ha_report.incident.node_differences import differences_of
+from ha_report.incident.typing_errors import similar_names
+from tests.rules.incidents import incident_of
+from tests.rules.safe_commands import harms_of
+
+CONFIGURATION = "node 1: node01\nnode 2: node02\nprimitive books ocf:shop:tally params {}\nproperty stonith-enabled=true\n"
+ADDRESSES = "2: eth0: <BROADCAST,UP,LOWER_UP> mtu 1500 state UP\n    inet 192.0.2.{}/24 scope global eth0\n"
+LINK = "192.0.2.0/24 dev eth0 proto kernel scope link\n"
+HOSTS = "127.0.0.1 localhost\n192.0.2.1 node01\n192.0.2.2 node02\n"
+PACKAGES = "pacemaker 2.1.5-1+deb12u1\ncorosync 3.1.7-1\nresource-agents 1:4.12.0-2\n"
+SOCKETS = 'State Recv-Q Send-Q Local Address:Port Peer Address:Port Process\nLISTEN 0 5 0.0.0.0:7420 0.0.0.0:* users:(("relay",pid=77,fd=3))\n'
+UNKNOWN_WORDS = "wants {} and sulks"
+
+
+def result(minute, node, operation, answer):
+    line = f"pacemaker-controld[9]:  notice: Result of {operation} operation for books on {node}: {answer}"
+    return f"2026-11-23T02:{minute:02}:30+00:00 {node} {line}\n"
+
+
+def failed_start(node, said, minute=5):
+    return f"2026-11-23T02:{minute:02}:29+00:00 {node} tally(books)[7]: ERROR: {said}\n" + result(minute, node, "start", "error")
+
+
+def paths(*rows):
+    """Return paths.txt; a row is a missing path, or the path with its mode, its owner and perhaps a checksum."""
+    lines = ["# ha-report: paths"]
+    for row in rows:
+        path, *status = row.split()
+        mode, owner, checksum = [*status, None, None, None][:3]
+        ids = f"uid=9({owner})\tgid=9({owner})\t1\t1\t5"
+        lines.append(f"{mode}\t{ids}\t{checksum or '-'}\t{path}" if status else f"missing\t{path}")
+    return "\n".join(lines) + "\n"
+
+
+@pytest.fixture
+def examine(tmp_path):
+    """Return the first finding on books, which ran on node01 and fails on node02; each file has a text for each node."""
+
+    def examined(said, parameters="color=red", more_log=("", ""), **files):
+        logs = result(1, "node01", "start", "ok") + result(4, "node01", "stop", "ok"), failed_start("node02", said)
+        files = {"ip_addr.txt": (ADDRESSES.format(1), ADDRESSES.format(2))} | {
+            name if name == "hosts" else f"{name}.txt": texts for name, texts in files.items()
+        }
+        files["messages"] = [log + more for log, more in zip(logs, more_log, strict=True)]
+        for number, node in enumerate(("node01", "node02")):
+            (tmp_path / node).mkdir()
+            (tmp_path / node / "crm_configure.txt").write_text(CONFIGURATION.format(parameters))
+            for name, texts in files.items():
+                (tmp_path / node / name).write_text(texts[number])
+        with incident_of(tmp_path) as incident:
+            findings = findings_of(incident)
+            examined.differences = differences_of(incident, findings)
+        assert list(harms_of(findings[0])) == []
+        return findings[0]
+
+    return examined
+
+
+def first_command(finding):
+    command = next(step for step in finding.remedy if step.startswith("$ "))
+    return command.text, command.node
+
+
+FAULTS = {
+    "missing file": (
+        "cannot open /etc/tally/seal.key: No such file or directory",
+        {"paths": (paths("/etc/tally/seal.key -rw------- root"), paths("/etc/tally/seal.key"))},
+        "/etc/tally/seal.key is missing",
+        "ssh node01 tar -C / -cf - ./etc/tally/seal.key | tar -C / -xpf -",
+    ),
+    "missing folder of a log": (
+        "cannot open /var/log/tally/a.log: No such file or directory",
+        {"paths": (paths("/var/log/tally drwxr-x--- clerk"), paths("/var/log/tally", "/var/log/tally/a.log"))},
+        "the directory /var/log/tally is missing",
+        "install -d -o clerk -g clerk -m 750 /var/log/tally",
+    ),
+    "owner of a parent": (
+        "cannot open /opt/tally/db/x: Permission denied",
+        {"paths": (paths("/opt/tally drwx------ clerk"), paths("/opt/tally drwx------ root"))},
+        "/opt/tally belongs to root:root instead of clerk:clerk",
+        "chown clerk:clerk /opt/tally",
+    ),
+    "host name": (
+        "Name or service not known: vault.shop.example",
+        {"hosts": (HOSTS + "192.0.2.9 vault.shop.example vault\n", HOSTS)},
+        "the name vault.shop.example does not resolve",
+        "echo '192.0.2.9 vault.shop.example vault' >>/etc/hosts",
+    ),
+    "route": (
+        "connect to 198.51.100.7: Network is unreachable",
+        {"ip_route": (LINK + "198.51.100.0/24 via 192.0.2.250 dev eth0\n", LINK)},
+        "there is no route to 198.51.100.7",
+        "ip route add 198.51.100.0/24 via 192.0.2.250",
+    ),
+    "address that is not local": (
+        "bind 192.0.2.50:80: Cannot assign requested address",
+        {
+            "ip_route": (LINK, LINK),
+            "sysctl": [f"# ha-report: sysctl\nnet.ipv4.ip_nonlocal_bind = {value}\n" for value in (1, 0)],
+        },
+        "net.ipv4.ip_nonlocal_bind is 0",
+        "sysctl -w net.ipv4.ip_nonlocal_bind=1",
+    ),
+    "library": (
+        "error while loading shared libraries: libseal-2.so.0: cannot open shared object file",
+        {"versions": (PACKAGES + "libseal2-0 2.4-1\nlibother1 1.0\n", PACKAGES)},
+        "the package libseal2-0 is not installed",
+        "apt-get install libseal2-0",
+    ),
+    "account": (
+        "no such user: clerk",
+        {"accounts": [f"# ha-report: accounts\nclerk\t{row}\n" for row in ("uid=731(clerk) gid=731(clerk)", "missing")]},
+        "the account clerk does not exist",
+        "useradd --system --uid 731 clerk",
+    ),
+}
+
+
+@pytest.mark.parametrize(("said", "files", "title", "command"), FAULTS.values(), ids=FAULTS)
+def test_a_difference_that_fits_the_error_is_the_cause_and_its_repair_comes_first(examine, said, files, title, command):
+    finding = examine(said, **files)
+    assert finding.title.endswith(title)
+    assert finding.confidence == "certain"
+    assert first_command(finding) == (command, "node02")
+    assert {Aspect.SAID, Aspect.DIFFERS} <= {part.aspect for part in finding.parts}
+    assert examine.differences[0].is_relevant
+
+
+@pytest.mark.parametrize(("said", "files", "title", "command"), FAULTS.values(), ids=FAULTS)
+def test_nothing_is_repaired_where_both_nodes_are_well(examine, said, files, title, command):
+    finding = examine(said, **{name: (texts[0], texts[0]) for name, texts in files.items()})
+    assert not finding.title.endswith(title)
+    assert f"$ {command}" not in finding.remedy
+    assert examine.differences == []
+
+
+def test_in_unknown_words_the_same_difference_is_only_likely(examine):
+    _, files, title, _ = FAULTS["missing file"]
+    finding = examine(UNKNOWN_WORDS.format("/etc/tally/seal.key"), **files)
+    assert (finding.title.endswith(title), finding.confidence) == (True, "likely")
+
+
+def test_a_difference_that_no_message_names_is_only_possible(examine):
+    _, files, title, _ = FAULTS["missing file"]
+    finding = examine("start aborted", "key=/etc/tally/seal.key", **files)
+    assert (finding.title.endswith(title), finding.confidence) == (True, "possible")
+
+
+def test_a_difference_is_told_but_is_no_cause_if_the_error_is_of_another_kind(examine):
+    finding = examine("write to /opt/tally/db/x: No space left on device", **FAULTS["owner of a parent"][1])
+    assert "belongs to" not in finding.title
+    assert "/opt/tally is root:root 700 on node02, and clerk:clerk 700 on node01." in finding.cause
+
+
+def test_facts_say_nothing_of_a_failure_after_which_the_resource_ran_there(examine):
+    said, files, title, _ = FAULTS["missing file"]
+    assert title not in examine(said, more_log=("", result(9, "node02", "start", "ok")), **files).title
+
+
+def test_a_path_on_storage_that_is_mounted_elsewhere_is_not_missing(examine):
+    storage = "dir=/srv/data/books\nprimitive disk ocf:heartbeat:Filesystem params directory=/srv/data"
+    files = paths("/srv/data/books drwx------ clerk"), paths("/srv/data/books")
+    assert "missing" not in examine(UNKNOWN_WORDS.format("/srv/data/books"), storage, paths=files).title
+
+
+def test_the_data_of_a_service_is_never_copied_from_the_other_node(examine):
+    files = paths("/var/lib/tally drwx------ clerk"), paths("/var/lib/tally")
+    finding = examine("/var/lib/tally does not exist", paths=files)
+    assert finding.title.endswith("/var/lib/tally is missing")
+    assert not any("ssh" in step or "install" in step for step in finding.remedy)
+
+
+def test_a_fault_of_all_nodes_is_repaired_on_all_in_one_step(examine):
+    said, closed = "cannot read /etc/tally/seal.key: Permission denied", paths("/etc/tally/seal.key ---------- clerk")
+    account = "# ha-report: accounts\nclerk\tuid=731(clerk) gid=731(clerk)\n"
+    later = failed_start("node01", said, minute=6), ""
+    finding = examine(said, "user=clerk", later, paths=(closed, closed), accounts=(account, account))
+    assert finding.title.endswith("the permissions of /etc/tally/seal.key deny clerk access")
+    assert finding.remedy[:2] == ("Give clerk access to /etc/tally/seal.key on node02 and node01:", "$ chmod u+r /etc/tally/seal.key")
+
+
+def test_a_file_of_other_content_leaves_the_title_to_the_message(examine):
+    files = [paths(f"/etc/tally/main.cf -rw-r--r-- root {checksum}-1") for checksum in ("aa", "bb")]
+    finding = examine("/etc/tally/main.cf:4: unknown word colr", paths=files)
+    assert "colr" in finding.title
+    assert first_command(finding) == ("ssh node01 cat /etc/tally/main.cf | diff - /etc/tally/main.cf", "node02")
+
+
+@pytest.mark.parametrize(("said", "is_taken"), [("port 7420 is spoken for", True), ("no answer on port 7420", False)])
+def test_the_process_on_a_port_is_named_unless_the_service_is_its_client(examine, said, is_taken):
+    assert ("in use by relay (pid 77)" in examine(said, sockets=("", SOCKETS)).title) is is_taken
+
+
+@pytest.mark.parametrize(("name", "is_misspelt"), [("sealfle", True), ("sealfile", False), ("colour", False)])
+def test_a_parameter_that_is_one_letter_off_is_a_typing_error(examine, name, is_misspelt):
+    agent = '# ha-report: agents\nocf:shop:tally installed\n<parameter name="sealfile">\n<content default="/etc/seal">\n</resource-agent>\n'
+    finding = examine("cannot use /etc/seal", f"{name}=/opt/seal", agents=(agent, agent))
+    assert finding.title.endswith(f"its parameter {name} is a misspelling of sealfile") is is_misspelt
+    assert ("$ crm resource param books set sealfile /opt/seal" in finding.remedy) is is_misspelt
+
+
+@pytest.mark.parametrize(
+    ("name", "is_similar"),
+    [("pgdta", True), ("pgdaat", True), ("pgdatas", True), ("pgdaXa", True), ("PGDATA", True), ("pgdata", False), ("pgd", False), ("gpdaat", False)],
+)  # fmt: skip
+def test_one_letter_is_added_left_out_replaced_or_swapped(name, is_similar):
+    assert bool(similar_names(name, ["pgdata"])) is is_similar
+
+
+def test_a_monitor_and_the_start_after_it_that_fail_for_one_reason_are_one_finding(examine):
+    said, files, title, _ = FAULTS["missing file"]
+    monitor = failed_start("node02", said, minute=4).replace("start operation", "monitor operation")
+    finding = examine(said, more_log=("", monitor), **files)
+    assert finding.title == f"books could not start on node02: {title}"
+    assert "It began at 02:04:30, when its monitor failed on node02" in finding.cause
