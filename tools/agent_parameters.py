@@ -33,11 +33,11 @@ def main(clone: str) -> None:
             clone, "grep", "-E", "<parameter name=|add_parameter|^OCF_RESKEY_.*_default=", release, "--", "heartbeat"
         ):
             _, path, text = line.split(":", 2)
-            agent = PurePosixPath(path).name.removesuffix(".in").removesuffix(".c").removesuffix("-common.sh")
+            agent = PurePosixPath(path).name.removesuffix(".in").removesuffix(".c")
             if found := NAME.search(text):
                 names[agent].add(found[1] or found[2])
             elif found := DEFAULT.match(text):
-                defaults[agent, found[1]] = found[3]
+                defaults[agent.removesuffix("-common.sh"), found[1]] = found[3]
     rows = [
         " ".join([agent, *(f"{name}={defaults.get((agent, name), '')}".rstrip("=") for name in sorted(names[agent]))])
         for agent in sorted(names)

@@ -18,7 +18,6 @@ from typing import Any, TypeVar, cast
 from ha_report.knowledge.event_pattern import Pattern
 from ha_report.knowledge.index import INDEX
 from ha_report.knowledge.model import Affected, KnownIssue, Link, Shell, Symptom, symptom_from
-from ha_report.knowledge.toml_files import DATA
 
 Function = TypeVar("Function", bound=Callable[..., Any])
 
@@ -120,6 +119,12 @@ def links() -> tuple[Link, ...]:
     return tuple(Link(tuple(row["causes"]), tuple(row["effects"]), row["test"]) for row in _index()["links"])
 
 
+def decisive_words() -> list[str]:
+    """Return the words by which the scanner knows a cause in a line below the level error."""
+    words: list[str] = _index()["decisive"]
+    return words
+
+
 def is_harmless(message: str) -> bool:
     """Say whether healthy clusters log an error message when they start, stop or move resources."""
     return _harmless().search(message) is not None
@@ -139,12 +144,3 @@ def known_issues() -> tuple[KnownIssue, ...]:
 def _known_issue(row: Mapping[str, Any]) -> KnownIssue:
     affected = tuple(Affected(**branch) for branch in row["affected"])
     return KnownIssue(row["id"], row["program"], affected, row.get("cve"), row["what"], row["reference"])
-
-
-@cache
-def stock_parameters(agent: str) -> dict[str, str]:
-    """Return the parameters that an agent of resource-agents has in any release, with the defaults that are known."""
-    provider, _, name = agent.rpartition(":")
-    lines = (DATA / "agent_parameters.txt").read_text("utf-8").splitlines() if provider == "ocf:heartbeat" else ()
-    words = next((line.split()[1:] for line in lines if line.startswith(f"{name} ")), ())
-    return {parameter: default for parameter, _, default in (word.partition("=") for word in words)}

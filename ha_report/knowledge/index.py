@@ -55,6 +55,7 @@ def index_text() -> str:
         "commands": ([name, row["command"], row["effect"]] for name, row in commands.items()),
         "needs_service": (name for name, row in commands.items() if row.get("needs_service")),
         "links": built_in("links.toml")["link"],
+        "decisive": built_in("decisive.toml")["words"],
         "harmless": built_in("harmless.toml")["regexes"],
         "known_issues": built_in("known_issues.toml")["issue"],
     }

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from fnmatch import fnmatchcase
 
-from ha_report.knowledge.base import site
+from ha_report.knowledge.base import decisive_words, site
 from parsers.logs.headers import Header
 
 DAEMONS = frozenset(
@@ -21,155 +21,13 @@ DAEMONS = frozenset(
 
 GRAVE = ("error", "crit")  # as parsers.logs.headers names them; emerg and alert are crit there
 
-# Words of lines below the level error that name why something is down, by any program of the cluster.
-DECISIVE = (
-    "Could not connect to Corosync",
-    "Could not obtain corosync config",
-    "connection setup failed: ",
-    "Shutting cluster down because",
-    "no longer wishes to be respawned",
-    "share the same cluster nodeid",
-    "share the same name",
-    "than one node entry",
-    "multiple node entries",
-    "Evicting slow client",
-    "to the join offer",
-    "to join offer",
-    "confirm their join",
-    "eligible to run resources",
-    "fully joined (",
-    "in an election loop",
-    "I_DC_TIMEOUT received in state S_PENDING",
-    "votes in election",
-    "needs to be reset before",
-    "Evicting client with process ID",
-    "both enabled",
-    "Could not read Pacemaker Remote key",
-    "Pacemaker Remote connection",
-    "TLS handshake with",
-    "resulted in un-runnable actions",
-    "tls handshake",
-    "Transition failed: terminated",
-    # sbd, corosync-qdevice and booth, where only their words were copied
-    "is outdated (age",
-    "No liveness for",
-    "exceeded threshold",
-    "exceeded watchdog warning timeout",
-    "requires both nodes present",
-    "distrusted for SBD",
-    "Found fencing message",
-    "Not a valid header on",
-    "Opening device ",
-    "No slot allocated",
-    "do not match first device",
-    "qnetd host",
-    "Server certificate",
-    "init reply message with error",
-    "decision algorithm",
-    "NSS DB directory",
-    "acquire lock (",
-    "sent valid certificate",
-    "sent any message during",
-    "(revoking locally)",
-    "enough answers to our",
-    # corosync's members and files; Heartbeat's table of nodes
-    "r(0) ip(127.",
-    "node 2130706433 state=",
-    "Could not open /etc/corosync/",
-    " uuid changed to ",
-    "] failed authentication",
-    # DRBD and the lock manager in the kernel, and the watchdog of Proxmox VE
-    "start SCTP association",
-    "handle multi-homed hosts",
-    "fence-peer helper broken",
-    "Unrelated data, aborting",
-    "Authentication of peer failed",
-    "peer's disk size is too small",
-    "incompatible DRBD ",
-    "Local IO failed in ",
-    "PingAck did not arrive",
-    "Remote failed to finish a request",
-    "disable watchdog updates",
-    # dlm_controld
-    "kick_helper error",
-    " no actor",
-    "cluster is down, exiting",
-    "found uncontrolled",
-    "wait for fencing",
-    "due to stateful merge",
-    "about to withdraw this file",
-    # fence_kdump
-    "received valid message from",
-    # pcs and crmsh
-    "Unable to communicate with",
-    "Unable to connect to",
-    "Unable to synchronize and save",
-    "Error connecting to",
-    "Unable to authenticate to",
-    "password is incorrect",
-    "known to pcs",
-    "(HTTP error: 403",
-    '"status": "noresponse"',
-    '"status": "bad_password"',
-    "in a cluster already",
-    "already in a cluster",
-    "availability check failed",
-    "Unable to resolve",
-    "nable to start",
-    "Cannot see peer node",
-    "Failed to login to",
-    "ssh connect",
-    "SSH connection to",
-    "Cluster is inactive on",
-    "Time out waiting for cluster",
-    "FAIL Waiting for cluster",
-    "Please check failed services",
-    "Failed to start cluster services",
-    "not consistent across cluster nodes",
-    # cman
-    "cman killed by node",
-    "with disallowed nodes",
-    "in cluster.conf",
-    "Quorum Dissolved",
-    "Timed-out waiting for cluster",
-    "eviction notice",
-    "qdisk cycle took",
-    "seconds, we will be evicted",
-    "intervention required",
-    "to stop cleanly",
-    ": Failed to start ",
-    "has failed; can",
-    "returned failure code",
-    "Assertion `",
-    "Could not initialize corosync",
-    "initialize the cmap API",
-    "Cannot initialize ",
-    "Cannot initialise ",
-    "quorum status tracking",
-    "Received config version",
-    "for device '",
-    # systemd of their services
-    ".service not found",
-    "sbd.service: start operation timed",
-    ".service could not be found",
-    ".service is masked",
-    ".mount not found",
-    ".socket not found",
-    ".target not found",
-    "Failed to start Corosync",
-    "Failed to start Pacemaker",
-    "Failed to start Shared-storage",
-    "Dependency failed for Corosync",
-    "Dependency failed for Pacemaker",
-)
-
 # Texts that lines of interest hold, whatever else they say.
 ANCHORS = (
     *(f"{level}:".encode() for level in ("WARNING", "ERROR", "CRIT", "EMERG", "ALERT", "error", "crit", "emerg", "alert")),
     *(f"[{subsystem}]".encode() for subsystem in ("TOTEM ", "KNET  ", "MAIN  ", "QUORUM", "VOTEQ ", "CMAP  ", "CFG   ", "QB    ")),
     b"corosync-qdevice[", b"corosync-qnetd[", b"boothd", b" sbd[", b"dlm_controld[", b"qdiskd[", b"rgmanager[",
     b"clurgmgrd", b" fenced[", b"parse error", b"parser error",
-    *(words.encode() for words in DECISIVE),
+    *(words.encode() for words in decisive_words()),
     b" fence_", b"/fence_", b"; COMMAND=",
 )  # fmt: skip
 
@@ -269,4 +127,4 @@ def _is_decisive(header: Header, message: str) -> bool:
         header.program in (None, "systemd", "kernel", "dlm_stonith", "watchdog-mux", "fence_kdump")
         or header.program in DAEMONS
     )
-    return known and any(words in message for words in DECISIVE)
+    return known and any(words in message for words in decisive_words())

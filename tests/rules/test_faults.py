@@ -9,7 +9,9 @@ from ha_report.incident.typing_errors import similar_names
 from tests.rules.incidents import incident_of
 from tests.rules.safe_commands import harms_of
 
-CONFIGURATION = "node 1: node01\nnode 2: node02\nprimitive books ocf:shop:tally params {}\nproperty stonith-enabled=true\n"
+CONFIGURATION = (
+    "node 1: node01\nnode 2: node02\nprimitive books ocf:shop:tally params {}\nproperty stonith-enabled=true\n"
+)
 ADDRESSES = "2: eth0: <BROADCAST,UP,LOWER_UP> mtu 1500 state UP\n    inet 192.0.2.{}/24 scope global eth0\n"
 LINK = "192.0.2.0/24 dev eth0 proto kernel scope link\n"
 HOSTS = "127.0.0.1 localhost\n192.0.2.1 node01\n192.0.2.2 node02\n"
@@ -24,7 +26,9 @@ def result(minute, node, operation, answer):
 
 
 def failed_start(node, said, minute=5):
-    return f"2026-11-23T02:{minute:02}:29+00:00 {node} tally(books)[7]: ERROR: {said}\n" + result(minute, node, "start", "error")
+    return f"2026-11-23T02:{minute:02}:29+00:00 {node} tally(books)[7]: ERROR: {said}\n" + result(
+        minute, node, "start", "error"
+    )
 
 
 def paths(*rows):
@@ -115,7 +119,11 @@ FAULTS = {
     ),
     "account": (
         "no such user: clerk",
-        {"accounts": [f"# ha-report: accounts\nclerk\t{row}\n" for row in ("uid=731(clerk) gid=731(clerk)", "missing")]},
+        {
+            "accounts": [
+                f"# ha-report: accounts\nclerk\t{row}\n" for row in ("uid=731(clerk) gid=731(clerk)", "missing")
+            ]
+        },
         "the account clerk does not exist",
         "useradd --system --uid 731 clerk",
     ),
@@ -182,7 +190,10 @@ def test_a_fault_of_all_nodes_is_repaired_on_all_in_one_step(examine):
     later = failed_start("node01", said, minute=6), ""
     finding = examine(said, "user=clerk", later, paths=(closed, closed), accounts=(account, account))
     assert finding.title.endswith("the permissions of /etc/tally/seal.key deny clerk access")
-    assert finding.remedy[:2] == ("Give clerk access to /etc/tally/seal.key on node02 and node01:", "$ chmod u+r /etc/tally/seal.key")
+    assert finding.remedy[:2] == (
+        "Give clerk access to /etc/tally/seal.key on node02 and node01:",
+        "$ chmod u+r /etc/tally/seal.key",
+    )
 
 
 def test_a_file_of_other_content_leaves_the_title_to_the_message(examine):

@@ -16,7 +16,7 @@ from ha_report.incident.nodes.node_paths import is_below
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.phrases import clock
 from ha_report.incident.typing_errors import similar_names
-from ha_report.knowledge.base import stock_parameters
+from ha_report.knowledge.stock_agents import stock_parameters
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -33,7 +33,7 @@ def defaults_of(incident: Incident, failure: Failure) -> dict[str, str]:
     for agent in agents:
         if agent.name == failure.agent and agent.parameters:
             return {parameter.name: parameter.default or "" for parameter in agent.parameters}
-    return stock_parameters(failure.agent or "")
+    return stock_parameters(failure.agent)
 
 
 def misspelt_parameters(inquiry: Inquiry) -> Iterator[Fault]:

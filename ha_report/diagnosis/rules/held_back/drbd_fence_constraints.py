@@ -13,6 +13,7 @@ from ha_report.diagnosis.rules.held_back.start_refused import RULE
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
+from ha_report.incident.model import Source
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -22,11 +23,12 @@ BY_DRBD = "drbd-fence-by-handler"  # how their ids begin
 
 
 def drbd_fence_constraints(incident: Incident, found: Sequence[Finding]) -> Iterator[Finding]:
-    """Yield a finding for each such constraint that none of the findings `found` names."""
+    """Yield a finding for each such constraint that none of the findings `found` quotes."""
+    quoted = {Source(line.file, line.line) for other in found for line in other.evidence}
     configured = next(configurations(incident), None)
     for constraint in configured.constraints if configured else ():
         name = constraint.id or ""
-        if not name.startswith(BY_DRBD) or any(name in f"{other.title} {other.cause}" for other in found):
+        if not name.startswith(BY_DRBD) or constraint.source in quoted:
             continue
         for clone in constraint.resources[:1]:
             yield Finding(

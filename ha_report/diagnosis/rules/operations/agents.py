@@ -26,7 +26,6 @@ from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from
 from ha_report.diagnosis.evidence.lines.agent_words import NO_ROW, agent_words
 from ha_report.diagnosis.evidence.machines.ipaddr2_starts import attempt_of, is_address, is_link_down
 from ha_report.diagnosis.evidence.resources.drbd_devices import failures_by_split
-from ha_report.diagnosis.evidence.resources.heartbeat_agents import is_unknown_agent, nearest_agent, programs_of
 from ha_report.diagnosis.investigation.quotations import of_agent
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_search import findings_by_cause
@@ -39,6 +38,7 @@ from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import failure_title, reported_reason
 from ha_report.incident.operations.failures import agent_message, lines_of_agent, runs_elsewhere
 from ha_report.incident.phrases import listed
+from ha_report.knowledge.stock_agents import is_unknown_agent, nearest_agent, programs_of
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

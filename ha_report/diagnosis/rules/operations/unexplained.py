@@ -75,7 +75,7 @@ def _why(incident: Incident, group: list[Failure]) -> Conclusion:
         verify=(watch(incident),),
     )
     led = with_lead(incident, group, why, is_last_resort=True)
-    if led.title != why.title:
+    if led.title is not why.title:
         return led
     no_line = "" if reason or led.sources else Phrase("No line in these files shows why.")
     return led._replace(
