@@ -84,6 +84,7 @@ knowledge: $(PROGRAM)
 	$(BIN)/python -m ha_report.knowledge.index
 
 docs: knowledge
+	$(BIN)/python tools/checks_page.py
 	$(BIN)/python tools/commands_page.py
 	$(BIN)/python tools/messages_page.py
 	$(BIN)/python tools/rules_page.py

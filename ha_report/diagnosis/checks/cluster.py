@@ -193,22 +193,27 @@ class Service(NamedTuple):
     instances: list[Resource]
     runs_on: list[str]
     spares: list[str]  # the other nodes that the constraints allow; those left by moves do not count
+    absent: frozenset[str]  # the nodes that take no resource now
 
     def has_no_spare_but(self, nodes: Iterable[str]) -> bool:
         """Say whether the loss of one node leaves it none, if it cannot start on `nodes`."""
-        return len(self.runs_on) <= 1 and set(self.spares) <= set(nodes)
+        usable = (set(self.spares) - self.absent) or set(self.spares)
+        return len(self.runs_on) <= 1 and usable <= set(nodes)
 
 
 @per_incident
 def services(incident: Incident) -> list[Service]:
     """Return the primitives that are not disabled and not inside a bundle; none without a CIB."""
+    cib = scheduled(incident)
+    absent = frozenset(node.name for node in (cib.moment.nodes if cib else ()) if not node.is_available)
     found = []
     for resource in primitives(incident):
         instances = instances_of(incident).get(resource.id)
         if instances and instances[0].meta.get("target-role", "").lower() != "stopped":
             runs_on = list(dict.fromkeys(node.name for instance in instances for node in instance.active_on))
             allowed = _allowed_with_companions(incident, instances[0])
-            found.append(Service(resource, instances, runs_on, [node for node in allowed if node not in runs_on]))
+            spares = [node for node in allowed if node not in runs_on]
+            found.append(Service(resource, instances, runs_on, spares, absent))
     return found
 
 
@@ -241,14 +246,17 @@ def _allowed_with_companions(incident: Incident, resource: Resource) -> list[str
 
 @per_incident
 def allowed_nodes(incident: Incident, resource: Resource, ignored: tuple[str, ...] = ()) -> list[str]:
-    """Return the nodes that location constraints allow, without the constraints whose ids begin with `ignored`."""
+    """Return the nodes that location constraints allow, without the constraints whose ids begin with `ignored`.
+
+    The health of nodes does not count, as it passes.
+    """
     cib = scheduled(incident)
     nodes = [node for node in cib.moment.nodes if not node.is_in_bundle] if cib else []
     is_symmetric = cib is not None and is_on(cib.moment.options, "symmetric-cluster")
     is_exclusive = any(holder.exclusive_probes for holder in holders(resource))
     scores = {node.id: 0 for node in nodes if is_symmetric and not is_exclusive}
     for location in (location for holder in holders(resource) for location in holder.locations):
-        if location.role != Role.PROMOTED and not location.id.startswith(ignored):
+        if location.role != Role.PROMOTED and not location.id.startswith(("node-health", *ignored)):
             for node_id, score in location.scores.items():
                 scores[node_id] = added(scores.get(node_id, 0), score)
     only_full = resource.is_fence_device or resource.is_connection

@@ -87,8 +87,8 @@ def _same_files(incident: Incident) -> Verdicts:
     different = [name for name in names if len({_value(rows.get(name)) for rows in files.values()}) > 1]
     for name in different[:_MOST_SETTINGS]:
         sources = [rows[name].source for rows in files.values() if name in rows]
-        told = on_each({node: _value(rows.get(name)) for node, rows in files.items()})
-        yield Fault("differ", sources, [COROSYNC_FILES], setting=name, told=told)
+        values = on_each({node: _value(rows.get(name)) for node, rows in files.items()})
+        yield Fault("differ", sources, [COROSYNC_FILES], setting=name, values=values)
 
 
 def _loaded(incident: Incident) -> Verdicts:
@@ -101,8 +101,8 @@ def _loaded(incident: Incident) -> Verdicts:
         different = [name for name in names if _value(file.get(name)) != _value(running.get(name))]
         for name in different[:_MOST_SETTINGS]:
             sources = [rows[name].source for rows in (file, running) if name in rows]
-            values: Words = {"written": _value(file.get(name)), "running": _value(running.get(name))}
-            yield Fault("differs", sources, node=node, setting=name, **values)
+            words: Words = {"written": _value(file.get(name)), "running": _value(running.get(name))}
+            yield Fault("differs", sources, node=node, setting=name, **words)
 
 
 def _token(incident: Incident) -> Verdicts:

@@ -137,7 +137,8 @@ def _node_lines(incident: Incident, name: str, attribute: str) -> list[Source | 
 
 def _spare_node(incident: Incident) -> Verdicts:
     states = {node.name: (node.state or "").lower() for node in incident.nodes if node.name in full_nodes(incident)}
-    if not states or not all(states.values()):
+    is_listed = any(node.state for snapshot in incident.snapshots for node in snapshot.nodes)  # logs may omit nodes
+    if not is_listed or not states or not all(states.values()):
         yield Lacks("crm_mon.txt")
         return
     absent = [name for name, state in states.items() if "standby" in state or "offline" in state]

@@ -63,9 +63,9 @@ def _other_addresses(name: str, entries: dict[str, list[HostEntry]]) -> Verdicts
     }
     known = {node: rows for node, rows in public.items() if rows}
     if known and not set.intersection(*({row.address for row in rows} for rows in known.values())):
-        told = on_each({node: rows[0].address for node, rows in known.items()})
+        values = on_each({node: rows[0].address for node, rows in known.items()})
         sources = [rows[0].source for rows in known.values()]
-        yield Fault("differs", sources, [cluster_daemons.HOSTS_FILE], node=name, told=told)
+        yield Fault("differs", sources, [cluster_daemons.HOSTS_FILE], node=name, values=values)
 
 
 def _free_space(incident: Incident) -> Verdicts:
@@ -143,8 +143,8 @@ def _same_versions(incident: Incident) -> Verdicts:
     yield PASSED if compared else Lacks("versions.txt")
     different = {package: rows for package, rows in compared if len({row.version for row in rows.values()}) > 1}
     for package, rows in different.items():
-        told = on_each({node: row.version for node, row in rows.items()})
-        yield Fault("differ", [row.source for row in rows.values()], package=package, told=told)
+        values = on_each({node: row.version for node, row in rows.items()})
+        yield Fault("differ", [row.source for row in rows.values()], package=package, values=values)
 
 
 def _versions(incident: Incident) -> Iterator[tuple[str, dict[str, Version]]]:

@@ -195,7 +195,7 @@ def _same_disks(incident: Incident) -> Verdicts:
     disks = {place: ";".join(sorted(_DISK.findall(value))) for place, (value, _) in lists.items()}
     if len(set(disks.values())) > 1:
         sources = [source for _, source in lists.values()]
-        yield Fault("differ", sources, [cluster_daemons.SBD_SETTINGS], told=on_each(disks))
+        yield Fault("differ", sources, [cluster_daemons.SBD_SETTINGS], values=on_each(disks))
     elif bare := [node for node in _settings(incident) if node and node not in lists]:
         sources = [next(iter(_settings(incident)[node].values())).source for node in bare]
         yield Fault("unset", sources, [cluster_daemons.SBD_SETTINGS], nodes=listed(bare))

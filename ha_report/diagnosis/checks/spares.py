@@ -143,24 +143,29 @@ def _agents_installed(incident: Incident) -> Verdicts:
 
 def _agent_of(incident: Incident, service: Service) -> Verdicts:
     resource, cib = service.configured, scheduled(incident)
-    bans = (ban for instance in service.instances for ban in instance.bans)
+    bans = (ban for instance in service.instances for ban in instance.bans if ban.operation != "start")
     refused = {ban.node.name: ban.line for ban in bans if ban.node and ban.rc == OcfRc.NOT_INSTALLED}
+    kinds: dict[str, str] = {}
 
     def ask(node: str) -> _Answer:
         agent = rows_of_node(incident, node, "agents").get(resource.agent or "")
         unit = unit_file(incident, node, resource)
-        if unit and unit.state == "masked":
-            return [unit.source]
-        if agent and not agent.installed:
-            return [agent.source]
-        if cib and node in refused:
-            return [cib.source(refused[node])]
+        lines = {
+            "masked": unit.source if unit and unit.state == "masked" else None,
+            "missing": agent.source if agent and not agent.installed else None,
+            "refused": cib.source(refused.get(node)) if cib else None,
+        }
+        if kind := next((kind for kind, line in lines.items() if line), None):
+            kinds[node] = kind
+            return [lines[kind]]
         return True if agent or unit else None
 
     def fault(sources: list[Source], nodes: list[str], level: Level) -> Fault:
-        words: Words = {"nodes": listed(nodes), "agent": resource.agent}
+        kind = kinds[nodes[0]] if len(set(kinds.values())) == 1 else "refused"
         steps = [look_again(incident, resource.id, node) for node in nodes]
-        return Fault("missing", sources, steps, at_most=level, resource=resource.id, **words)
+        return Fault(
+            kind, sources, steps, at_most=level, resource=resource.id, nodes=listed(nodes), agent=resource.agent
+        )
 
     return _on_spares(service, "agents.txt", ask, fault)
 
@@ -238,7 +243,7 @@ def _account_of(incident: Incident, service: Service, parameter: str) -> Verdict
     ids = {node: str(row.uid) for node, row in existing.items() if row.uid is not None}
     if len(set(ids.values())) > 1 and using(incident, "Filesystem"):
         sources = [row.source for row in existing.values()]
-        yield Fault("ids", sources, [show], resource=resource.id, account=account, told=on_each(ids))
+        yield Fault("ids", sources, [show], resource=resource.id, account=account, values=on_each(ids))
 
 
 CHECKS = {
