@@ -29,6 +29,7 @@ from parsers.logs.rotated_logs import OUTSIDE_WINDOW
 from parsers.logs.window import MIN_SIZE
 from parsers.read import ReadOptions, read
 from parsers.recognise import MANIFEST, NOT_READ
+from parsers.system.formats import SYSTEM_READERS
 from parsers.text.file_head import NESTED_ARCHIVE
 from parsers.text.journal_file import NOT_CONVERTED
 
@@ -225,7 +226,8 @@ def _is_damage(reason: str) -> bool:
 
 
 def _was_read(entry: InputFile) -> bool:
-    return entry.bytes > 0 and (entry.format not in (None, *NOT_READ) or entry.events > 0)
+    is_of_cluster = entry.format not in (None, *NOT_READ, *SYSTEM_READERS)
+    return entry.bytes > 0 and (is_of_cluster or entry.events > 0)
 
 
 def _nothing(sources: Sequence[str], problems: list[str]) -> str:

@@ -117,7 +117,7 @@ def read_document(data: bytes, known_format: str | None, file: str, zone: tzinfo
         _read_xml(data, known_format, file, zone, document)
         return document
     text = data.decode("utf-8", "replace")
-    if has_sections(text[:HEAD]):
+    if known_format not in SYSTEM_READERS and has_sections(text[:HEAD]):
         for section, kind in _sections(text, document):
             _read_section(section, kind, file, time, document)
     else:

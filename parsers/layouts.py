@@ -73,6 +73,15 @@ _SOS: Rows = (
     (r"lsof|sos_commands/(?:filesys|process)/lsof_.*(?:-P|-c)", "open-files"),
     (r"ps|pstree|sos_commands/process/(?:ps_auxwwwm?|pstree.*)", "processes"),
     (r"installed-(?:debs|rpms)|sos_commands/(?:dpkg/dpkg_-l|rpm/sh_-c_rpm_.*-qa_.*)", "versions"),
+    (r"etc/hosts", "hosts"),
+    (r"etc/fstab", "system-fstab"),
+    (r"sos_commands/filesys/mount_-l", "system-mounts"),
+    (r"sos_commands/kernel/sysctl_-a", "system-sysctl"),
+    (r"etc/lvm/lvm(?:local)?\.conf", "system-lvm"),
+    (r"sos_commands/systemd/systemctl_list-unit-files", "system-unit-files"),
+    (r"sos_commands/(?:logs|postgresql|libvirt)/ls_-\w*R\w*_.*", "system-listing"),
+    (r"var/log/(?:dpkg\.log|apt/history\.log|dnf\.rpm\.log|yum\.log|zypp/history)(?:\.1)?", "system-package-log"),
+    (r"var/log/(?:auth\.log|secure)(?:\.1)?", "system-sudo-log"),
     (r"sos_commands/(?:logs/journalctl_--no-pager.*|kernel/dmesg)", LOG),
     (r"(?:var|run)/log/journal/[^/]+/system[^/]*", LOG),
     # Of a file or an output that is too large, the end is kept here, and a link stands in its place.
@@ -88,22 +97,27 @@ _SOS: Rows = (
 )  # fmt: skip
 
 _OTHER_TOPICS = (
-    "bpf|cimom|crash|cron|dbus|dhcp|dns|docker|email|env|etc|fs-[a-z0-9-]+|hardware|ib|ldap|livepatch|lvm|memory|messages_config"
-    "|messages_localwarn|modules|mpio|network-.+|nfs|ntp|nvme|ocfs2|pam|plymouth|print|proc|rpm-verify|samba|sar|security-[a-z]+"
-    "|shell_history|slert|slp|smt|ssh|sssd|supportconfig|sysconfig|sysfs|systemd|transactional-update|tuned|udev|updates|x|y2log"
+    "bpf|cimom|crash|cron|dbus|dhcp|dns|docker|email|etc|fs-[a-z0-9-]+|hardware|ib|ldap|livepatch|memory|messages_config"
+    "|messages_localwarn|modules|mpio|network-.+|nfs|ntp|nvme|ocfs2|plymouth|print|proc|rpm-verify|samba|sar|security-[a-z]+"
+    "|shell_history|slert|slp|smt|ssh|sssd|supportconfig|sysconfig|sysfs|transactional-update|tuned|udev|x|y2log"
 )
 _SUPPORTCONFIG: Rows = (
-    (r"(?:basic-environment|basic-health-check|network|open-files|rpm)\.txt", SECTIONS),
+    (
+        r"(?:basic-environment|basic-health-check|env|fs-diskio|lvm|network|open-files|rpm|systemd|updates)\.txt",
+        SECTIONS,
+    ),
+    (r"pam\.txt", "system-passwd"),
     (r"(?:messages(?:-\d+)?|boot)\.txt", LOG),
     (r"(?:ha|drbd|haproxy|web|plugin-.*(?:ha|sap|pacemaker).*)\.txt", BY_CONTENT),
     (rf"(?:{_OTHER_TOPICS}|plugin-.*)\.txt|summary\.xml|(?:docker|podman|sar)/.*", UNRELATED),
 )
+_OWN: Rows = ((r"[^/]+/hosts", "hosts"), (r"[^/]+/permissions\.txt", "system-listing"))
 # The scheduler's graphs as pictures, the number of its last input, and the script that gathered.
 _REPORTS: Rows = ((r"(?:.*/)?pengine/[^/]*\.(?:dot|png|last)|collector|\.env", UNRELATED),)
 
 # Tried in order, the most specific first.
 LAYOUTS = (
-    Layout("ha-report", r"manifest\.json", "manifest.json", ((r"[^/]+/hosts", "hosts"),)),
+    Layout("ha-report", r"manifest\.json", "manifest.json", _OWN),
     Layout("sos report", "sos_commands", "sos_commands/pacemaker/crm_mon_-1", _SOS, (r"(?:.*/)?hostname", r"^(\S+)$"), "sosreport-.*", ("sos_logs", "proc", "sys")),
     Layout("sos collect", "sos_logs", "sos_logs/ui.log", ((r"(?:sos_logs|sos_reports|checksums)/.*", UNRELATED),), folder="sos-collector-.*"),
     Layout("supportconfig", r"basic-environment\.txt", "basic-environment.txt", _SUPPORTCONFIG, (r"(?:.*/)?basic-environment\.txt", r"^Linux (\S+) \d"), "(?:scc|nts)_.*"),
@@ -135,6 +149,13 @@ _SECTIONS: Rows = (
     (r"df -(?:hT?|i)", "disks"),
     (r"lsof .*", "open-files"),
     (r"ps axwwo .*", "processes"),
+    (r"/etc/hosts", "hosts"),
+    (r"/etc/fstab", "system-fstab"),
+    (r"/proc/mounts", "system-mounts"),
+    (r"sysctl -a", "system-sysctl"),
+    (r"/etc/lvm/lvm\.conf", "system-lvm"),
+    (r"systemctl --no-pager list-unit-files", "system-unit-files"),
+    (r"/var/log/zypp/history(?: - Last \d+ Lines)?", "system-package-log"),
     # Also the logs, which are read as such, and the earlier configurations (cib-7.raw), which are no longer true.
     (r".*", UNRELATED),
 )

@@ -58,7 +58,8 @@ PACKAGES = (
         ("cluster-glue", "1.0.12-21+b2"),
     ),
     Row(
-        rf"(?P<name>[A-Za-z][\w.+-]*?)-(?P<version>[0-9][\w.+~^]*-[\w.+~^]+?)\.(?:{_ARCHITECTURES})",
+        rf"(?P<name>[A-Za-z][\w.+-]*?)-(?P<version>[0-9][\w.+~^]*-[\w.+~^]+?)\.(?:{_ARCHITECTURES})"
+        r"(?: +[A-Z][a-z]{2} [\w :+-]{10,40})?",  # when it was installed: sos, and `rpm -qa --last`
         "pacemaker-1.1.23-1.el7_9.1.x86_64",
         ("pacemaker", "1.1.23-1.el7_9.1"),
     ),

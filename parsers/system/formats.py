@@ -25,6 +25,8 @@ SYSTEM_READERS: dict[str, _Reader] = {
     "system-sudo-log": sudo_lines.read,
     "system-sudo": sudo_lines.read_collected,
     "system-paths": _timeless(paths.read),
+    "system-listing": _timeless(paths.read_listing),
+    "system-passwd": _timeless(resource_needs.passwd_and_group),
     "system-accounts": _timeless(resource_needs.accounts),
     "system-agents": _timeless(resource_needs.agents),
     "system-fstab": _timeless(tables.fstab),

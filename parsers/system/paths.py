@@ -1,8 +1,9 @@
-"""Reads the status of paths: paths.txt of ha-report's bundles (docs/bundle.md)."""
+"""Reads the status of paths: paths.txt of ha-report's bundles (docs/bundle.md), and outputs of `ls -l` (ls(1))."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import islice
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import Source
@@ -14,6 +15,12 @@ _COLLECTED = when_used(
     rf"{_MODE}\tuid=(?P<uid>\d+)\((?P<owner>[^\t]*)\)\tgid=(?P<gid>\d+)\((?P<group>[^\t]*)\)\t(?P<modified>-?\d{{1,11}})"
     r"\t(?P<changed>-?\d{1,11})\t(?:-|(?P<size>\d{1,20}))\t(?:(?P<checksum>[0-9a-f]+-[0-9a-f]+)|[^\t]*)\t(?P<path>/.*)"
 )
+# With -s the blocks come first, and with -Z the context follows the group.
+_LISTED = when_used(
+    rf" *(?:[\d.,]+[KMGT]? +)?{_MODE}[.+]? +\d+ +(?P<owner>\S+) +(?P<group>\S+) +(?:(?:\?|\w+:\S+) +)?(?:\d+, +)?[\d.,]+[KMGT]? "
+    r"(?:[A-Z][a-z]{2} [ \d]\d [ \d][\d:]{4}|\d{4}-\d\d-\d\d \d\d:\d\d) (?P<name>.+)"
+)
+_MOST_LISTED = 5000  # paths of one file; the folder of a database can have millions
 _KINDS = {"-": "file", "d": "directory", "b": "block device", "s": "socket"}
 _NO_NAME = "UNKNOWN"  # of stat(1)
 _SPECIAL_BITS = {3: 0o4000, 6: 0o2000, 9: 0o1000}  # by their place in "drwxr-xr-x"
@@ -22,6 +29,25 @@ _SPECIAL_BITS = {3: 0o4000, 6: 0o2000, 9: 0o1000}  # by their place in "drwxr-xr
 def read(lines: Sequence[str], file: str) -> SystemFacts:
     """Return each path that exists or is missing once; those that could not be looked at have no row."""
     return SystemFacts(paths=tuple({row.path: row for row in _collected(lines, file)}.values()))
+
+
+def read_listing(lines: Sequence[str], file: str) -> SystemFacts:
+    """Return the paths that `ls -lR` or `ls -ld` lists, but no links.  Their times are too coarse to tell what came first."""
+    return SystemFacts(paths=tuple({row.path: row for row in islice(_listed(lines, file), _MOST_LISTED)}.values()))
+
+
+def _listed(lines: Sequence[str], file: str) -> Iterator[PathStatus]:
+    folder = None
+    for number, line in enumerate(lines, start=1):
+        if line.startswith("/") and line.endswith(":"):
+            folder = line[:-1].rstrip("/")
+        elif (row := _LISTED.fullmatch(line)) and row["name"] != "..":
+            name = row["name"]
+            path = name if name.startswith("/") else folder and (folder if name == "." else f"{folder}/{name}")
+            if path:
+                yield _existing(path, row["mode"], Source(file, number))._replace(
+                    owner=row["owner"], group=row["group"]
+                )
 
 
 def _collected(lines: Sequence[str], file: str) -> Iterator[PathStatus]:

@@ -1,10 +1,11 @@
-"""Reads the accounts and the agents that resources use: accounts.txt and agents.txt of ha-report's bundles.
+"""Reads the accounts and the agents that resources use, from ha-report's bundles and pam.txt of supportconfig.
 
-Sources: id(1); ra-api.rng of the OCF resource agent API; lib/fencing/st_rhcs.c of Pacemaker.
+Sources: id(1), passwd(5), group(5); ra-api.rng of the OCF resource agent API; lib/fencing/st_rhcs.c of Pacemaker.
 """
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Sequence
 from html import unescape
 
@@ -16,6 +17,8 @@ from ha_report.placement.cib.values import milliseconds
 _LONGEST = 4000  # characters of a line
 _ID = when_used(r"([^\t]+)\t(?:missing|uid=(\d{1,10})\S* (.*))")
 _GROUP = when_used(r"[=,]\d+\(([^()]+)\)")
+_ENTRY = when_used(r"\w[\w.@$-]*:[^:]*:\d{1,10}:")
+_OF_GROUP, _OF_PASSWD = 4, 7  # fields
 _AGENT = when_used(r"([a-z]+:\S+) (installed|missing)")
 _ATTRIBUTE = when_used(r"""\s([\w-]{1,40}) ?= ?(?:"([^"]*)"|'([^']*)')""")
 _TRUE = ("1", "true", "yes")
@@ -31,6 +34,29 @@ def accounts(lines: Sequence[str], file: str) -> SystemFacts:
             groups = tuple(dict.fromkeys(_GROUP.findall(row[3] or "")))
             found.append(Account(row[1], bool(row[2]), Source(file, number), int(row[2]) if row[2] else None, groups))
     return SystemFacts(accounts=tuple(found))
+
+
+def passwd_and_group(lines: Sequence[str], file: str) -> SystemFacts:
+    """Return the accounts in a text that has the lines of both /etc/passwd and /etc/group."""
+    rows = [(line.split(":"), Source(file, number)) for number, line in enumerate(lines, start=1) if _ENTRY.match(line)]
+    names, joined = {}, defaultdict(list)
+    for name, _, gid, members in (fields for fields, _ in rows if len(fields) == _OF_GROUP):
+        names[gid] = name
+        for member in members.split(","):
+            joined[member].append(name)
+    users = {fields[0]: (fields[2], fields[3], source) for fields, source in rows if len(fields) == _OF_PASSWD}
+    return SystemFacts(
+        accounts=tuple(
+            Account(
+                name,
+                exists=True,
+                source=source,
+                uid=int(uid),
+                groups=tuple(dict.fromkeys([names.get(gid, gid), *joined[name]])),
+            )
+            for name, (uid, gid, source) in users.items()
+        )
+    )
 
 
 def agents(lines: Sequence[str], file: str) -> SystemFacts:

@@ -1,5 +1,6 @@
 """A start fails on a real cluster: the bundle has what the service needs on both nodes, and what was changed."""
 
+import json
 import time
 
 import pytest
@@ -10,7 +11,7 @@ from ha_report.reading import read_incident
 pytestmark = pytest.mark.cluster
 
 INSTALL = r"""
-mkdir -p /usr/lib/ocf/resource.d/acme /etc/ledger /opt/ledger /var/log/ledger
+mkdir -p /usr/lib/ocf/resource.d/acme /etc/ledger /opt/ledger /var/log/books
 id ledger 2>/dev/null || useradd -r ledger
 echo "listen on $(uname -n)" >/etc/ledger/ledger.conf
 echo same >/etc/ledger/limits.conf
@@ -22,8 +23,8 @@ meta-data) echo "<resource-agent name='ledger'><parameters><parameter name='conf
     <content type='string' default='asked-by-$(id -u)'/></parameter><parameter name='user'/></parameters>
     <actions><action name='start' timeout='2m'/></actions></resource-agent>" ;;
 start) seal=$(cat /etc/ledger-seal-path)
-    echo "$(date '+%F %T') FATAL cannot read $seal" >>/var/log/ledger/boot.log
-    echo "gave up, see /var/log/ledger/boot.log and /var/log/auth.log" >&2
+    echo "$(date '+%F %T') FATAL cannot read $seal" >>/var/log/books/boot.log
+    echo "gave up, see /var/log/books/boot.log and /var/log/auth.log" >&2
     exit 1 ;;
 monitor) exit 7 ;;
 esac
@@ -43,7 +44,7 @@ RESOURCE = """
 primitive ledger ocf:acme:ledger params config=/etc/ledger/ledger.conf user=ledger
 location ledger-not-on-1 ledger -inf: node01
 """
-REMOVE = "rm -rf /usr/lib/ocf/resource.d/acme /etc/ledger* /opt/ledger /var/log/ledger /tmp/package*"
+REMOVE = "rm -rf /usr/lib/ocf/resource.d/acme /etc/ledger* /opt/ledger /var/log/books /tmp/package*"
 
 
 @pytest.fixture
@@ -87,6 +88,9 @@ def test_both_nodes_show_what_the_failed_service_needs(failed, tmp_path):
 
     logs = (tmp_path / "got/node02/service_logs.txt").read_text()
     assert "FATAL cannot read /opt/ledger/seal" in logs
+    assert "cannot read /opt/ledger/seal" in json.dumps(
+        json.loads((tmp_path / "got/report.json").read_text())["findings"][0]
+    )
     assert "==> /var/log/auth.log" not in logs
     everything = b"".join(path.read_bytes() for path in (tmp_path / "got").rglob("*") if path.is_file())
     assert b"hunter2" not in everything

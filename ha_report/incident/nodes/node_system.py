@@ -23,8 +23,11 @@ def system_of(incident: Incident, node: str) -> SystemFacts:
     files = [file.facts for file in incident.facts if file.node == node and isinstance(file.facts, SystemFacts)]
     joined = SystemFacts(*(tuple(chain.from_iterable(rows)) for rows in zip(*files, strict=True)))
     key = _usual_key(incident)
+    exact = {row.path for row in joined.paths if row.changed_us is not None}  # a listing knows less of these
+    paths = (row for row in joined.paths if row.changed_us is not None or not row.exists or row.path not in exact)
     return joined._replace(
-        paths=tuple(row if _key_of(row) in ("", key) else row._replace(checksum=None) for row in joined.paths),
+        paths=tuple(row if _key_of(row) in ("", key) else row._replace(checksum=None) for row in paths),
+        packages=tuple({row.name: row for row in joined.packages}.values()),
         package_changes=tuple(_changes_once(joined.package_changes)),
         sudo_commands=tuple(sorted(_commands_once(joined.sudo_commands), key=lambda row: row.time_us or 0)),
     )

@@ -4,6 +4,7 @@ from datetime import datetime, timezone
 
 import pytest
 
+from ha_report.errors import NothingToRead
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.reading import read_incident
 from parsers.system import sudo_lines
@@ -79,3 +80,101 @@ def test_apt_gives_the_user_and_dpkg_the_time_of_one_change(read):
     )
     assert system.package_changes == ((AT_US, "removed", "nginx", "1.22-1", None, ("node01/dpkg.log", 1), "alice"),)
     assert [entry.path for entry in incident.inputs if entry.is_log] == ["node01/journal.log"]
+
+
+def test_a_log_of_packages_alone_is_nothing_to_report_on(tmp_path):
+    (tmp_path / "dpkg.log").write_text("2024-11-23 02:01:35 remove nginx:amd64 1.22-1 <none>\n")
+    with pytest.raises(NothingToRead), read_incident([str(tmp_path)], None, lambda _: None):
+        pass
+
+
+def test_checksums_of_a_node_that_was_gathered_later_are_not_compared(read):
+    line = "# ha-report: paths\n-rw-r-----\tuid=7(UNKNOWN)\tgid=0(root)\t1\t2\t-\t{}-0123\t/etc/key\n".format
+    keys = {"node01": "aa", "node02": "aa", "node03": "bb"}
+    files = {f"{node}/paths.txt": line(key) for node, key in keys.items()}
+    files |= {f"{node}/journal.log": CLUSTER.replace("node01", node) for node in keys}
+    files |= {"manifest.json": "{}", "node01/permissions.txt": "-rw-r----- 1 7 root 9 Nov 23 02:01 /etc/key\n"}
+    incident, system = read(files)
+    assert [row[3:7] for row in system.paths] == [("file", "7", "root", 0o640)]
+    assert [system_of(incident, node).paths[0].checksum for node in keys] == ["aa-0123", "aa-0123", None]
+
+
+FSTAB = "# static\nUUID=0a1b /srv/my\\040data xfs noauto,ro 0 0\n/dev/vdb2 swap swap\n"
+SYSCTL = "kernel.random.uuid = 0a1b\nnet.ipv4.tcp_fastopen_key = 0a1b\nnet.ipv4.ip_local_port_range = 32768\t60999\n"
+LVM = 'global {\n\t# use_lvmlockd = 1\n\tsystem_id_source = "uname"\n}\nactivation {\n volume_list = [ "root", # [x]\n "@a" ]\n}\n'
+UNITS = "UNIT FILE      STATE    PRESET\nnginx.service  enabled  disabled\n\n1 unit files listed.\n"
+HOSTS = "192.0.2.5 db\n"
+RPMS = "coreutils-8.32-34.el9.x86_64      Sat Nov 23 02:01:35 2024\n"
+SOS = {
+    "sos_commands/host/hostname": "node01\n",
+    "etc/hosts": HOSTS,
+    "etc/fstab": FSTAB,
+    "etc/lvm/lvm.conf": LVM,
+    "sos_commands/filesys/mount_-l": "/dev/vda1 on / type xfs (rw,noatime) [root]\n",
+    "sos_commands/kernel/sysctl_-a": SYSCTL,
+    "sos_commands/systemd/systemctl_list-unit-files": UNITS,
+    "installed-rpms": RPMS,
+    "var/log/dnf.rpm.log": "2024-11-23T02:01:35+0900 SUBDEBUG Erase: nginx-1.22-1.x86_64\n",
+    "var/log/secure": sudo("/usr/sbin/reboot") + "Nov 23 02:01:36 node01 sshd[8]: error: Connection closed\n",
+    "sos_commands/logs/ls_-alZRs_.var.log": "/var/log:\ntotal 8\n 4 drwxr-xr-t. 2 root adm system_u:object_r:var_log_t:s0 4096 Nov  3 02:01 .\n"
+    " 4 -rw-r-----. 1 web adm ?  12 Nov  3  2023 my app.log\n 0 lrwxrwxrwx. 1 root root ? 4 Nov  3 02:01 last -> boot\n",
+}
+
+
+def sections(*parts):
+    return "".join(
+        f"#==[ Command ]======================================#\n# {title}\n{text}\n" for title, text in parts
+    )
+
+
+SUPPORTCONFIG = {
+    "basic-environment.txt": sections(("/bin/uname -a", "Linux node01 5.14.21 #1 SMP x86_64\n")),
+    "network.txt": sections(("/etc/hosts", HOSTS)),
+    "fs-diskio.txt": sections(("/etc/fstab", FSTAB), ("/proc/mounts", "/dev/vda1 / xfs rw,noatime 0 0\n")),
+    "lvm.txt": sections(("/etc/lvm/lvm.conf", LVM)),
+    "env.txt": sections(("/etc/sysctl.conf", "vm.swappiness = 1\n"), ("/sbin/sysctl -a", SYSCTL)),
+    "systemd.txt": sections(("/bin/systemctl --no-pager list-unit-files", UNITS)),
+    "rpm.txt": sections(("/bin/rpm -qa --last", RPMS)),
+    "updates.txt": sections(
+        ("/var/log/zypp/history - Last 500 Lines", "2024-11-23 02:01:35|remove |nginx|1.22-1|x86_64||\n")
+    ),
+    "messages.txt": sections(("/var/log/messages", sudo("/usr/sbin/reboot"))),
+    "pam.txt": sections(
+        ("/etc/passwd", "web:x:30:8:Web:/srv:/bin/false\n"), ("/etc/group", "www:x:8:\ncerts:x:9:db,web\n")
+    ),
+}
+
+
+@pytest.mark.parametrize("files", [SOS, SUPPORTCONFIG], ids=["sos", "supportconfig"])
+def test_the_bundles_of_vendors_have_the_same_facts(read, files):
+    incident, system = read(files)
+    assert [row[:2] for row in system.hosts] == [("192.0.2.5", ("db",))]
+    assert [row[1:4] for row in system.fstab] == [
+        ("/srv/my data", "xfs", ("noauto", "ro")),
+        ("swap", "swap", ("defaults",)),
+    ]
+    assert [row[:4] for row in system.mounts] == [("/dev/vda1", "/", "xfs", ("rw", "noatime"))]
+    assert [row[:2] for row in system.sysctls] == [("net.ipv4.ip_local_port_range", "32768 60999")]
+    assert [row[:2] for row in system.lvm_settings] == [
+        ("global/system_id_source", "uname"),
+        ("activation/volume_list", '["root", "@a"]'),
+    ]
+    assert "volume_list" in incident.quotes.evidence(system.lvm_settings[1].source).text
+    assert [row[:2] for row in system.unit_files] == [("nginx.service", "enabled")]
+    assert [row[:2] for row in system.packages] == [("coreutils", "8.32-34.el9")]
+    assert [row[:4] for row in system.package_changes] == [(AT_US, "removed", "nginx", "1.22-1")]
+    assert [row[:3] for row in system.sudo_commands] == [(AT_US, "alice", "/usr/sbin/reboot")]
+    assert (len(incident.event_rows), sum(entry.undecoded_count for entry in incident.inputs)) == (1, 0)
+
+
+def test_sos_lists_paths(read):
+    assert [(row.path, *row[3:7]) for row in read(SOS)[1].paths] == [
+        ("/var/log", "directory", "root", "adm", 0o1755),
+        ("/var/log/my app.log", "file", "web", "adm", 0o640),
+    ]
+
+
+def test_supportconfig_has_accounts(read):
+    assert [(row.name, row.uid, row.groups) for row in read(SUPPORTCONFIG)[1].accounts] == [
+        ("web", 30, ("www", "certs"))
+    ]

@@ -60,6 +60,7 @@ _PATHS = {
 # "==> /var/log/nginx/error.log" (ha-report, tail), "# /var/log/mysqld.log - Last 500 Lines" (supportconfig), and a
 # configuration test, "$ haproxy -c -f /etc/haproxy/haproxy.cfg".
 _HEADING = when_used(r"^(?:==> |# )(?P<path>/\S+)(?: <==| - Last \d+ Lines)?$|^\$ (?P<test>\S.*)$")
+_LOG_PATH = when_used(r"/var/log/[\w.@+~/-]+")
 _TROUBLE = when_used(
     r"\[(?:\w+:)?(?:error|emerg|alert|crit)\]|\b(?:ERROR|FATAL|PANIC|SEVERE|ALERT|CRITICAL)\b|[Ff]atal|[Ee]rror\b|[Ff]ailed|[Cc]an(?:'t|not)\b"
     r"|[Cc]ould not|[Dd]enied|[Uu]nknown|[Ii]nvalid|in use"
@@ -129,12 +130,20 @@ def _kind(failure: Failure) -> str:
 
 
 def _is_log_of(incident: Incident, failure: Failure, path: str) -> bool:
-    """Say whether a log is where the failed service usually writes, is named after it, or is in its parameters."""
+    """Say whether a log is where the failed service usually writes, is named after it, or is in its parameters or output."""
     kind = _kind(failure)
     usual = _PATHS.get("tomcat" if kind.startswith("tomcat") else kind)  # Debian has a unit for each version
     named = usual or (kind and rf"/log/{re.escape(kind)}[/.]")
     configured = (value for value in dict(parameters_of(incident, failure.resource) or {}).values() if value[:1] == "/")
-    return bool(named and re.search(named, path)) or any(map(path.endswith, configured))
+    is_known = bool(named and re.search(named, path)) or any(map(path.endswith, configured))
+    return is_known or path in _logs_in_output(incident, failure.resource)
+
+
+@per_incident
+def _logs_in_output(incident: Incident, resource: str) -> frozenset[str]:
+    """Return the logs that the lines about a resource name."""
+    texts = {event.text for event in incident.event_rows if event.resource == resource and "/log/" in event.text}
+    return frozenset(path.rstrip(".") for text in texts for path in _LOG_PATH.findall(text))
 
 
 @per_incident
