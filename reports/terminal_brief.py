@@ -6,6 +6,7 @@ Explanations are cut to fit.  Steps never are: a sentence may warn of the comman
 from __future__ import annotations
 
 import re
+from functools import partial
 from typing import TYPE_CHECKING
 
 from ha_report.incident.finding import Aspect
@@ -17,7 +18,7 @@ from reports.terminal_finding import answer, confidence_of, quotation, quoted_li
 from reports.terminal_wrapping import columns
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
+    from collections.abc import Callable, Iterable, Iterator, Sequence
 
     from reports.finding_parts import LabelledParts
     from reports.remedy_steps import RemedyStep
@@ -27,6 +28,7 @@ if TYPE_CHECKING:
 ROWS = 23  # of a screen of 24, so that the prompt after them leaves the first one visible
 ANSWER_ROWS, TITLE_ROWS = 6, 3
 EXPLANATION_ROWS = 5  # kept from the steps, unless then no command would be shown
+MOST_OTHERS = 3  # findings, where there is room
 _FIRST_ROWS = 2  # each part gets these before any gets more
 _IMPORTANCE = (Aspect.SAID, Aspect.CAUSE, Aspect.DIFFERS, Aspect.CHANGED, Aspect.OPEN, Aspect.IMPACT, Aspect.RULED_OUT)
 _SENTENCE_END = re.compile(r"(?<=\.)(?= )|(?<=。)")
@@ -48,18 +50,20 @@ def lines(report: Report, terminal: Terminal) -> list[str]:
     finding = headline.finding or headline.reminder
     remedy, verify = all_steps(finding, report.node_names) if finding else ([], [])
     steps = [*remedy, *verify]
+    block = partial(_step_block, remedies=len(remedy), terminal=terminal)
     room = ROWS - len(head) - len(_footer(len(steps), terminal))
     reserved = len(_explanation(headline, terminal, EXPLANATION_ROWS))
-    shown = _first_steps(steps, terminal, room - reserved)
+    shown = _first_steps(steps, lambda tried: _rows(block(tried), terminal) <= room - reserved)
     if not any(step.commands for step in shown):
-        more = _first_steps(steps, terminal, room - min(reserved, _FIRST_ROWS))
+        more = _first_steps(steps, lambda tried: _rows(block(tried), terminal) <= room - min(reserved, _FIRST_ROWS))
         shown = more if any(step.commands for step in more) else shown
-    todo = _step_block(shown, terminal)
+    todo = block(shown)
     why = _explanation(headline, terminal, room - _rows(todo, terminal))
-    proof = _deciding_line(report, terminal)
-    proof = proof if _rows([*why, *todo, *proof], terminal) <= room else []
+    body = [*why, *todo]
+    for extra in (*_other_findings(report, terminal), _deciding_line(report, terminal)):
+        body += extra if _rows([*body, *extra], terminal) <= room else []
     whole = sum(step == original for step, original in zip(shown, steps, strict=False))
-    return [*head, *why, *todo, *proof, *_footer(len(steps) - whole, terminal)]
+    return [*head, *body, *_footer(len(steps) - whole, terminal)]
 
 
 def _state(report: Report, terminal: Terminal) -> list[str]:
@@ -68,7 +72,8 @@ def _state(report: Report, terminal: Terminal) -> list[str]:
 
 
 def _title(headline: Verdict, terminal: Terminal) -> list[str]:
-    confidence = confidence_of(headline, terminal)
+    says_so = headline.confidence is None and "not known" in headline.sentence
+    confidence = "" if says_so else confidence_of(headline, terminal)
     title = terminal.say.text(short_title(headline.sentence))
     rows = _cut(title, TITLE_ROWS, terminal, after=f" ({confidence})" if confidence else "", later="")
     return [terminal.paint(row, headline.severity) for row in rows]
@@ -90,7 +95,8 @@ def _explanation(headline: Verdict, terminal: Terminal, room: int) -> list[str]:
 
 
 def _labelled(group: LabelledParts, terminal: Terminal) -> str:
-    text = Phrase.joined(quotation(part.words) if part.words else part.sentence for part in group.parts)
+    words = group.parts[0].words
+    text = quotation(words) if words else group.text
     return terminal.say("{label}: {text}", label=group.label, text=text)
 
 
@@ -115,14 +121,11 @@ def _may_end(text: str, place: int) -> bool:
     return text[place] == " " or columns(text[place]) > 1
 
 
-def _first_steps(steps: Sequence[RemedyStep], terminal: Terminal, room: int) -> list[RemedyStep]:
+def _first_steps(steps: Sequence[RemedyStep], fit: Callable[[list[RemedyStep]], bool]) -> list[RemedyStep]:
     """Return the first steps that fit; the one with the first command may lose its last commands."""
     shown: list[RemedyStep] = []
     for step in steps:
-        fitting = (
-            part for part in _beginnings(step, shown) if _rows(_step_block([*shown, part], terminal), terminal) <= room
-        )
-        part = next(fitting, None)
+        part = next((part for part in _beginnings(step, shown) if fit([*shown, part])), None)
         shown += [part] if part else []
         if part != step:
             break
@@ -136,9 +139,21 @@ def _beginnings(step: RemedyStep, before: Sequence[RemedyStep]) -> Iterator[Reme
         yield from (step._replace(commands=step.commands[:count]) for count in counts)
 
 
-def _step_block(steps: Sequence[RemedyStep], terminal: Terminal) -> list[str]:
-    rows = [row for number, step in enumerate(steps, 1) for row in step_lines(number, step, terminal)]
-    return ["", *rows] if rows else []
+def _step_block(steps: Sequence[RemedyStep], remedies: int, terminal: Terminal) -> list[str]:
+    """Return the rows of steps, of which those after the first `remedies` verify."""
+    rows = [""] if steps else []
+    for number, step in enumerate(steps):
+        rows += [terminal.paint(terminal.say("Verify"), "head")] if number == remedies else []
+        rows += step_lines(number + 1, step, terminal)
+    return rows
+
+
+def _other_findings(report: Report, terminal: Terminal) -> Iterator[list[str]]:
+    """Yield the rows of the first other errors; where no finding leads, of any other findings."""
+    others = [found for found in report.other_findings if found.severity == "error" or not report.verdict.finding]
+    for finding in others[:MOST_OTHERS]:
+        text = terminal.say("{label}: {text}", label=Phrase("Also found"), text=short_title(finding.title))
+        yield _cut(text, _FIRST_ROWS, terminal, later="  ")
 
 
 def _deciding_line(report: Report, terminal: Terminal) -> list[str]:

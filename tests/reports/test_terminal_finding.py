@@ -112,3 +112,11 @@ def test_a_command_is_never_shown_without_the_warning_before_it():
     text = brief(remedy=(LONG, "Then:", Command("drbdadm invalidate r0", "destroys")), verify=())
     assert "drbdadm" not in text
     assert text.endswith("For 2 more steps and the full report, leave out --brief.")
+
+
+def test_the_brief_answer_marks_the_verification_and_names_another_error():
+    other = NO_ROUTE._replace(title="db could not start", resource="db")
+    report = build_report(nic_none(), [NO_ROUTE._replace(verify=("Ping it.",)), other], version=VERSION)
+    assert "\nVerify\n  2. Ping it.\nAlso found: db could not start\n" in "\n".join(
+        terminal_brief.lines(report, Terminal())
+    )
