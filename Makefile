@@ -88,6 +88,7 @@ docs: knowledge
 	$(BIN)/python tools/commands_page.py
 	$(BIN)/python tools/messages_page.py
 	$(BIN)/python tools/rules_page.py
+	$(BIN)/python tools/sample_outputs.py
 
 translations: $(TOOLS) knowledge
 	$(BIN)/python tools/translations.py

@@ -14,6 +14,7 @@ from ha_report.commands.main import main
 
 ROOT = Path(__file__).resolve().parent.parent
 DOCS = runpy.run_path(str(ROOT / "tools/commands_page.py"))
+SAMPLES = runpy.run_path(str(ROOT / "tools/sample_outputs.py"))
 COMMANDS = {context.command_path: context.command for context in DOCS["contexts"](main, "ha-report")}
 OPTIONS = [
     (path, option)
@@ -21,7 +22,10 @@ OPTIONS = [
     for option in command.params
     if isinstance(option, click.Option)
 ]
-PAGES = [*(ROOT / name for name in ("README.md", "CHANGELOG.md", "SECURITY.md")), *sorted((ROOT / "docs").glob("*.md"))]
+PAGES = [
+    *(ROOT / name for name in ("README.md", "README.ja.md", "CHANGELOG.md", "SECURITY.md")),
+    *sorted((ROOT / "docs").glob("*.md")),
+]
 
 
 @pytest.mark.parametrize("path", COMMANDS)
@@ -49,14 +53,17 @@ def test_the_page_of_commands_is_current():
     assert DOCS["PAGE"].read_text() == DOCS["page"](), "write it anew: make docs"
 
 
-def test_the_readme_begins_with_the_two_commands_and_the_picture():
+def test_the_readme_begins_with_the_two_commands_and_the_answer():
     """A screen is 40 lines; who reads no further has seen the program run."""
-    screen = (ROOT / "README.md").read_text().splitlines()[:40]
-    demo, test, picture = (
-        next(number for number, line in enumerate(screen) if text in line)
-        for text in ("make demo", "make test", "docs/page.png")
-    )
-    assert demo < test < picture
+    screen = "\n".join((ROOT / "README.md").read_text().splitlines()[:40])
+    assert screen.index("make demo") < screen.index("make test") < SAMPLES["EXAMPLE"].search(screen).start()
+
+
+@pytest.mark.parametrize(
+    "page", [page for page in PAGES if SAMPLES["EXAMPLE"].search(page.read_text())], ids=lambda page: page.name
+)
+def test_the_sample_outputs_are_what_the_program_prints(page):
+    assert page.read_text() == SAMPLES["current"](page.read_text()), "write it anew: make docs"
 
 
 @pytest.mark.long

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from ha_report.diagnosis.rule import Rule
 
 _PLACE = re.compile(r"\{(\w+)(?:\|([^{}]*))?\}")
-_BARE = re.compile(r"\{(\w+)\}")
+_BARE = re.compile(r"(?<!server )(?<!device )(?<!node )(?<!nodes )\{(\w+)\}")  # not a name that follows its noun
 _GENERAL = {
     "resource": "the resource",
     "node": "the node",

@@ -313,7 +313,7 @@ def _no_route_remedy(incident: Incident, attempts: list[Attempt], segment: str |
     lines += [CLEAN_UP, *(cleanup(incident, first.failure.resource, node) for node in nodes)]
     if not first.nic:
         lines.append(Phrase("Or, where the interface has the same name on every node, name it:"))
-        lines += set_parameter(incident, first.failure.resource, "nic", next(iter(names), "ethN").split(",")[0])
+        lines += set_parameter(incident, first.failure.resource, "nic", next(iter(names), "INTERFACE").split(",")[0])
     return tuple(lines)
 
 
