@@ -48,6 +48,7 @@ class Conclusion(NamedTuple):
     claim: Claim = Claim()
     outcome: tuple[str, ...] = ()  # sentences on the cluster's reaction, which stay if a symptom gives the cause
     parts: tuple[Part, ...] = ()  # of the explanation, besides `cause`
+    also_on: tuple[str, ...] = ()  # other nodes on which the same cause waits
 
 
 def related_failures(
@@ -79,7 +80,7 @@ def _is_long_after(before: Failure, after: Failure) -> bool:
 def finding_from(incident: Incident, failures: list[Failure], why: Conclusion, also: Iterable[Failure] = ()) -> Finding:
     """Build the finding for `failures` from the conclusion `why`; `also` are failures that followed from them."""
     why = why if is_address(failures[0]) else with_faults(incident, failures, why)
-    followed = aftermath_of(incident, failures)
+    followed = aftermath_of(incident, failures, why.also_on)
     lines = [line for failure in failures for line in _proof(incident, failure)]
     lines += [line for failure in also for line in result_lines(incident, failure)]
     return Finding(
@@ -94,7 +95,7 @@ def finding_from(incident: Incident, failures: list[Failure], why: Conclusion, a
         evidence=joined(
             lines, quotes(incident, (*why.sources, *why.circumstances)), quotes(incident, followed.sources)
         ),
-        remedy=(*followed.quick_steps, *_steps(incident, failures, why), *followed.remedy),
+        remedy=(*_steps(incident, failures, why), *followed.remedy),
         verify=why.verify,
         references=why.references,
         symptom=why.symptom,

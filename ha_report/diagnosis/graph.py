@@ -191,9 +191,15 @@ def _is_about_unexplained_resource(incident: Incident, cause: Finding, effect: F
     return cause.node == effect.resource or (cause.node == effect.node and is_named)
 
 
+def _is_right_after_on_its_node(incident: Incident, cause: Finding, effect: Finding) -> bool:
+    is_soon = cause.time and effect.time and 0 <= (effect.time - cause.time).total_seconds() <= _CLOCKS_S
+    return bool(is_soon) and cause.node in affected_nodes(incident, effect)
+
+
 TESTS: dict[str, Callable[[Incident, Finding, Finding], bool]] = {
     "always": lambda _incident, _cause, _effect: True,
     "a_node_is_absent": lambda incident, _cause, effect: bool(_absent_nodes(incident, effect)),
     "error_on_absent_node": _is_error_on_absent_node,
     "about_unexplained_resource": _is_about_unexplained_resource,
+    "right_after_on_its_node": _is_right_after_on_its_node,
 }

@@ -29,6 +29,7 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.rules.held_back.drbd_fence_constraints import BY_DRBD
 from ha_report.incident.configuration import StackFacts
+from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
 
@@ -121,6 +122,11 @@ def _capacity(incident: Incident, reason: Reason) -> Iterable[str]:
     yield show_utilization(incident)
 
 
+def _more_instances(incident: Incident, reason: Reason) -> Iterable[str]:
+    yield Phrase("If {clone} should run on every node, allow that many instances:", clone=_resource(reason))
+    yield from set_meta(incident, _resource(reason), "clone-max", str(len(cluster_nodes(incident))))
+
+
 def _opt_in(incident: Incident, _reason: Reason) -> Iterable[str]:
     yield Phrase(
         "Add a location constraint for each node that may run it. Or, if all resources may run on all nodes, allow that."
@@ -180,6 +186,7 @@ _REMEDIES: dict[str, _Remedy] = {
     "anti-colocation": _constraint,
     "not-to-be-promoted": _allow_promotion,
     "promotion-ban": _promotion_ban,
+    "clone-max": _more_instances,
     "opt-in": _opt_in,
     "shutdown-lock": _locked,
     "order-loop": _order_loop,

@@ -20,7 +20,7 @@ from ha_report.diagnosis.evidence.lines.pasted_symptoms import pasted_symptom
 from ha_report.diagnosis.evidence.machines.path_users import named, path_users
 from ha_report.diagnosis.evidence.machines.port_holder import port_holder
 from ha_report.diagnosis.investigation.candidate_tests import Line, Scene
-from ha_report.diagnosis.investigation.candidates import Verdict, verdict_on
+from ha_report.diagnosis.investigation.candidates import Verdict, nodes_with_cause, verdict_on
 from ha_report.diagnosis.investigation.conclusions import with_lead
 from ha_report.diagnosis.investigation.excerpts import lines_pasted_with
 from ha_report.diagnosis.investigation.leads import beside_the_point
@@ -190,7 +190,8 @@ def with_symptom(incident: Incident, failures: list[Failure], why: Conclusion) -
     }
     if len({failure.node for failure in failures}) > 1:
         names.pop("end_holder", None)  # on the other nodes another process can have the port
-    found_symptom, verdict = examined(incident, found_symptom, _scene(incident, first, found_symptom, names))
+    scene = _scene(incident, first, found_symptom, names)
+    found_symptom, verdict = examined(incident, found_symptom, scene)
     fault = verdict.title
     lines = proof_in_system_log(incident, found_symptom.symptom, failures)
     users = _users(incident, found_symptom.symptom, names, first.resource, first.node)
@@ -210,6 +211,7 @@ def with_symptom(incident: Incident, failures: list[Failure], why: Conclusion) -
         title=title,
         cause=Phrase.joined(cause_of(found_symptom, verdict, lines, with_message=False)),
         parts=(*why.parts, *verdict.parts),
+        also_on=tuple(nodes_with_cause(incident, found_symptom.symptom, scene, verdict)),
         sources=(
             *verdict.outcome.sources,
             *_matching_agent_lines(incident, found_symptom, failures),

@@ -8,6 +8,7 @@ from ha_report.incident.model import ClusterFacts, Event
 
 _SCHEDULERS = {"pengine", "pacemaker-schedulerd"}
 _CLUSTER_LAYERS = {"heartbeat": "Heartbeat", "ccm": "Heartbeat", "corosync": "corosync", "openais": "openais"}
+_STARTS = {"Corosync Cluster ": "corosync", "Starting heartbeat": "heartbeat"}
 _ONLY_ON_DC = {"dc-takeover", "transition-ended", "transition-calculated", "action-failed"}
 
 
@@ -48,9 +49,9 @@ def _quorum(events: Sequence[Event]) -> bool | None:
 
 
 def _versions(events: Sequence[Event]) -> dict[str, str]:
-    names = {"corosync": "corosync", "heartbeat": "heartbeat"}
+    """Return the versions by the words of each start: a line that was printed to a terminal names no program."""
     return {
-        names.get(event.program or "", "pacemaker"): event.value
+        next((name for words, name in _STARTS.items() if words in event.text), "pacemaker"): event.value
         for event in events
         if event.kind == "stack-started" and event.value is not None
     }

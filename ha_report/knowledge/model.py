@@ -38,6 +38,7 @@ _GROUPS = {
         "stack-started", "stack-stopping", "stack-stopped", "node-shutdown-requested", "daemon-stopping",
     ),
 }  # fmt: skip
+_CONFIGURE = ("set_parameter", "delete_parameter", "set_meta", "set_clone_meta")
 _NAME = re.compile(r"\{(\w+)")
 
 
@@ -75,6 +76,7 @@ class Candidate:
     cause: str = ""
     confidence: str = "certain"
     time_helps: bool = True
+    everywhere: bool = False  # it is the same for all nodes
     fix: tuple[Step, ...] = ()  # if it is confirmed
     check: tuple[Step, ...] = ()  # if it is open
     example: str = ""
@@ -158,6 +160,12 @@ class Symptom:
     def subject(self) -> str:
         """The template for the path or name that the tests of its candidates look at."""
         return str(self._written.get("subject", ""))
+
+    @property
+    def is_of_configuration(self) -> bool:
+        """Whether its cause is in the cluster's configuration, which all nodes share: the remedy begins with a change of that."""
+        first = next((step for step in self.remedy if not isinstance(step, str)), None)
+        return isinstance(first, Advice) and first.function in _CONFIGURE and "PATH" not in first.arguments
 
     @property
     def steps(self) -> tuple[Step, ...]:

@@ -38,7 +38,7 @@ _KEYS = {
     "programs": frozenset(
         f"{_OF_MESSAGES} severity down follows least expected_near lasting departure needs_network".split()
     ),
-    "event": frozenset("severity values beside_status succeeded of_itself".split()),
+    "event": frozenset("severity candidates values beside_status succeeded of_itself".split()),
 }
 _SHORTEST_ANCHOR = 3
 _ROW = re.compile(r"\s*\[\[\s*symptom\s*\]\]")

@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from tests.rules.incidents import DATA, copied, diagnosed, diagnosed_copy
 
 STATUS = """\
@@ -60,3 +62,20 @@ def test_one_side_of_a_split_brain_is_stopped_while_it_lasts():
     stop = ("systemctl stop pacemaker corosync", "interrupts", "the node that you give up")
     assert stop in commands(lasting)[:2]  # the search in the network can take long, and comes later
     assert "interrupts" not in [effect for _, effect, _ in commands(diagnosed_copy(case)[0])]
+
+
+@pytest.mark.parametrize(
+    ("reason", "is_offered"),
+    [
+        ("Setup problem: couldn't find command: curl", True),
+        ("verify error: certificate has expired", False),
+        ("config: required parameter not set", False),
+    ],
+)
+def test_the_end_of_a_standby_is_the_last_step_and_only_if_the_cause_is_not_there_too(tmp_path, reason, is_offered):
+    failure = FAILURE.format("blue").replace("last-rc", f"exitreason='{reason}', last-rc")
+    (tmp_path / "crm_mon.txt").write_text(STATUS.format(reason="", failures=failure))
+    first = diagnosed(tmp_path)[0]
+    assert first.symptom
+    assert ("standby" in " ".join(first.remedy)) is is_offered
+    assert [step for step in first.remedy if not step.startswith("$ ")][-1].startswith("A workaround") is is_offered

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice.command_type import real
 from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import system_lines, words_of
+from ha_report.diagnosis.evidence.machines.token_timeout import DEFAULT_MS, LOWEST_DEFAULT_MS, token_timeout
 from ha_report.diagnosis.evidence.resources.start_order import is_tied, outermost, provider_of
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.history.last_state import whereabouts
@@ -176,6 +177,16 @@ def _denied_by_policy(incident: Incident, scene: Scene) -> Outcome:
     return Outcome(holds=True, fact=fact, sources=(Source(lines[0].file, lines[0].line),))
 
 
+def _short_token(incident: Incident, scene: Scene) -> Outcome:
+    """Test whether corosync's token timeout is below the default of every version."""
+    timeout = token_timeout(incident, scene.node)
+    if timeout is None or not timeout.is_token:
+        return Outcome(holds=False)
+    names = {"token": f"{timeout.length_ms:g}", "default": str(DEFAULT_MS)}
+    holds = True if timeout.length_ms < LOWEST_DEFAULT_MS else False if timeout.length_ms >= DEFAULT_MS else None
+    return Outcome(holds, timeout.sentence, (timeout.source,), names, is_sure=False)
+
+
 # schema.json lists the same names.
 TESTS = {
     "provider_not_first": NamedTest(
@@ -186,4 +197,5 @@ TESTS = {
     "mounted_at_boot": NamedTest(_mounted_at_boot, ("mount",)),
     "enabled_at_boot": NamedTest(_enabled_at_boot, ("unit",)),
     "denied_by_policy": NamedTest(_denied_by_policy),
+    "short_token": NamedTest(_short_token, ("token", "default")),
 }

@@ -15,7 +15,7 @@ from ha_report.diagnosis.investigation.candidate_tests import TESTS, Line, Outco
 from ha_report.diagnosis.symptom_match import SEARCHED, sentence, values_in
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Part
-from ha_report.incident.history.last_state import whereabouts
+from ha_report.incident.history.last_state import cluster_nodes, whereabouts
 from ha_report.incident.phrases import clean
 from ha_report.knowledge.base import needs_service
 from ha_report.knowledge.model import Advice, Candidate, Run, Step, Symptom
@@ -50,8 +50,7 @@ def verdict_on(
     incident: Incident, row: Symptom, scene: Scene, worded: Callable[[str, Mapping[str, str]], str] = sentence
 ) -> Verdict:
     """Return the texts of a row for the first candidate that the files confirm, else with those that are open."""
-    if row.subject:
-        scene = scene._replace(names={**scene.names, "subject": filled_in(row.subject, real(scene.names)) or ""})
+    scene = _with_subject(row, scene)
     outcomes = [(candidate, outcome_of(incident, candidate, scene)) for candidate in row.candidates]
     for candidate, outcome in outcomes:
         if outcome.holds:
@@ -71,8 +70,24 @@ def verdict_on(
         worded(row.title, scene.names),
         worded(row.cause, scene.names),
         _remedy(incident, (*_checks(still_open), *row.remedy), scene),
-        (*_ruled_out(incident, outcomes, scene), *_open(still_open, scene)),
+        (*_ruled_out(incident, outcomes, scene), *_open(incident, outcomes, scene)),
     )
+
+
+def _with_subject(row: Symptom, scene: Scene) -> Scene:
+    subject = filled_in(row.subject, real(scene.names))
+    return scene._replace(names={**scene.names, "subject": subject}) if subject else scene
+
+
+def nodes_with_cause(incident: Incident, row: Symptom, scene: Scene, verdict: Verdict) -> Iterator[str]:
+    """Yield the nodes on which the cause of a symptom is known to wait: all of them, or those whose facts confirm it."""
+    confirmed, scene = verdict.confirmed, _with_subject(row, scene)
+    is_shared = confirmed.everywhere if confirmed else row.is_of_configuration and row.confidence == "certain"
+    for node in cluster_nodes(incident):
+        if is_shared or (
+            confirmed and confirmed.test and outcome_of(incident, confirmed, scene._replace(node=node)).holds
+        ):
+            yield node
 
 
 def outcome_of(incident: Incident, candidate: Candidate, scene: Scene) -> Outcome:
@@ -111,14 +126,19 @@ def _ruled_out(incident: Incident, outcomes: Sequence[tuple[Candidate, Outcome]]
             yield Part(Aspect.RULED_OUT, Phrase.joined([words, outcome.fact]), quotes(incident, outcome.sources))
 
 
-def _open(candidates: Sequence[Candidate], scene: Scene) -> Iterator[Part]:
-    clauses = [sentence(candidate.say, scene.names) for candidate in candidates]
+def _open(incident: Incident, outcomes: Sequence[tuple[Candidate, Outcome]], scene: Scene) -> Iterator[Part]:
+    """Yield the open candidates, and then the facts that bear on them without deciding."""
+    still_open = [(candidate, outcome) for candidate, outcome in outcomes if outcome.holds is None]
+    clauses = [sentence(candidate.say, scene.names) for candidate, _ in still_open]
     if clauses:
         causes = Phrase.joined(clauses, "; ")
         yield Part(
             Aspect.OPEN,
             Phrase.counted("Possible cause: {causes}.", "Possible causes: {causes}.", len(clauses), causes=causes),
         )
+    for _, outcome in still_open:
+        if outcome.fact:
+            yield Part(Aspect.OPEN, outcome.fact, quotes(incident, outcome.sources))
 
 
 def _remedy(incident: Incident, steps: Sequence[Step], scene: Scene) -> tuple[str, ...]:

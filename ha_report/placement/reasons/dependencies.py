@@ -28,6 +28,8 @@ def dependency_reasons(
             yield from _needs(colocation, resource, node, explain)
         elif colocation.score <= -INFINITY:
             yield from _avoids(colocation, colocation.primary, resource, node)
+    limits = [*instance_limits(resource, node)]
+    yield from (limit for limit in limits if limit.kind == "clone-max")  # dependents only choose among the nodes
     for colocation in with_this(resource):
         if colocation.dependent in together:
             continue
@@ -35,7 +37,7 @@ def dependency_reasons(
             yield from _needed_by(situation, colocation, resource, node, explain)
         elif colocation.score <= -INFINITY and node in colocation.dependent.nodes():
             yield from _avoids(colocation, colocation.dependent, resource, node)
-    yield from instance_limits(resource, node)
+    yield from (limit for limit in limits if limit.kind != "clone-max")
 
 
 def _places(colocation: Colocation) -> list[Node]:
@@ -151,8 +153,8 @@ def instance_limits(resource: Resource, node: Node) -> Iterator[Reason]:
         )
     elif len(alike) >= clone.instance_max and alike:
         text = Phrase.counted(
-            "{clone} may have {count} instance, which goes to {nodes}",
-            "{clone} may have {count} instances, which go to {nodes}",
+            "{clone} may have {count} instance (clone-max={count}), which goes to {nodes}",
+            "{clone} may have {count} instances (clone-max={count}), which go to {nodes}",
             clone.instance_max,
             clone=clone.id,
             nodes=listed(instance.assigned_to.name for instance in alike if instance.assigned_to is not None),

@@ -61,6 +61,7 @@ class PastedLine(NamedTuple):
     is_sure: bool  # names trouble, and a program or a level stands before it; other lines can be anybody's text
     clarity: int
     agent: str | None = None  # that wrote it: agents log as "pgsql(r_db)[123]"
+    operation: str | None = None  # of the resource, whose output it is
 
 
 @per_incident
@@ -100,9 +101,8 @@ def _lines_of(incident: Incident, entry: InputFile) -> Iterator[PastedLine]:
     path = entry.path
     is_document = entry.format is not None and not entry.is_log  # of its lines, only errors are messages
     is_answer = entry.format == CLUSTER_STOPPED  # its error has a finding of its own
-    resources = {
-        event.line: base_name(event.resource) for event in incident.event_rows if event.resource and event.file == path
-    }
+    events = {event.line: event for event in incident.event_rows if event.resource and event.file == path}
+    resources = {number: base_name(event.resource or "") for number, event in events.items()}
     command = None
     for line in whole_text(incident)[path]:
         text = line.text
@@ -125,7 +125,9 @@ def _lines_of(incident: Incident, entry: InputFile) -> Iterator[PastedLine]:
         )
         clear = 0 if _is_routine(header.program, text) else clarity(_DETAILS.sub("", text))
         agent = header.program if header.resource else None
-        yield PastedLine(line, header.node, writer, header.message, clear > 0 and bool(names_writer), clear, agent)
+        event, is_sure = events.get(line.line), clear > 0 and bool(names_writer)
+        operation = event.operation if event and event.kind.startswith("agent-") else None
+        yield PastedLine(line, header.node, writer, header.message, is_sure, clear, agent, operation)
 
 
 def _is_routine(program: str | None, text: str) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 from itertools import takewhile
 from typing import TYPE_CHECKING
@@ -31,8 +31,8 @@ class Aftermath:
     sentences: list[str] = field(default_factory=list)
     sources: list[Source | Event] = field(default_factory=list)
     fenced: list[str] = field(default_factory=list)  # nodes that had to be fenced for it
-    quick_steps: list[str] = field(default_factory=list)  # bring the resource back at once, though its failure remains
-    remedy: list[str] = field(default_factory=list)  # the same, but only safe when the cause is known
+    remedy: list[str] = field(default_factory=list)  # brings the resource back, though its cause remains
+    also_on: Collection[str] = ()  # the nodes on which the same cause waits
 
 
 def add_bans(incident: Incident, failures: list[Failure], aftermath: Aftermath) -> None:

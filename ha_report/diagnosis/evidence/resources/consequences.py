@@ -5,18 +5,16 @@ The sentences are added to the cause of the finding, and the lines that prove th
 
 from __future__ import annotations
 
-import re
+from collections.abc import Collection
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import node_command
 from ha_report.diagnosis.evidence.fencing.fenced_for_failure import HAVE_OUTCOME, fenced_for
 from ha_report.diagnosis.evidence.resources.bans_after_failures import Aftermath, add_bans, earliest, last_start
 from ha_report.diagnosis.evidence.resources.blocked_resources import blocked_nodes, until_clean_up
 from ha_report.diagnosis.evidence.resources.dependencies import waiting_for
 from ha_report.diagnosis.evidence.resources.promoted_instance import who_is_promoted
-from ha_report.diagnosis.evidence.resources.spare_nodes import without_spare
+from ha_report.diagnosis.evidence.resources.spare_nodes import end_of_standby, without_spare
 from ha_report.diagnosis.rules.held_back.scheduler_reasons import obstacles, why_no_failover
-from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import properties_of, resource_of
 from ha_report.incident.event_lookups import events_about
 from ha_report.incident.history.downtime import is_history
@@ -24,10 +22,9 @@ from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.last_state import is_down_now, whereabouts
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import stays_of
-from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import failures, later
+from ha_report.incident.operations.failures import later
 from ha_report.incident.operations.old_records import may_all_be_recovered
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import microseconds
@@ -37,15 +34,11 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _LEAVES_RUNNING = ("stop", "migrate_to", "migrate_from", "monitor")
-_DATA = when_used(  # agents of storage and databases (resource-agents, drbd-utils, PAF, SAPHanaSR)
-    r"filesystem|lvm|zfs|raid|drbd|crypt|iscsi|nfs|sql|oracle|db2|galera|mariadb|redis|sap|sybase|informix|slapd|virtualdomain",
-    re.IGNORECASE,
-)
 
 
-def aftermath_of(incident: Incident, failures: list[Failure]) -> Aftermath:
-    """Return the consequences of `failures`, which have the same resource and cause."""
-    aftermath = Aftermath()
+def aftermath_of(incident: Incident, failures: list[Failure], also_on: Collection[str] = ()) -> Aftermath:
+    """Return the consequences of `failures`, which have the same resource and cause; it also waits on the nodes `also_on`."""
+    aftermath = Aftermath(also_on=also_on)
     _add_repeats(failures, aftermath)
     _add_fencing(incident, failures, aftermath)
     if _add_end(incident, failures, aftermath):
@@ -193,48 +186,13 @@ def _add_other_nodes(incident: Incident, failure: Failure, aftermath: Aftermath)
                 nodes=listed(standby),
             )
         )
-        _add_end_of_standby(incident, failure, standby, aftermath)
+        aftermath.remedy += end_of_standby(
+            incident, failure, [node for node in standby if node not in aftermath.also_on]
+        )
     if offline:
         aftermath.sentences.append(
             Phrase.counted("{nodes} is offline.", "{nodes} are offline.", len(offline), nodes=listed(offline))
         )
-
-
-def _add_end_of_standby(incident: Incident, failure: Failure, standby: list[str], aftermath: Aftermath) -> None:
-    """Add how to let the resource run on a node that an administrator put in standby, unless it failed there, too."""
-    failed = {other.node for other in failures(incident) if other.resource == failure.resource}
-    node = next((name for name in standby if name not in failed and not _is_on_fail(incident, name)), None)
-    if node is None or failure.rc == OcfRc.NOT_CONFIGURED:  # which counts for all nodes
-        return
-    end_standby = node_command(incident, "unstandby", node)
-    words = {"node": node, "resource": failure.resource}
-    if _is_on_shared_data(failure):
-        aftermath.remedy += (
-            Phrase(
-                "Or, if its data is intact and the work on {node} is done, end the standby. The cluster can then start {resource}"
-                " there:",
-                **words,
-            ),
-            *end_standby,
-        )
-    else:
-        aftermath.quick_steps += (
-            Phrase(
-                "Quickest, if the work on {node} is done: end its standby. The cluster can then start {resource} there:",
-                **words,
-            ),
-            *end_standby,
-        )
-
-
-def _is_on_shared_data(failure: Failure) -> bool:
-    """Say whether a resource is storage or a database, or may be: what is wrong with its data goes with it to other nodes."""
-    return failure.agent_type is None or _DATA.search(failure.agent_type) is not None
-
-
-def _is_on_fail(incident: Incident, name: str) -> bool:
-    """Say whether the cluster itself put a node in standby, because of on-fail=standby."""
-    return any(node.name == name and "on-fail" in (node.state or "") for node in incident.nodes)
 
 
 def _add_dependents(incident: Incident, failures: list[Failure], aftermath: Aftermath) -> None:

@@ -6,10 +6,12 @@ resource-agents 4.x.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import services, storage, system
 from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.model import OcfRc
 from ha_report.translation import Phrase
 
@@ -97,3 +99,25 @@ def steps_of(incident: Incident, failure: Failure, answer: Answer) -> tuple[str,
     """Return how to look closer, with the parameters of the resource in the command."""
     parameters = parameters_of(incident, failure.resource) or {}
     return answer.look, answer.command.filled(parameters) or answer.command
+
+
+def what_may_be_missing(incident: Incident, failure: Failure) -> Iterator[Part]:
+    """Yield the causes of a bare 5 (not installed); the agent itself is there if it runs another resource on that node."""
+    node = failure.node or Phrase("the node")
+    alike = (state for state in incident.resources if state.agent and state.agent == failure.agent)
+    if other := next(
+        (state for state in alike if state.node == failure.node and state.runs and not state.failed), None
+    ):
+        yield Part(
+            Aspect.RULED_OUT,
+            Phrase("The agent itself is there: it runs {resource} on {node}.", resource=other.id, node=node),
+        )
+    yield Part(
+        Aspect.OPEN,
+        Phrase(
+            "Possible causes: {node} lacks a program that the agent calls; a configuration file or a directory of {resource} is"
+            " missing or wrong there.",
+            node=node,
+            resource=failure.resource,
+        ),
+    )

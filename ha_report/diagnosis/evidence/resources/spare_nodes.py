@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING
 
+from ha_report.diagnosis.advice import node_command
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import failure_timeout_of, parents_of, properties_of
 from ha_report.incident.history.last_state import is_node_up, whereabouts
+from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.failures import failures
 from ha_report.translation import Phrase
 
@@ -17,6 +21,10 @@ if TYPE_CHECKING:
 
 _PASSIVE = ("standby", "maintenance")
 _EVERYWHERE = ("clone", "master", "bundle")
+_DATA = when_used(  # agents of storage and databases (resource-agents, drbd-utils, PAF, SAPHanaSR)
+    r"filesystem|lvm|zfs|raid|drbd|crypt|iscsi|nfs|sql|oracle|db2|galera|mariadb|redis|sap|sybase|informix|slapd|virtualdomain",
+    re.IGNORECASE,
+)
 
 
 def active_nodes(incident: Incident) -> list[str]:
@@ -43,3 +51,29 @@ def without_spare(incident: Incident, failure: Failure) -> Iterator[str]:
     failed = {other.node for other in failures(incident) if (other.resource, other.operation) == (name, "start")}
     if len(incident.nodes) > 1 and failure.node not in running and not {*active_nodes(incident)} - failed - {*running}:
         yield Phrase("So this can wait, but no other node can take it over until the failure is fixed.")
+
+
+def end_of_standby(incident: Incident, failure: Failure, standby: list[str]) -> Iterator[str]:
+    """Yield the workaround of using a node that an administrator put in standby, unless the resource failed there, too."""
+    failed = {other.node for other in failures(incident) if other.resource == failure.resource}
+    node = next((name for name in standby if name not in failed and not _is_on_fail(incident, name)), None)
+    if node is None or failure.rc == OcfRc.NOT_CONFIGURED:  # which counts for all nodes
+        return
+    yield Phrase(
+        "A workaround, which does not cure the cause: end the standby of {node}, if the work there is done{intact}. The cluster can"
+        " then start {resource} there:",
+        node=node,
+        intact=Phrase(" and the data is intact") if _is_on_shared_data(failure) else "",
+        resource=failure.resource,
+    )
+    yield from node_command(incident, "unstandby", node)
+
+
+def _is_on_shared_data(failure: Failure) -> bool:
+    """Say whether a resource is storage or a database, or may be: what is wrong with its data goes with it to other nodes."""
+    return failure.agent_type is None or _DATA.search(failure.agent_type) is not None
+
+
+def _is_on_fail(incident: Incident, name: str) -> bool:
+    """Say whether the cluster itself put a node in standby, because of on-fail=standby."""
+    return any(node.name == name and "on-fail" in (node.state or "") for node in incident.nodes)

@@ -99,17 +99,18 @@ def _cannot_fence(
     is_unclean = any(shown.name == node for shown in unclean_nodes(incident))
     # By hand, of a node that nobody lost.
     is_test = refused is not None and refused.client is not None and departure is None and not is_unclean
+    shown_us = incident.snapshots[-1].time_us if is_unclean and incident.snapshots else None
     unusable = unusable_devices(incident, node)[:_MOST_DEVICES]
     corrections = [step for device in unusable for step in device.remedy]
     return Finding(
         rule="fencing-unconfigured",
         severity="error",
-        confidence="likely" if not (refused or proof) else "certain" if none_at_all else OPEN_CAUSE,
+        confidence="certain" if none_at_all else OPEN_CAUSE if refused else "likely",
         title=_title(node, blocked, none_at_all=none_at_all),
         claim=Claim(resources=tuple(blocked)),
         cause=Phrase.joined(_cause(node, refused, blocked, silent, unusable, none_at_all=none_at_all, is_test=is_test)),
         node=node,
-        time=utc(refused.begin_us if refused else departure.time_us if departure else None),
+        time=utc(refused.begin_us if refused else departure.time_us if departure else shown_us),
         evidence=joined(
             quotes(incident, [*(refused.results[:2] if refused else ()), *silent[:2]]),
             proof or (),

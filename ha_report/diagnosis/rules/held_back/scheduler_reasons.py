@@ -65,13 +65,18 @@ def obstacles(incident: Incident) -> dict[str, Obstacles]:
             roots = dict.fromkeys(root for answer in answers for root in _roots(answer.reasons[:1]))
             failed = any(is_after_failure(root) for answer in answers for root in _roots(answer.reasons))
             links = tuple(answer.reasons[0] for answer in answers if answer.reasons[0].because)[:1]
-            found[name] = Obstacles(state.file, tuple(sorted(roots, key=_is_of_node))[:_MOST_REASONS], failed, links)
+            found[name] = Obstacles(state.file, tuple(sorted(roots, key=_rank))[:_MOST_REASONS], failed, links)
     return found
 
 
 def _roots(reasons: Iterable[Reason]) -> Iterator[Reason]:
     for reason in reasons:
         yield from _roots(reason.because) if reason.because else (reason,)
+
+
+def _rank(reason: Reason) -> tuple[bool, bool]:
+    """Return a sort key: a limit of a clone is more often overlooked than a constraint of the resource itself."""
+    return _is_of_node(reason), reason.kind != "clone-max"
 
 
 def _is_of_node(reason: Reason) -> bool:

@@ -10,11 +10,11 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import clear_bans
-from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.evidence.lines.original_words import bare_message, with_clue
 from ha_report.diagnosis.evidence.lines.pasted_lines import is_unanswered, open_lines
+from ha_report.diagnosis.investigation.candidate_tests import Scene
+from ha_report.diagnosis.investigation.candidates import verdict_on
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.symptom_match import sentence
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.overtaken import is_about_unnamed_dc, is_node_accounted_for, is_overtaken
@@ -86,17 +86,19 @@ def _finding(incident: Incident, row: Symptom, events: list[Event]) -> Finding:
         )
         if value
     }
+    verdict = verdict_on(incident, row, Scene(names, node=event.writer, time_us=event.time_us))
     finding = Finding(
         rule="lone-report",
         severity=row.severity,
         confidence="likely",
-        title=sentence(row.title, names),
-        cause=sentence(row.cause, names),
+        title=verdict.title,
+        cause=verdict.cause,
+        parts=verdict.parts,
         node=event.node,
         resource=event.resource,
         time=utc(event.time_us),
-        evidence=quotes(incident, events[:_QUOTED]),
-        remedy=tuple(lines_of(incident, row.remedy, names)),
+        evidence=quotes(incident, (*events[:_QUOTED], *verdict.outcome.sources)),
+        remedy=verdict.remedy,
     )
     if row.restates and event.reason and clarity(event.text) >= Clarity.REASON:
         return finding._replace(title=with_clue(finding.title, bare_message(event.text)))

@@ -122,6 +122,8 @@ def unknown_error(lines: list[PastedLine]) -> Finding:
 
 def _writer(line: PastedLine, unknown: str) -> str:
     writer = line.writer or unknown
+    if line.operation:
+        writer = Phrase("The {operation} of {resource}", operation=line.operation, resource=writer)
     return Phrase("{program} on {node}", program=writer, node=line.node) if line.node else writer
 
 

@@ -14,6 +14,7 @@ from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.lines.daemon_problems import daemon_problems
 from ha_report.diagnosis.evidence.machines.network_cards import card_fault
+from ha_report.diagnosis.evidence.machines.stalls import deciding_timeout
 from ha_report.diagnosis.rules.network.watched_interfaces import dead_interfaces
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
@@ -171,6 +172,7 @@ def _lost_token(incident: Incident, event: Event) -> Finding:
             card.lines if card else (),
             quotes(incident, [event, *(line for fencing in fenced for line in fencing.results[:1])]),
         ),
+        parts=() if card else deciding_timeout(incident, event.writer),
         remedy=(*(card.remedy if card else ()), Phrase("See which nodes and links are up:"), LINKS),
         verify=(LINKS,),
     )

@@ -19,6 +19,7 @@ from ha_report.diagnosis.evidence.machines.stalls import (
     SECOND_MS,
     WHY_STILL,
     blind_observer,
+    deciding_timeout,
     look_at_stall,
     milliseconds,
     stall_of,
@@ -119,25 +120,31 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
         evidence=joined(
             card.lines if card else (), quotes(incident, _cut_off_sources(incident, partition, nodes, fenced))
         ),
+        parts=deciding_timeout(incident, still) if still else (),
         remedy=(
-            *(look_at_stall(still) if still is not None else ()),
+            *(look_at_stall(incident, still, milliseconds(frozen[still]) / SECOND_MS) if still else ()),
             *(card.remedy if card else ()),
-            Phrase(
-                "Look at the network between {nodes} and the others: cable, switch, VLAN, firewall; a second link"
-                " keeps the cluster together.",
-                nodes=listed(nodes),
-            )
-            if sides
-            else Phrase(
-                "Look at the network between the nodes: cable, switch, VLAN, firewall; a second link keeps the"
-                " cluster together."
-            ),
-            LINKS,
-            networking.INTERFACES,
+            *(() if still and not card else _look_at_network(nodes if sides else ())),
         ),
         verify=(Phrase("All links must be connected, and no node lost:"), QUORUM),
         references=("corosync.conf(5): interface, link_mode, token",),
     )
+
+
+def _look_at_network(cut_off: tuple[str, ...]) -> tuple[str, ...]:
+    between_nodes = (
+        Phrase(
+            "Look at the network between {nodes} and the others: cable, switch, VLAN, firewall; a second link"
+            " keeps the cluster together.",
+            nodes=listed(cut_off),
+        )
+        if cut_off
+        else Phrase(
+            "Look at the network between the nodes: cable, switch, VLAN, firewall; a second link keeps the"
+            " cluster together."
+        )
+    )
+    return between_nodes, LINKS, networking.INTERFACES
 
 
 def _nodes(partition: Partition) -> tuple[str, ...]:
@@ -329,6 +336,7 @@ def _pauses(incident: Incident) -> Iterator[Finding]:
             node=node,
             time=utc(events[0].time_us),
             evidence=quotes(incident, events[:4]),
+            parts=deciding_timeout(incident, node),
             remedy=(
                 Phrase(
                     "Give the host more CPU time and memory, take no snapshots of the running machine, or set a longer token"

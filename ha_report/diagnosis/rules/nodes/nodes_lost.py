@@ -21,6 +21,7 @@ from ha_report.diagnosis.evidence.machines.stalls import (
     blind_cause,
     blind_observer,
     blind_title,
+    deciding_timeout,
     look_at_stall,
     stall_of,
 )
@@ -152,7 +153,7 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
                 if is_node_up(incident, departure.node) is not True
                 else ()
             ),
-            *(look_at_stall(blind.node) if blind else ()),
+            *(look_at_stall(incident, blind.node, blind.seconds) if blind else ()),
             Phrase(
                 "Find out what happened to {node} just before {time}: power, hardware, kernel, hypervisor, network:",
                 node=departure.node,
@@ -165,7 +166,10 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
         ),
         verify=(Phrase("The node must be online again, and fencing must work before the next time:"), watch(incident)),
         references=('corosync: "Failed to receive the leave message" means that the node did not say that it leaves',),
-        parts=verdict.parts if verdict else (),
+        parts=(
+            *(verdict.parts if verdict else ()),
+            *(deciding_timeout(incident, departure.node) if blind or frozen else ()),
+        ),
         symptom=found_symptom.symptom.id if found_symptom else None,
         claim=Claim(
             depth=Depth.CAUSE if fault or blind or corosync or departure.kind == "left" else Depth.FAILURE,

@@ -15,6 +15,7 @@ from ha_report.diagnosis.advice import (
     CLONE_ATTRIBUTES,
     check,
     cleanup,
+    look_closer,
     set_clone_meta,
     set_parameter,
     show_resource,
@@ -26,6 +27,7 @@ from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from
 from ha_report.diagnosis.evidence.lines.agent_words import NO_ROW, agent_words
 from ha_report.diagnosis.evidence.machines.ipaddr2_starts import attempt_of, is_address, is_link_down
 from ha_report.diagnosis.evidence.resources.drbd_devices import failures_by_split
+from ha_report.diagnosis.evidence.resources.silent_answers import what_may_be_missing
 from ha_report.diagnosis.investigation.quotations import of_agent
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_search import findings_by_cause
@@ -162,6 +164,7 @@ def _missing(incident: Incident, failures: list[Failure]) -> Conclusion:
     other = absent is not None and not no_agent and not (absence or _MENTIONS_ABSENCE.search(absent))
     no_such_agent = absent is None and is_unknown_agent(first.agent)
     programs = programs_of(first.agent)
+    is_open = not (absent or no_agent or no_such_agent or programs) and (first.agent or "ocf:").startswith("ocf:")
     if no_such_agent:
         what = Phrase("resource-agents has no agent {agent}", agent=agent)
         cause = _misspelt(agent)
@@ -178,19 +181,24 @@ def _missing(incident: Incident, failures: list[Failure]) -> Conclusion:
     elif programs:
         what = Phrase("what the agent needs is not installed, most likely {programs}", programs=programs)
         cause = Phrase("{agent} needs {programs}, and names nothing that is missing.", agent=agent, programs=programs)
-    else:
+    elif not is_open:
         what = Phrase("something that the agent needs is not installed")
         cause = Phrase("Something that the agent needs is not installed on {nodes}.", nodes=nodes)
+    else:
+        what = Phrase("its agent returned 5 (not installed), and does not say what it misses")
+        cause = Phrase.joined([])
     return Conclusion(
         rule="agent-missing",
         confidence="certain" if (absent or no_agent) and not other else "likely",
         title=failure_title(failures, absent or what),
         cause=Phrase.joined([cause, *outcome]),
         outcome=outcome,
-        parts=of_agent(incident, first),
+        parts=(*of_agent(incident, first), *(what_may_be_missing(incident, first) if is_open else ())),
         sources=tuple(event for event in lines if _ABSENT.search(agent_message(event)))[:2],
         remedy=(
-            *(_other_agent(incident, first) if no_such_agent else _provide(first, nodes, other=other)),
+            *(_other_agent(incident, first) if no_such_agent else ()),
+            *(look_closer(incident, first.resource, first.node, first.time_us) if is_open else ()),
+            *(() if no_such_agent or is_open else _provide(first, nodes, other=other)),
             CLEAN_UP,
             *cleanups(incident, failures),
         ),

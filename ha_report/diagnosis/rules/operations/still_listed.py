@@ -61,6 +61,8 @@ def _finding(incident: Incident, stale: StaleFailure) -> Finding:
 
 
 def _cause(incident: Incident, stale: StaleFailure) -> Iterator[str]:
+    if stale.failure.timed_out:
+        yield Phrase("The {operation} timed out.", operation=stale.failure.operation)
     if stale.since is not None:
         yield Phrase("It was started again at {time} and runs.", time=date_and_clock(stale.since.time_us))
     else:

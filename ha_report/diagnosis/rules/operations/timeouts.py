@@ -14,6 +14,7 @@ from ha_report.diagnosis.build_finding import Conclusion, cleanups, related_fail
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import system_lines
 from ha_report.diagnosis.evidence.resources.simultaneous_failures import failed_alike
+from ha_report.diagnosis.evidence.resources.stale_failures import stale_failures
 from ha_report.diagnosis.investigation.leads import is_stuck, lead_of
 from ha_report.diagnosis.investigation.progress import last_progress
 from ha_report.diagnosis.rule import Rule
@@ -51,10 +52,13 @@ def operation_timeout(incident: Incident) -> Iterator[Finding]:
     Either the agent hung, or the host was slow, or the timeout is too short.  The agent's last messages, and other lines of
     the same half minute, can show which.
     """
-    for failures in related_failures(
-        incident, lambda failure: failure.timed_out and not failure.is_fence_device and not failure.is_remote_connection
-    ):
+    are_over = {stale.failure for stale in stale_failures(incident) if stale.only_shown}  # for failure-still-listed
+    for failures in related_failures(incident, lambda failure: _is_timeout(failure) and failure not in are_over):
         yield from findings_by_cause(incident, failures, lambda part: _why(incident, part))
+
+
+def _is_timeout(failure: Failure) -> bool:
+    return failure.timed_out and not failure.is_fence_device and not failure.is_remote_connection
 
 
 def _why(incident: Incident, failures: list[Failure]) -> Conclusion:

@@ -1,0 +1,53 @@
+"""The time after which a silent node is lost: `token` of corosync.conf, or `deadtime` of ha.cf.
+
+Sources: corosync.conf(5), and exec/totemconfig.c of corosync 2.3 and 3.1 for the defaults.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.configuration import StackFacts
+from ha_report.incident.configuration_lookups import node_list
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.model import Source
+
+LOWEST_DEFAULT_MS, DEFAULT_MS = 1000, 3000  # of token: before corosync 3.1, and since
+_PAIR = 2
+
+
+class TokenTimeout(NamedTuple):
+    """The configured timeout."""
+
+    setting: str  # as in the file: "token: 1000"
+    length_ms: float
+    source: Source
+    is_token: bool = True
+    grows: bool = False  # corosync adds token_coefficient for each node after the second
+
+    @property
+    def sentence(self) -> Phrase:
+        """The setting with its meaning."""
+        return Phrase(
+            'The cluster is configured with "{setting}", so it takes a node for lost after {seconds} s of silence{more}.',
+            setting=self.setting,
+            seconds=f"{self.length_ms / 1000:g}",
+            more=Phrase(", plus token_coefficient for each node after the second") if self.grows else "",
+        )
+
+
+def token_timeout(incident: Incident, node: str | None) -> TokenTimeout | None:
+    """Return the timeout in the file of a node, else in that of another one; None if no file sets it."""
+    for file in sorted(incident.facts, key=lambda file: file.node != node):
+        if not isinstance(facts := file.facts, StackFacts):
+            continue
+        if facts.token_ms:
+            source, grows = facts.sources.get("token_ms", facts.source), len(node_list(incident)) > _PAIR
+            return TokenTimeout(f"token: {facts.token_ms}", facts.token_ms, source, grows=grows)
+        if facts.deadtime_s:
+            length_ms, source = facts.deadtime_s * 1000, facts.sources.get("deadtime_s", facts.source)
+            return TokenTimeout(f"deadtime {facts.deadtime_s:g}", length_ms, source, is_token=False)
+    return None
