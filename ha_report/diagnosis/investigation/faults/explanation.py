@@ -59,6 +59,7 @@ def with_faults(incident: Incident, failures: list[Failure], why: Conclusion) ->
         return why._replace(parts=(*why.parts, *beside[:_MOST_BESIDE]))
     others = dict(_elsewhere(first, cause, found))
     why = why._replace(parts=(*parts, *cause.parts, *_also_on(cause, others), *beside[:_MOST_BESIDE]))
+    why = why._replace(also_on=(*why.also_on, *others))
     fix = tuple(_for_all_nodes({first.node: cause, **others}))
     return _caused_by(incident, failures, why, cause, fix) if cause.title else why._replace(remedy=(*fix, *why.remedy))
 
