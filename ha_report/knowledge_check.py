@@ -143,7 +143,7 @@ def _known_names(row: Symptom, place: Place) -> set[str]:
         groups |= {*each.pattern.groupindex, *(TESTS[each.test].names if each.test else ())}
     if row.agents:
         return {*OF_AGENTS, *(_GROUP_NUMBER.sub("", group) for group in groups)}
-    return {*OF_DAEMONS, *groups, *(["peer"] if "nodeid" in groups else [])} if row.programs else set(OF_EVENTS)
+    return {*OF_DAEMONS, *groups, *(["peer"] if "nodeid" in groups else [])} if row.programs else {*OF_EVENTS, *groups}
 
 
 def _texts(row: Symptom) -> Iterator[tuple[Place, str]]:

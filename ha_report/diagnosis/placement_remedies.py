@@ -123,8 +123,9 @@ def _capacity(incident: Incident, reason: Reason) -> Iterable[str]:
 
 
 def _more_instances(incident: Incident, reason: Reason) -> Iterable[str]:
-    yield Phrase("If {clone} should run on every node, allow that many instances:", clone=_resource(reason))
-    yield from set_meta(incident, _resource(reason), "clone-max", str(len(cluster_nodes(incident))))
+    if reason.name == "clone-max" and (nodes := cluster_nodes(incident)):
+        yield Phrase("If {clone} should run on every node, allow that many instances:", clone=_resource(reason))
+        yield from set_meta(incident, _resource(reason), "clone-max", str(len(nodes)))
 
 
 def _opt_in(incident: Incident, _reason: Reason) -> Iterable[str]:

@@ -60,10 +60,10 @@ def test_a_process_that_is_most_likely_the_service_itself_is_not_to_be_stopped()
     assert "582" not in "".join([finding.title, finding.cause, *finding.remedy])
 
 
-@pytest.mark.parametrize(("agent", "place"), [("heartbeat:apache", 0), ("heartbeat:Filesystem", -1)])
-def test_the_end_of_a_standby_comes_first_unless_damaged_data_would_go_with_the_resource(tmp_path, agent, place):
+@pytest.mark.parametrize(("agent", "has_data"), [("heartbeat:apache", False), ("heartbeat:Filesystem", True)])
+def test_the_end_of_a_standby_has_a_warning_if_damaged_data_would_go_with_the_resource(tmp_path, agent, has_data):
     first = diagnosed(status(tmp_path / "in", STANDBY, "Stopped", agent))[0]
-    assert "standby" in steps_of(first)[place]
+    assert ("data is intact" in steps_of(first)[-1]) is has_data
     assert sum("standby" in step for step in steps_of(first)) == 1
 
 

@@ -152,14 +152,16 @@ def instance_limits(resource: Resource, node: Node) -> Iterator[Reason]:
             "clone-node-max", text, clone.element.line, resource=clone.id, node=node.name, name="clone-node-max"
         )
     elif len(alike) >= clone.instance_max and alike:
+        setting = "replicas" if clone.kind == Kind.BUNDLE else "clone-max"
         text = Phrase.counted(
-            "{clone} may have {count} instance (clone-max={count}), which goes to {nodes}",
-            "{clone} may have {count} instances (clone-max={count}), which go to {nodes}",
+            "{clone} may have {count} instance ({setting}={count}), which goes to {nodes}",
+            "{clone} may have {count} instances ({setting}={count}), which go to {nodes}",
             clone.instance_max,
+            setting=setting,
             clone=clone.id,
             nodes=listed(instance.assigned_to.name for instance in alike if instance.assigned_to is not None),
         )
-        yield Reason("clone-max", text, clone.element.line, resource=clone.id, name="clone-max")
+        yield Reason("clone-max", text, clone.element.line, resource=clone.id, name=setting)
 
 
 def _instances(clone: Resource, resource: Resource) -> list[Resource]:
