@@ -85,6 +85,8 @@ RESOURCES = [
     Case("short-timeouts.short", "advice", "stop of web 19 s", [operation("stop", 0, 19)], edit("cib.xml", 'timeout="19"', 'timeout="20"')),
     Case("short-timeouts.short", "advice", "stop of web", [operation("stop", 0, 19), META_DATA], edit("agents.txt", "20s", "10s")),
     Case("advised-timeouts.stop", "at risk", "stop of web has a timeout of 20 s, and its agent advises 60 s", [META_DATA, edit("agents.txt", 'stop" timeout="20s', 'stop" timeout="60s')], operation("stop", 0, "1min")),
+    Case("advised-timeouts.stop", "at risk", "timeout of 10 s", [META_DATA, edit("agents.txt", 'start" timeout="20s', 'start" timeout="10s'),
+         edit("cib.xml", "</rsc_defaults>", f"</rsc_defaults><op_defaults>{pairs('meta_attributes', timeout=10)}</op_defaults>")], operation("stop", 0, 20)),
     Case("advised-timeouts.other", "advice", "start of web", [META_DATA, edit("agents.txt", 'start" timeout="20s', 'start" timeout="40s')],
          edit("cib.xml", "</rsc_defaults>", f"</rsc_defaults><op_defaults>{pairs('meta_attributes', timeout=40)}</op_defaults>")),
     Case("parameters.misspelt", "at risk", "prot, which ocf:heartbeat:apache does not know; it has port", [META_DATA, edit("cib.xml", WEB, WEB + pairs("instance_attributes", prot=80))], edit("cib.xml", '"prot"', '"port"')),

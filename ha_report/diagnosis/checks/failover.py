@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter, defaultdict
 from typing import TYPE_CHECKING
 
@@ -44,6 +45,8 @@ from ha_report.placement.model import Kind, Resource
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
+_OF_PROMOTED = re.compile(r"role[=:] ?(?:Master|Promoted)\b")
+
 
 @needs_configuration
 def _leftover_constraints(incident: Incident) -> Verdicts:
@@ -58,13 +61,20 @@ def _leftover(incident: Incident, constraint: Constraint, name: str) -> Verdicts
     resource = cib.moment.resource(name) if cib else None
     if resource and not any(row.scores for row in resource.locations if row.id.startswith(LEFT_BY_MOVES)):
         return  # its lifetime has ended
-    is_ban = not (constraint.id or "").startswith("cli-prefer-")
-    is_last = is_ban and resource is not None and len(allowed_nodes(incident, resource)) < TWO
+    nodes = len(allowed_nodes(incident, resource)) if resource else None
+    is_lasting = "date" not in constraint.text.split()  # one with a lifetime ends by itself
+    if (constraint.id or "").startswith("cli-prefer-"):
+        kind, is_proven = "preference", False
+    elif _OF_PROMOTED.search(constraint.text):
+        kind, is_proven = "promotion", nodes == TWO
+    else:
+        is_proven = resource is not None and (nodes or 0) < TWO <= len(allowed_nodes(incident, resource, LEFT_BY_MOVES))
+        kind = "last-node" if is_proven else "ban"
     yield Fault(
-        "last-node" if is_last else "ban" if is_ban else "preference",
+        kind,
         [constraint.source],
         [clear_bans(incident, name)],
-        at_most=failing_if("date" not in constraint.text.split()),  # one with a lifetime ends by itself
+        at_most=failing_if(is_proven and is_lasting),
         resource=name,
         constraint=constraint.id,
         target=constraint.node or _node_in(incident, constraint),

@@ -34,6 +34,7 @@ _PART = re.compile(r"(\d+(?:\.\d+)?)(ms|s|m|h)?")
 _UNITS_MS = {"ms": 1, "s": 1000, "": 1000, "m": 60_000, "h": 3_600_000}
 _THRESHOLD = re.compile(r"threshold is (\d{1,9}(?:\.\d+)?) ms")  # 80 % of the token timeout: exec/main.c of corosync
 _NO_PAUSE = re.compile("consensus|Dispatch function")
+_COROSYNC_LOGS = ("corosync.log", "syslog", "messages", "journal")  # a quiet corosync has no line in them
 _OPERATIONS = ("start", "stop", "monitor", "promote", "demote", "migrate_to", "migrate_from")
 
 
@@ -201,7 +202,10 @@ def _pauses_near_token(incident: Incident) -> Verdicts:
         yield Lacks("pandas")
         return
     table = pauses_of(incident)
-    has_log = any((event.program or "").startswith(("corosync", "heartbeat")) for event in incident.event_rows)
+    logs = (entry.path.rpartition("/")[2] for entry in incident.inputs if entry.is_log)
+    has_log = any(name.startswith(_COROSYNC_LOGS) for name in logs) or any(
+        (event.program or "").startswith(("corosync", "heartbeat")) for event in incident.event_rows
+    )
     yield (
         Lacks("corosync.conf") if len(table) < len(_pauses(incident)) else PASSED if has_log else Lacks("corosync.log")
     )

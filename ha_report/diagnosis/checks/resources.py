@@ -164,7 +164,8 @@ def _advised_timeouts(incident: Incident) -> Verdicts:
         used += ["promote", "demote"] if is_promotable(incident, resource.id) else []
         for name in used if described else ():
             advised, timeout = _advised_ms(incident, resource, name) or 0, timeout_ms(incident, resource, name)
-            if _SHORT_MS <= timeout < advised:  # shorter ones have their own check
+            is_short = any(row.name == name and _is_short(incident, resource, row) for row in resource.operations)
+            if timeout < advised and not is_short:  # which has its own check
                 configured = [row.source for row in resource.operations if row.name == name] or [resource.source]
                 yield Fault(
                     "stop" if name == "stop" else "other",

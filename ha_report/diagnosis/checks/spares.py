@@ -187,14 +187,14 @@ def _file_of(incident: Incident, service: Service, parameter: str, *, has_shared
     resource = service.configured
     path, named = resource.parameters[parameter], resource.parameter_sources.get(parameter)
     rows = {node: rows_of_node(incident, node, "paths").get(path) for node in (*service.runs_on, *service.spares)}
-    working = next((rows[node] for node in service.runs_on if rows[node]), None)
     needed = check_texts("spares")["files-present"].values.get(agent_type(resource.agent) or "", ())
-    if parameter not in needed and working and not working.exists:
-        return  # it runs without
+    examples = [row.exists for node in service.runs_on or service.spares if (row := rows[node])]
+    if parameter not in needed and examples and not any(examples):
+        return  # it runs without, or no node has it
 
     def ask(node: str) -> _Answer:
         row = rows[node]
-        return None if row is None or not (working or parameter in needed) else row.exists or [row.source]
+        return None if row is None or not (examples or parameter in needed) else row.exists or [row.source]
 
     def fault(sources: list[Source], nodes: list[str], level: Level) -> Fault:
         # The path may be a link into a file system that moves with the resource.
