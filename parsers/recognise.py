@@ -84,7 +84,6 @@ TEXTS = (
     ContentRow("hana-attributes", r"^[ \t]*Hosts +.*\b(?:roles|sync_state)\b", "Hosts  clone_state lpa_ha1_lpt roles site sync_state", ("Hosts ",)),
     ContentRow("sbd-slots", r"^\d{1,3}[ \t]+\S+[ \t]+(?:clear|reset|off|crashdump)(?:[ \t]+\S+)?[ \t]*$|^Timeout \(msgwait\) +:|^/dev/watchdog\d+ identity: ", "0\tnode01\tclear", ("(msgwait)", " identity: ", "clear", "reset", " off", "\toff", "crashdump")),
     ContentRow("drbd", r"^ *\d+: cs:[A-Z]\w+|^[^\s:]+ (?:node-id:\d+ )?role:(?:Primary|Secondary|Unknown)\b", " 0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----", (": cs:", " role:")),
-    ContentRow("drbd.conf", r'^(?:resource +"?[\w.-]+"?|common)\s*\{', "resource r0 {", ("resource ", "common")),
     ContentRow("units", r"^\W{0,3}(?i:corosync|pacemaker|sbd|heartbeat|pcsd|booth)[\w@.-]*\.service(?: - .*)?\n\s+Loaded: ", "● pacemaker.service - Pacemaker High Availability Cluster Manager\n   Loaded: loaded", ("Loaded: ",)),
     ContentRow("sockets", r"^Netid +State +|^Active Internet connections", "Netid State  Recv-Q Send-Q   Local Address:Port", ("Netid ", "Active Internet")),
     ContentRow("open-files", rf"^(?:{open_files.LSOF_ROW}|{open_files.FUSER_HEAD} *$)", "bash    6127 root cwd   DIR  254,3     4096 1048617 /srv/data", (" REG ", " DIR ", " BLK ", " CHR ", "ACCESS ")),
@@ -93,6 +92,7 @@ TEXTS = (
     ContentRow("disks", r"^Filesystem +\S.* (?:Use|IUse|Capacity)% +Mounted on", "Filesystem      Size  Used Avail Use% Mounted on", ("Mounted on",)),
     ContentRow("members", r"^ *Nodeid +(?:Votes +)?(?:Qdevice +)?Name$|^runtime\.(?:totem\.pg\.mrp\.srp\.)?members\.\d+\.|[#$] *crm_node +(?:-p|--partition)\b|^\d+ [\w.-]+ (?:member|lost)$", "Nodeid      Votes Name", ("Nodeid ", "runtime.", "crm_node ", " member", " lost")),
     ContentRow("sbd-settings", r"^[ \t]*(?:export +)?SBD_[A-Z_]+=", "SBD_STARTMODE=always", ("SBD_",)),
+    ContentRow("drbd.conf", r'^(?:resource +"?[\w.-]+"?|common)\s*\{', "resource r0 {", ("resource ", "common")),
     ContentRow(MANIFEST, r'^ *"schema": "ha-report-bundle/', ' "schema": "ha-report-bundle/1",', ("ha-report-bundle/",)),
     ContentRow("hosts", r"^(?:127\.0\.0\.1|::1)\s+\S*localhost", "127.0.0.1\tlocalhost", ("localhost",)),
 )  # fmt: skip

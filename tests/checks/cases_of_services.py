@@ -98,6 +98,7 @@ RESOURCES = [
     Case("stickiness.returns", "advice", "score 50, more than its stickiness of 0", [constraint("location", rsc="web", node="node01", score=50)], cib("defaults", resource_stickiness=100)),
     Case("stickiness.guide", "advice", "differs from the guide of SUSE", [HANA], cib("defaults", resource_stickiness=1000)),
     Case("failures-expire.own", "advice", "migration-threshold=3 without failure-timeout (web)", [meta(WEB, **{"migration-threshold": 3})], cib("defaults", failure_timeout="1h")),
+    Case("failures-expire.own", "advice", "failure-timeout (db)", [STATEFUL, meta('<clone id="db">', **{"migration-threshold": 1})], edit("cib.xml", 'value="1"', 'value="INFINITY"')),
     Case("failures-expire.default", "advice", "migration-threshold=3", [HANA, cib("defaults", migration_threshold=3)], edit("cib.xml", 'value="3"', 'value="5000"')),
     Case("on-fail-block.block", "advice", "stop of web", [operation("stop", 0, 60, 'on-fail="block"')], edit("cib.xml", "block", "fence")),
 ]

@@ -41,6 +41,7 @@ from ha_report.incident.configuration_lookups import (
     agent_of,
     agent_type,
     is_promotable,
+    parents_of,
     primitives_in,
     properties_of,
     resource_of,
@@ -286,7 +287,8 @@ def _failures_expire(incident: Incident) -> Verdicts:
     if not lasting:
         yield from [PASSED] if limited else []
         return
-    own = [resource for resource in lasting if "migration-threshold" in resource.meta]
+    levels = (level for resource in lasting for level in (resource, *parents_of(incident, resource.id)))
+    own = list({level.id: level for level in levels if "migration-threshold" in level.meta}.values())
     value, source = meta_of(incident, (own or lasting)[0], "migration-threshold")
     first = own[0].id if own else None
     names = listed(resource.id for resource in own[:_MOST_NAMED])
