@@ -98,6 +98,7 @@ def test_the_thing_counts_in_the_title_or_the_cause(finding, place):
         ({"title": "cache failed: backup cannot upload"}, "blames backup"),
         ({"title": "cache failed: its port is in use"}, "another cause"),
         ({"title": "cache failed: its password is wrong", "confidence": "certain"}, "certain of another cause"),
+        ({"cause": "The missing users.acl does not belong to redis.", "confidence": "certain"}, "certain of another"),
     ],
 )
 def test_what_is_false_or_misleading_is_noticed(difference, complaint):

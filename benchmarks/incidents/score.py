@@ -33,6 +33,7 @@ _CAUSES = {
     r"no route": {"route"},
     r"out of memory|corrupt|damaged|expired": set(),
 }
+_OWNER = re.compile(r"not belong to|wrong owner|belongs? to another")  # rows tend to say so of a wrong mode, too
 # A certain finding that lacks the thing is incomplete if it has these words, and else wrong.
 _KINDS = {
     "file": r"missing|not exist|no such file|not found|cannot (open|load|read)",
@@ -117,6 +118,8 @@ def _false_causes(truth: Truth, first: Data) -> Iterator[str]:
             yield f"another cause: {found[0]!r}"
     if places := re.search(r"(?:start|failed|running) on (\w+(?: and \w+)?)", title):
         yield from (f"it is not broken on {node}" for node in NODES if node in places[1] and node not in truth.broken)
+    if first["confidence"] == "certain" and truth.fault != "owner" and (found := _OWNER.search(first["cause"])):
+        yield f"certain of another cause: {found[0]!r}"
     of_its_kind = re.search(_KINDS[truth.fault], f"{title}\n{first['cause']}", re.IGNORECASE)
     if (
         first["confidence"] == "certain"

@@ -113,15 +113,15 @@ def install(lab: Lab, plan: Plan) -> None:
 
 
 def age(lab: Lab, plan: Plan) -> None:
-    """Make all that was done up to now old."""
-    places = f"/etc /opt/{plan.names.company} /usr/lib/ocf /usr/local/bin /home {plan.names.volume}"
+    """Make all that was done up to now old.  A ctime cannot be set, but it is before the cluster's start and the window."""
+    own = f"/opt/{plan.names.company}" if plan.service_name == "inhouse" else ""
+    places = f"/etc {own} /usr/lib/ocf /usr/local/bin /usr/sbin /usr/bin /home {plan.names.volume}"
     for node in NODES:
         lab.shell(
             node,
             f"""
             rm -f /var/log/dpkg.log /var/log/alternatives.log; : >/var/log/auth.log
-            {{ find {places} -mtime -{AGE_DAYS} -print0; find /usr/sbin /usr/bin -cmin -10 -mtime -{AGE_DAYS} -print0; }} |
-                xargs -0 touch --no-dereference --date='{AGE_DAYS} days ago'
+            find {places} -mtime -{AGE_DAYS} -print0 | xargs -0 touch --no-dereference --date='{AGE_DAYS} days ago'
             """,
         )
 
