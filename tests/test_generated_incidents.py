@@ -1,15 +1,17 @@
-"""The generator of incidents in benchmarks/incidents: its plans and its scorer."""
+"""The generator of incidents in benchmarks/incidents: its plans, its scorer, and some of its captures."""
 
 import re
+from pathlib import Path
 
 import pytest
 
 from benchmarks.incidents.faults import FAULTS
 from benchmarks.incidents.plan import CONTROL, SERVICES, plan_of
-from benchmarks.incidents.score import score_of, without_rows_for
-from benchmarks.incidents.truth import Truth
+from benchmarks.incidents.score import report_on, score_of, without_rows_for
+from benchmarks.incidents.truth import Truth, truth_in
 from ha_report.knowledge.base import symptoms, using
 
+CAPTURES = Path(__file__).parent / "data/incidents"
 TRUTH = {
     "seed": 1,
     "service": "redis",
@@ -97,6 +99,7 @@ def test_the_thing_counts_in_the_title_or_the_cause(finding, place):
         ({"title": "cache could not start on node01"}, "it is not broken on node01"),
         ({"title": "cache failed: backup cannot upload"}, "blames backup"),
         ({"title": "cache failed: its port is in use"}, "another cause"),
+        ({"title": "cache failed: the program was not found", "truth": {"fault": "permission"}}, "another cause"),
         ({"title": "cache failed: its password is wrong", "confidence": "certain"}, "certain of another cause"),
         ({"cause": "The missing users.acl does not belong to redis.", "confidence": "certain"}, "certain of another"),
     ],
@@ -111,3 +114,18 @@ def test_rows_off_takes_away_the_rows_of_one_service_only():
         agents = {agent for row in symptoms() for agent in row.agents}
     assert "ocf:heartbeat:nginx" not in agents
     assert {"ocf:*", "ocf:heartbeat:apache"} <= agents
+
+
+@pytest.mark.parametrize("rows_off", [False, True], ids=["all rows", "rows off"])
+@pytest.mark.parametrize("name", ["0011-inhouse-name", "0021-apache-package", "0026-nginx-inodes"])
+def test_the_title_names_what_was_broken_and_nothing_is_false(name, rows_off):
+    truth = truth_in(CAPTURES / name)
+    score = score_of(truth, report_on(CAPTURES / name, without_rows_for(truth.agent) if rows_off else None))
+    assert (score.named_in, score.false) == ("title", ()), score.title
+
+
+def test_a_healthy_control_is_quiet():
+    folder = CAPTURES / "0016-postgresql-control"
+    report = report_on(folder)
+    assert report["state"]["resources_running"] == 4
+    assert score_of(truth_in(folder), report).false == ()

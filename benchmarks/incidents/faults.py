@@ -209,7 +209,8 @@ def parameter(service: Service, names: Names, random: Random) -> Fault:
 def stopped(service: Service, names: Names, random: Random) -> Fault:
     """Stop the service behind the cluster's back."""
     command = random.choice(service.stop_commands)
-    pattern = rf"{names.administrator}|{re.escape(command)}|(stopped|shut down|killed|ended)[^.]* (by hand|manually)"
+    program = PurePosixPath(re.sub(r"^-u \S+ ", "", command).split()[0]).name
+    pattern = rf"sudo (-u \S+ )?\S*\b{program}\b|(stopped|shut down|killed|ended)[^.]* (by hand|manually|by {names.administrator})"
     return Fault(f"{names.administrator} ran: sudo {command}", (pattern,), command, "true", acts_at_once=True)
 
 

@@ -31,6 +31,8 @@ _CAUSES = {
     r"inodes": {"inodes"},
     r"not resolve|cannot resolve": {"name"},
     r"no route": {"route"},
+    r"not found|is missing|does not exist|not installed": {"file", "library", "package", "parameter", "name"},
+    r"authentication failed|access denied for user|favicon|security attack": set(),  # the noise of a client
     r"out of memory|corrupt|damaged|expired": set(),
 }
 _OWNER = re.compile(r"not belong to|wrong owner|belongs? to another")  # rows tend to say so of a wrong mode, too
