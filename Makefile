@@ -9,6 +9,7 @@ VERSION := $(shell $(PYTHON) -c 'import sys; print("%d.%d" % sys.version_info[:2
 EMPTY := $(VENV)/.python-$(VERSION)
 PROGRAM := $(VENV)/.program-$(VERSION)
 TOOLS := $(VENV)/.tools-$(VERSION)
+ESLINT := $(VENV)/eslint
 
 # Python would compile every module anew each time that a test starts the program.
 unexport PYTHONDONTWRITEBYTECODE
@@ -18,7 +19,7 @@ QUICK := not long and not cluster and not browser
 PROCESSES = $(if $(COMPLETE),$(shell expr $$(nproc) + 1),auto)
 
 .DEFAULT_GOAL := help
-.PHONY: help venv demo test mutants lint format knowledge docs translations screenshots findings system-packages bench locked lock audit clean \
+.PHONY: help venv demo test mutants lint lint-scripts format knowledge docs translations screenshots findings system-packages bench locked lock audit clean \
         wheelhouse pyz deb rpm
 
 help:
@@ -27,6 +28,7 @@ help:
 	@echo 'make test COMPLETE=1  run all tests, also those of a cluster and a browser; one that is left out is a failure (as in CI)'
 	@echo 'make test ARGS=...    with options for pytest, such as ARGS="-k archive"'
 	@echo 'make lint             run the linters alone'
+	@echo 'make lint-scripts     run ESLint on the scripts of the page (needs npm; part of COMPLETE=1)'
 	@echo 'make format           format the sources'
 	@echo 'make knowledge        write the index of ha_report/knowledge/data anew'
 	@echo 'make docs             write the pages that are made of the program anew'
@@ -67,7 +69,7 @@ $(TOOLS): pyproject.toml $(EMPTY)
 demo: $(PROGRAM)
 	@$(BIN)/ha-report demo --force ha-report-demo
 
-test: lint
+test: lint $(if $(COMPLETE),lint-scripts)
 	$(BIN)/python -m pytest --numprocesses $(PROCESSES) --dist loadgroup --no-loadscope-reorder \
 	    $(if $(COMPLETE),--complete,-m "$(QUICK)") $(ARGS)
 
@@ -75,6 +77,14 @@ lint: $(TOOLS)
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 	$(BIN)/mypy
+
+$(ESLINT)/.installed: $(wildcard tools/eslint/*) $(EMPTY)
+	@mkdir -p $(ESLINT) && cp tools/eslint/* $(ESLINT)
+	cd $(ESLINT) && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
+	@touch $@
+
+lint-scripts: $(ESLINT)/.installed
+	$(ESLINT)/node_modules/.bin/eslint --config $(ESLINT)/eslint.config.mjs --max-warnings 0 reports/templates/scripts
 
 format: $(TOOLS)
 	$(BIN)/ruff check --fix .

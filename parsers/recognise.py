@@ -104,7 +104,7 @@ NOT_READ = ("hosts", "html")  # they say nothing of a cluster by themselves
 _JSON = re.compile(r"\s*(?:\{\s*(?:\}|\"[^\"\n]*\"\s*:)|\[[\s\[]*[{\"\]])")
 _OWN_REPORT = re.compile(r'\s*\{\s*"schema"\s*:\s*"ha-report/')
 _OWN_PAGE = b'<meta name="generator" content="ha-report '
-OWN_FILES = ("index.html", "report.json", "report.md", "events.csv")
+OWN_FILES = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
 
 
 # First bytes of files that people attach instead of text, what they are, and what to do.  Source: file(1), magic/Magdir.

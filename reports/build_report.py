@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from ha_report.incident.changes.listing import changes_of
@@ -10,7 +11,8 @@ from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.service_state import service_state
 from ha_report.incident.history.stays import placement
 from ha_report.incident.lines.line_map import in_original_lines
-from ha_report.incident.model import NodeState
+from ha_report.incident.model import NodeState, Source
+from ha_report.incident.node_differences import differences_of
 from ha_report.incident.story.changes import with_change_steps
 from ha_report.incident.story.chapters import is_outdated
 from ha_report.incident.story.step import Step
@@ -19,11 +21,12 @@ from ha_report.times import instant, utc
 from reports.answer import Clock, answer_of
 from reports.chapter_tabs import chapter_tabs, older_failures
 from reports.configuration_table import settings_of
-from reports.event_rows import event_rows, merge_copies
+from reports.event_rows import change_rows, event_rows, merge_copies, quoted_rows
 from reports.excerpts import excerpt_of
 from reports.no_failure import has_logs
 from reports.node_cards import node_cards
-from reports.proof_context import proof_contexts
+from reports.postmortem.build_postmortem import postmortem_of
+from reports.proof_context import line_contexts
 from reports.proof_lines import proofs_of
 from reports.repeated_failures import group_failures
 from reports.report_data import AnswerPart, Downtime, FailureGroup, InputRow, Placement, Report, StoryStep
@@ -46,18 +49,23 @@ def build_report(
 ) -> Report:
     """Return the report; `findings` are in their order, the root cause first, and `answers` say where each resource may run."""
     rows = event_rows(incident.event_rows, incident.failed_operations)
-    merged = merge_copies(rows)
     failure_groups = group_failures(incident.failed_operations)
     begin, end = incident.window_us
     cards = node_cards(incident, failure_groups)
     timeline = build_timeline(incident, rows, [card.node.name for card in cards])
-    story = tuple(story_step(step) for step in with_change_steps(incident, steps(incident)))
+    told = with_change_steps(incident, steps(incident))
+    story = tuple(map(story_step, told))
     window, state = (utc(begin), utc(end)), service_state(incident)
     verdict = verdict_of(incident, findings, failure_groups, rows, state)
     tabs = chapter_tabs(incident, findings, verdict)
     shown = [verdict.finding] if verdict.finding else [entry for entry in findings if not is_outdated(incident, entry)]
     time = next((finding.time for finding in shown if finding.time is not None), None)
     has_failures = bool(failure_groups) or verdict.finding is not None
+    proofs = proofs_of(findings, verdict, rows, incident.failed_operations)
+    evidence = [verdict.evidence, *(finding.evidence for finding in findings)]
+    quoted = [line for lines in evidence for line in (*proofs[lines].first, *proofs[lines].rest)]
+    contexts = line_contexts(incident, quoted)
+    besides_events = (*change_rows(changes_of(incident)), *quoted_rows(quoted, contexts, rows))
     report = Report(
         version=version,
         zone=incident.zone,
@@ -85,7 +93,12 @@ def build_report(
         failure_groups=failure_groups,
         findings=tuple(findings),
         event_rows=rows,
-        excerpt=excerpt_of(merged, failure_times(failure_groups, findings)),
+        quoted_rows=besides_events,
+        excerpt=excerpt_of(
+            merge_copies((*rows, *besides_events)),
+            failure_times(failure_groups, findings, story),
+            {Source(line.file, line.line) for line in proofs[verdict.evidence].first},
+        ),
         story=story,
         changes=changes_of(incident),
         inputs=tuple(map(input_row, incident.inputs)),
@@ -96,13 +109,14 @@ def build_report(
         downtime=tuple(Downtime(gap.resource, instant(gap.begin_us), gap.end) for gap in downtime(incident)),
         settings=settings_of(incident),
         timeline=timeline and with_focus(timeline, time),
-        proof_contexts=proof_contexts(incident, [verdict.evidence, *(finding.evidence for finding in findings)]),
-        proofs=proofs_of(findings, verdict, rows, incident.failed_operations),
+        contexts=contexts,
+        differences=tuple(differences_of(incident, findings)),
+        proofs=proofs,
         answers=answers,
         chapters=tabs,
         older=older_failures(incident, findings, verdict),
     )
-    return in_original_lines(report, incident.line_maps)
+    return in_original_lines(replace(report, postmortem=postmortem_of(incident, report, told)), incident.line_maps)
 
 
 def runs_where_it_failed(incident: Incident, verdict: Verdict) -> bool:
@@ -113,9 +127,15 @@ def runs_where_it_failed(incident: Incident, verdict: Verdict) -> bool:
     return finding.node in whereabouts(incident, finding.resource).running
 
 
-def failure_times(failure_groups: Sequence[FailureGroup], findings: Sequence[Finding]) -> list[datetime]:
-    """Return the known times of failures and findings."""
-    times = [*(group.first.time for group in failure_groups), *(finding.time for finding in findings)]
+def failure_times(
+    failure_groups: Sequence[FailureGroup], findings: Sequence[Finding], story: Sequence[StoryStep]
+) -> list[datetime]:
+    """Return the known times of failures, of errors among the findings, and of what went wrong in the story."""
+    times = [
+        *(group.first.time for group in failure_groups),
+        *(entry.time for entry in findings if entry.severity == "error"),
+        *(step.time for step in story if step.severity == "error"),
+    ]
     return [time for time in times if time is not None]
 
 

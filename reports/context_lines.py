@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 from bisect import bisect_left
 from collections import defaultdict
-from itertools import groupby
+from itertools import groupby, islice
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.lines.quotes import CONTEXT_LINES
@@ -25,8 +25,6 @@ if TYPE_CHECKING:
 
 MOST_OF_OTHER_NODE = 3  # lines of another node about one moment
 SAME_TIME_US = 1_000_000  # a line of another node this close is about the same moment
-MOST_MOMENTS = 15  # for which other nodes are searched
-MOST_FILES = 6  # that are no logs
 LONGEST_NEIGHBOUR = 300  # characters; the diff of a CIB may have thousands
 MOST_SCANNED = 2 << 30  # bytes of logs that are read again for all proofs of a report
 DAY_US = 86_400_000_000
@@ -109,20 +107,19 @@ class ContextReader:
             if self.known_lines(file):
                 yield from (Stretch(file, first, last) for first, last in spans(lines))
 
-    def lines_of_other_nodes(self, near: list[TimedLine]) -> Iterator[TimedLine]:
-        """Yield what the other nodes logged at the times of the quoted lines in `near`, each from its longest log."""
-        for stretch in self.other_stretches(near):
-            yield from self._timed(self._read(stretch), set())
+    def timed_lines(self, stretch: Stretch) -> Iterator[TimedLine]:
+        """Yield the lines of a stretch of a log."""
+        return self._timed(self._read(stretch), set())
 
     def other_stretches(self, near: list[TimedLine]) -> Iterator[Stretch]:
-        """Yield which lines `lines_of_other_nodes` reads."""
+        """Yield what the other nodes logged at the times of the quoted lines in `near`, each from its longest log."""
         moments = sorted({line.time_us for line in near if line.context.quoted})
         for node, file in self._longest_logs().items():
             known, times = self._known_by_time(file)
             covered = [line.time_us for line in near if line.node == node]
             missing = [moment for moment in moments if not any(abs(time - moment) <= SAME_TIME_US for time in covered)]
-            numbers = {line.line for moment in missing[:MOST_MOMENTS] for line in closest(known, times, moment)}
-            yield from (Stretch(file, first, last) for first, last in spans(sorted(numbers), 0, 0))
+            numbers = {line.line for moment in missing for line in closest(known, times, moment)}
+            yield from (Stretch(file, first, last) for first, last in islice(spans(sorted(numbers), 0, 0), 1))
 
     def _longest_logs(self) -> dict[str, str]:
         """Return for each node the log with the most known lines."""
@@ -141,12 +138,10 @@ class ContextReader:
             if missing and self._can_afford(Stretch(file, 1, max(last for _, last in missing))):
                 self._quotes.read_ahead(file, missing)
 
-    def other_files(self, quoted: Sequence[Source]) -> Iterator[tuple[ContextLine, ...]]:
-        """Yield the quoted lines of files that are no logs, with their neighbours."""
-        for file, wanted in list(by_file(quoted))[:MOST_FILES]:
-            for first, last in spans(wanted, 2, 2):
-                lines = self._read(Stretch(file, first, last))
-                yield tuple(context_line(line, quoted=line.line in wanted) for line in lines if line.text.strip())
+    def lines_in_document(self, quoted: Source) -> tuple[ContextLine, ...]:
+        """Return a quoted line of a file that is no log, with its neighbours."""
+        lines = self._read(Stretch(quoted.file, max(quoted.line - CONTEXT_LINES, 1), quoted.line + CONTEXT_LINES))
+        return tuple(context_line(line, quoted=line.line == quoted.line) for line in lines if line.text.strip())
 
     def _read(self, stretch: Stretch) -> list[Evidence]:
         """Return the lines of a stretch; none where the budget is spent."""

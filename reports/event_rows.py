@@ -12,9 +12,11 @@ from reports.formatting import message_text
 from reports.report_data import EventRow, MergedEvent
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Sequence
+    from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
-    from ha_report.incident.model import Event, FailedOperation
+    from ha_report.incident.changes.change import Change
+    from ha_report.incident.model import Event, Evidence, FailedOperation
+    from reports.report_data import LineContext
 
 ERROR_LEVELS = frozenset({"emerg", "alert", "crit", "critical", "fatal", "error", "err"})
 WARNING_LEVELS = frozenset({"warning", "warn"})
@@ -35,6 +37,7 @@ ROUTINE_KINDS = (
 )  # logged at every start or transition, whatever happened
 RESULT_KINDS = ("operation-", "action-")  # kinds that report a result; a fail count or an agent only mentions one
 
+QUOTED, CHANGE = "quoted", "change"  # the kinds of rows that are no events
 NEVER = datetime.max.replace(tzinfo=timezone.utc)  # sorts events without a time last
 
 
@@ -42,6 +45,30 @@ def event_rows(events: Iterable[Event], failures: Iterable[FailedOperation] = ()
     """Return every event as a row, in the order of `events`; results of the operations in `failures` are errors."""
     failure_lines = {source for failure in failures for source in failure.sources}
     return tuple(event_row(event, failure_lines) for event in events)
+
+
+def change_rows(changes: Iterable[Change]) -> Iterator[EventRow]:
+    """Yield a row for each change, so that the search of the page finds it."""
+    for change in changes:
+        resource = next(iter(change.resources), None)
+        for source in change.sources[:1]:
+            yield EventRow(
+                utc(change.time_us), change.node, CHANGE, "notice", change.sentence, resource, None, source, 1
+            )
+
+
+def quoted_rows(
+    quoted: Iterable[Evidence], contexts: Mapping[Evidence, LineContext], events: Iterable[EventRow]
+) -> tuple[EventRow, ...]:
+    """Return a row for each quoted line that is no event, so that the search of the page finds it."""
+    lines = {Source(line.file, line.line): line for line in quoted}
+    for source in [row.source for row in events if row.source in lines]:
+        lines.pop(source, None)
+    places = {source: contexts.get(line, (None, None))[:2] for source, line in lines.items()}
+    return tuple(
+        EventRow(*places[source], QUOTED, "notice", line.text.strip(), None, None, source, 1)
+        for source, line in lines.items()
+    )
 
 
 def event_row(event: Event, failure_lines: Collection[Source]) -> EventRow:

@@ -13,23 +13,42 @@ from reports.event_rows import NEVER
 from reports.report_data import Excerpt
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
+    from collections.abc import Collection, Iterable, Iterator, Sequence
     from datetime import datetime
 
-    from reports.report_data import MergedEvent, StoryStep
+    from ha_report.incident.model import Source
+    from reports.report_data import EventRow, MergedEvent, StoryStep
 
 NEAR = timedelta(minutes=2)  # most events that belong to a failure are this close to it
-MOST_KEY_EVENTS = 40
+LEAD_IN = timedelta(seconds=3)  # what is no error matters only from this long before a failure
+MOST_KEY_EVENTS = 20
 MOST_SHOWN = 1_000  # rows of the plain table; with scripts the page shows all events
 MOST_OF_A_KIND = 3  # a fourth failure of the same monitor is nothing new
+PROVING = (-100, 0)  # the rank of a line of the proof, before all others
+RESULT, REPEATING = "operation-result", ("action-failed", "operation-failed", "operation-ended")  # kinds
 WORTH_FOLDING = 3  # steps: fewer take no more room than the line that says that they are folded
 
 
-def excerpt_of(events: Sequence[MergedEvent], failures: Iterable[datetime] = ()) -> Excerpt:
-    """Return the events that a page has room for: severe ones and those near one of `failures`, then rare ones."""
-    ranks = event_ranks(events, sorted(failures))
+def excerpt_of(
+    events: Sequence[MergedEvent], failures: Iterable[datetime] = (), proof: Collection[Source] = ()
+) -> Excerpt:
+    """Return the events that a page has room for: the `proof`, severe ones and those near one of `failures`, then rare ones."""
+    times = sorted(failures)
+    ranks = event_ranks(events, times)
+    proving = [number for number, event in enumerate(events) for source in event.sources if source in proof]
+    for number in proving:
+        ranks[number] = PROVING
     best = heapq.nsmallest(MOST_SHOWN, range(len(events)), key=ranks.__getitem__)
-    key = [number for number in best if is_key(events[number]) and ranks[number][1] < MOST_OF_A_KIND]
+    failed = {
+        (row.resource, row.operation)
+        for row, _, _ in map(events.__getitem__, best)
+        if row.kind == RESULT and row.severity == "error"
+    }
+    key = [
+        number
+        for number in best
+        if number in proving or (is_key(events[number].row, times, failed) and ranks[number][1] < MOST_OF_A_KIND)
+    ]
     return Excerpt(
         key=tuple(events[number] for number in sorted(key[:MOST_KEY_EVENTS])),
         shown=tuple(events[number] for number in sorted(best)),
@@ -37,9 +56,16 @@ def excerpt_of(events: Sequence[MergedEvent], failures: Iterable[datetime] = ())
     )
 
 
-def is_key(event: MergedEvent) -> bool:
-    """Return whether an event may be a key event: it is important and has a time."""
-    return event.row.weight > 1 and event.row.time is not None
+def is_key(row: EventRow, failures: list[datetime], failed: Collection[tuple[str | None, str | None]]) -> bool:
+    """Return whether an event may be a key event: it is important, and belongs to one of the `failures`, if there are any.
+
+    `failed` are the resources and operations whose failed results are among the events; other daemons only repeat these.
+    """
+    if row.weight <= 1 or row.time is None or (row.kind in REPEATING and (row.resource, row.operation) in failed):
+        return False
+    if not failures:
+        return True
+    return is_near(row.time, failures, NEAR if row.severity == "error" else LEAD_IN)
 
 
 def event_ranks(events: Sequence[MergedEvent], failures: list[datetime]) -> list[tuple[int, int]]:
@@ -101,9 +127,9 @@ def step_ranks(story: Sequence[StoryStep]) -> Iterator[tuple[bool, int, int]]:
         yield seen[alike] > MOST_OF_A_KIND, 0 if step.severity == "error" else 2 - is_near(step.time, errors), number
 
 
-def is_near(time: datetime | None, failures: list[datetime]) -> bool:
-    """Return whether one of `failures`, which are sorted, happened around `time`."""
+def is_near(time: datetime | None, failures: list[datetime], before: timedelta = NEAR) -> bool:
+    """Return whether `time` is shortly `before` or after one of `failures`, which are sorted."""
     if time is None:
         return False
     following = bisect(failures, time - NEAR)
-    return following < len(failures) and failures[following] <= time + NEAR
+    return following < len(failures) and failures[following] <= time + before

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from itertools import groupby
 from textwrap import shorten
 from typing import TYPE_CHECKING, NamedTuple
@@ -15,6 +16,7 @@ if TYPE_CHECKING:
 
 LONGEST_TITLE = 150  # characters: two lines of a terminal, or of the page on a laptop
 SHORTEST_QUOTATION = 30  # characters that a title keeps of a message
+_BUG_NUMBER = re.compile(r"^K-\d+:? ")
 LABELS = {
     Aspect.CAUSE: Phrase("Cause"),
     Aspect.SAID: Phrase("The log says"),
@@ -53,6 +55,12 @@ def _label(part: Part) -> str:
     return LABELS[part.aspect]
 
 
+def further_reading(finding: Finding) -> list[str]:
+    """Return the references of a finding without the ids by which ha-report itself knows symptoms and bugs."""
+    own = f"{finding.symptom}: "
+    return [_BUG_NUMBER.sub("", reference) for reference in finding.references if not reference.startswith(own)]
+
+
 def without_clue(title: str) -> str:
     """Return a title without the words of a log that were added to it: "...; the log has: ..."."""
     if not isinstance(title, Phrase):
@@ -62,18 +70,18 @@ def without_clue(title: str) -> str:
     return title.words["title"] if title.words.keys() in ({"title", "words"}, {"title", "quotation"}) else title
 
 
-def short_title(title: str) -> str:
+def short_title(title: str, most: int = LONGEST_TITLE) -> str:
     """Return a title of at most two lines: without a quotation that was added to it, else with its longest message cut.
 
     Call it on masked data: half a secret has no known look.
     """
-    if len(title) <= LONGEST_TITLE:
+    if len(title) <= most:
         return title
     title = without_clue(title)
     words: list[str] = []
     with_words(title, lambda word: words.append(word) or word)  # type: ignore[func-returns-value]
     longest = max((word for word in words if " " in word), key=len, default="")
-    room = max(len(longest) - (len(title) - LONGEST_TITLE), SHORTEST_QUOTATION)
+    room = max(len(longest) - (len(title) - most), SHORTEST_QUOTATION)
     if len(longest) <= room:
         return title
     return with_words(title, lambda word: shorten(word, room, placeholder=" …") if word == longest else word)

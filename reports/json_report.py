@@ -20,10 +20,11 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from ha_report.incident.changes.change import Change
-    from ha_report.incident.finding import Finding
+    from ha_report.incident.finding import Finding, Part
     from ha_report.incident.history.service_state import ServiceState
-    from ha_report.incident.model import FailedOperation, ResourceState, Source
+    from ha_report.incident.model import Evidence, FailedOperation, ResourceState, Source
     from ha_report.incident.node_answers import AnswerReason, ClusterAnswers
+    from ha_report.incident.node_differences import Difference
     from reports.node_cards import CountsByResource
     from reports.report_data import EventRow, InputRow, Report, StoryStep
 
@@ -99,6 +100,7 @@ def without_events(report: Report) -> dict[str, Any]:
         "state": state_entry(report.state),
         "notes": [str(note) for note in report.notes],
         "changes": [change_entry(change) for change in report.changes],
+        "differences": [difference_entry(difference) for difference in report.differences],
     }
 
 
@@ -197,13 +199,43 @@ def finding_entry(finding: Finding) -> dict[str, Any]:
         "confidence": finding.confidence,
         "title": finding.title,
         "cause": finding.cause,
+        "parts": [part_entry(part) for part in finding.parts],
         "resource": finding.resource,
         "node": finding.node,
         "time": iso(finding.time),
-        "evidence": [{"file": line.file, "line": line.line, "text": line.text} for line in finding.evidence],
+        "evidence": [quoted(line) for line in finding.evidence],
         "remedy": list(finding.remedy),
         "verify": list(finding.verify),
         "references": list(finding.references),
+    }
+
+
+def quoted(line: Evidence) -> dict[str, Any]:
+    """Return a line with its place."""
+    return {"file": line.file, "line": line.line, "text": line.text}
+
+
+def part_entry(part: Part) -> dict[str, Any]:
+    """Return a part of a finding's explanation."""
+    return {
+        "aspect": part.aspect.value,
+        "text": part.sentence,
+        "speaker": part.speaker,
+        "words": part.words,
+        "evidence": [quoted(line) for line in part.proof],
+    }
+
+
+def difference_entry(difference: Difference) -> dict[str, Any]:
+    """Return a thing that differs between the nodes, with what each has."""
+    return {
+        "kind": difference.kind,
+        "name": difference.name,
+        "relevant": difference.is_relevant,
+        "values": [
+            {"node": value.node, "value": value.text, "source": place(value.source) if value.source else None}
+            for value in difference.values
+        ],
     }
 
 

@@ -8,12 +8,13 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
+from reports.finding_parts import short_title
 from reports.formatting import window_text
 from reports.html.short_paths import common_folder
 from reports.language import Language, language_of
 from reports.local_times import in_local_time
 from reports.markdown_details import folds
-from reports.markdown_finding import certainty, finding_lines, new_sentences, proof, prose, references, remedy
+from reports.markdown_finding import certainty, finding_lines, parts, proof, prose, references, remedy
 from reports.markdown_text import fenced
 from reports.mermaid_gantt import gantt
 
@@ -26,7 +27,6 @@ __all__ = ("finding_lines", "render")
 
 LONGEST = 60_000  # characters; GitHub refuses more than 65,536 ("Body is too long (maximum is 65536 characters)")
 LONGEST_TOP = 40_000  # characters that are not folded
-FIRST_LINES = 3  # of the proof
 
 
 def render(report: Report, language: str = "en") -> str:
@@ -37,7 +37,7 @@ def render(report: Report, language: str = "en") -> str:
     printed = set[str]()  # sentences and commands, to print each once
     parts = [fitting([*headline(report, say), *explanation(report, say, printed)], say)]
     room = LONGEST - len(parts[0]) - len(footer) - 1
-    for fold in folds(report, report.verdict.evidence[FIRST_LINES:], say, printed):
+    for fold in folds(report, report.proof(report.verdict.evidence).rest, say, printed):
         parts.append(fold.within(room // 2, say))  # half, so that the last parts get some room, too
         room -= len(parts[-1])
     return f"{without_folder(''.join(parts), common_folder([entry.path for entry in report.inputs]))}{footer}\n"
@@ -66,17 +66,16 @@ def headline(report: Report, say: Language) -> Iterator[list[str]]:
     """Yield what is down now, in one line, and the headline, which comes first where all is well."""
     texts = [(part.label, prose(part.whole, say)) for part in report.answer]
     answer = [" · ".join(f"**{text}**" if label else text for label, text in texts), ""] if texts else []
-    sentence = [f"# {prose(report.verdict.sentence, say)}", ""]
+    sentence = [f"# {prose(short_title(report.verdict.sentence), say)}", ""]
     yield from (sentence, answer) if report.verdict.is_healthy else (answer, sentence)
 
 
 def explanation(report: Report, say: Language, printed: set[str]) -> Iterator[list[str]]:
     """Yield the cause, the chart, the first lines of the proof, and the remedy."""
     found = report.verdict
-    if found.cause:
-        yield [new_sentences(prose(found.cause, say), printed), ""]
     if found.finding:
         yield [certainty(found.finding, say), ""]
+    yield from parts(found, say, printed)
     chart = gantt(report, say)
     if chart:
         yield [*fenced(chart, "mermaid")]
@@ -84,7 +83,7 @@ def explanation(report: Report, say: Language, printed: set[str]) -> Iterator[li
         yield [
             f"**{say('Proof') if found.finding else say('Log lines about it')}**",
             "",
-            *proof(found.evidence[:FIRST_LINES]),
+            *proof(report.proof(found.evidence).first),
         ]
     if advised := found.finding or found.reminder:
         yield from remedy(advised, report.node_names, say, printed)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, NamedTuple
 
+from reports.differences_table import differences_table
 from reports.excerpts import shortened_story
 from reports.formatting import clock_text, common_day, operation_text, result_text, size_text
 from reports.html.short_paths import common_folder
@@ -67,21 +68,42 @@ def folds(report: Report, rest_of_proof: Sequence[Evidence], say: Language, prin
         yield story(report, say)
     if report.failure_groups:
         yield failures(report, say)
-    if report.other_findings:
+    if len(report.other_findings) > len(report.dormant_bugs):
         yield other_findings(report, say, printed)
+    if report.differences:
+        yield differences(report, say)
+    if report.dormant_bugs:
+        bugs = [f"- {prose(finding.title, say)}" for finding in report.dormant_bugs]
+        yield Fold(say("Known bugs of these versions, with no sign of them in the logs"), bugs)
     yield cluster(report, say)
     yield inputs(report, say)
 
 
 def other_findings(report: Report, say: Language, printed: set[str]) -> Fold:
     """Return the findings below the first."""
-    findings, texts, size = report.other_findings, list[str](), 0
+    dormant = set(map(id, report.dormant_bugs))
+    findings, texts, size = [entry for entry in report.other_findings if id(entry) not in dormant], list[str](), 0
     for finding in findings:
-        texts.append("\n".join(finding_lines(finding, report.node_names, say, printed)))
+        texts.append("\n".join(finding_lines(finding, report, say, printed)))
         size += len(texts[-1])
         if size > LONGEST_FOLD:
             break
     return Fold(say("Other findings ({count})", count=f"{len(findings):,}"), texts, unmade=len(findings) - len(texts))
+
+
+def differences(report: Report, say: Language) -> Fold:
+    """Return the table of what differs between the nodes; what a finding rests on is bold."""
+    nodes, found = differences_table(report.differences)
+    rows = [
+        (
+            f"**{prose(entry.name, say)}**" if entry.is_relevant else prose(entry.name, say),
+            prose(entry.label, say),
+            *(prose(value.text, say) if value else say("not known") for value in entry.values),
+        )
+        for entry in found
+    ]
+    title = say("What differs between the nodes ({count})", count=f"{len(rows):,}")
+    return table(title, (say("Name"), say("Kind"), *map(escaped, nodes)), rows)
 
 
 def story(report: Report, say: Language) -> Fold:

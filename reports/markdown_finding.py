@@ -5,7 +5,9 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
+from ha_report.incident.finding import Aspect
 from reports.control_characters import one_line
+from reports.finding_parts import further_reading, labelled_parts, short_title
 from reports.markdown_text import escaped, fenced, shortened
 from reports.remedy_steps import RemedyStep, StepCommand, all_steps
 
@@ -15,6 +17,7 @@ if TYPE_CHECKING:
     from ha_report.incident.finding import Finding
     from ha_report.incident.model import Evidence
     from reports.language import Language
+    from reports.report_data import Report, Verdict
 
 LONGEST = 2_000  # characters of a log line, and of a sentence, which may quote one
 HARMLESS = ("reads", "side effects", "changes")  # effects of commands; others follow a sentence that warns of them
@@ -22,19 +25,31 @@ _BETWEEN_SENTENCES = re.compile(r"(?<=[\w)`\"][\w)`\"][.]) +|(?<=。)")
 _LINK = re.compile(r"(?:^|(?<=: ))https://[^\s<>`]+$")
 
 
-def finding_lines(
-    finding: Finding, nodes: Collection[str], say: Language, printed: set[str] | None = None
-) -> Iterator[str]:
+def finding_lines(finding: Finding, report: Report, say: Language, printed: set[str] | None = None) -> Iterator[str]:
     """Yield one finding; sentences and commands that are in `printed` are left out, the others are added to it."""
     printed = set() if printed is None else printed
-    yield from (f"## {prose(finding.title, say)}", "")
+    yield from (f"## {prose(short_title(finding.title), say)}", "")
     yield from (certainty(finding, say), "")
-    cause = new_sentences(prose(finding.cause, say), printed)
-    yield from (cause, "") if cause else ()
-    yield from proof(finding.evidence)
-    for step in remedy(finding, nodes, say, printed):
+    for part in parts(finding, say, printed):
+        yield from part
+    lines = report.proof(finding.evidence)
+    yield from proof((*lines.first, *lines.rest))
+    for step in remedy(finding, report.node_names, say, printed):
         yield from step
     yield from references(finding, say)
+
+
+def parts(subject: Finding | Verdict, say: Language, printed: set[str]) -> Iterator[list[str]]:
+    """Yield the lines of each part of an explanation, without the sentences that are in `printed`."""
+    for labelled in labelled_parts(subject):
+        label = f"**{prose(labelled.label, say)}:**"
+        if labelled.aspect is Aspect.SAID:
+            quotations = [prose(part.words or part.sentence, say) for part in labelled.parts]
+            new = [line for words in quotations if words not in printed for line in (f"> {words}", "")]
+            printed.update(quotations)
+            yield [label, "", *new] if new else []
+        elif text := new_sentences(prose(labelled.text, say), printed):
+            yield [f"{label} {text}", ""]
 
 
 def prose(text: str, say: Language) -> str:
@@ -102,13 +117,13 @@ def command_lines(command: StepCommand, say: Language) -> Iterator[str]:
     marks = [*([command.shell] if command.shell else []), *map(say.text, command.marks)]
     if marks:
         yield f"{escaped(', '.join(marks))}:"
-    yield from fenced([one_line(command.text)], "sh")
+    yield from fenced([one_line(command.guarded)], "sh")
 
 
 def references(finding: Finding, say: Language) -> Iterator[str]:
     """Yield the references for further reading."""
-    if finding.references:
-        yield from (say("See {references}.", references=", ".join(map(reference, finding.references))), "")
+    if further := further_reading(finding):
+        yield from (say("See {references}.", references=", ".join(map(reference, further))), "")
 
 
 def reference(text: str) -> str:

@@ -75,7 +75,10 @@ def _proof(
     by_kind: dict[str, Evidence] = {}
     for line in (deciding, *evidence):
         by_kind.setdefault(_kind(line, events), line)
-    first = tuple(by_kind.values())[:FIRST_LINES]
+    by_message: dict[str, Evidence] = {}
+    for line in (*by_kind.values(), *evidence):
+        by_message.setdefault(message_text(line.text).rpartition(": ")[2], line)
+    first = tuple(dict.fromkeys((*by_kind.values(), *by_message.values())))[:FIRST_LINES]
     if len(evidence) <= FIRST_LINES:
         first = tuple(dict.fromkeys((*first, *evidence)))
     return Proof(first, tuple(line for line in evidence if line not in first), marked)

@@ -10,6 +10,7 @@ from datetime import timezone
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.incident.claim import Topic
 from ha_report.incident.resource_names import base_name
 from ha_report.translation import Phrase
 
@@ -30,6 +31,7 @@ if TYPE_CHECKING:
         Source,
     )
     from ha_report.incident.node_answers import ClusterAnswers
+    from ha_report.incident.node_differences import Difference
 
 SCHEMA = "ha-report/1"  # of report.json, which begins with it
 FIRST_LINES = 3  # of a proof, which are shown without unfolding
@@ -147,20 +149,12 @@ class ContextLine(NamedTuple):
     node: str | None = None  # whose log has it; None: the file is no log
 
 
-class ContextSecond(NamedTuple):
-    """The lines that all nodes logged in one second."""
+class LineContext(NamedTuple):
+    """A quoted line among its neighbours, and among what other nodes logged at that moment."""
 
-    time: datetime
+    time: datetime | None  # of the quoted line; None: its file is no log
+    node: str | None
     lines: tuple[ContextLine, ...]  # in order of time
-
-
-class ProofContext(NamedTuple):
-    """The lines around the quoted lines of a proof."""
-
-    nodes: tuple[str, ...]  # whose lines it has
-    seconds: tuple[ContextSecond, ...]  # in order of time
-    files: tuple[tuple[ContextLine, ...], ...]  # excerpts of files that are no logs
-    left_out: int  # number of lines beyond the limits
 
 
 class NodeCard(NamedTuple):
@@ -292,6 +286,20 @@ class Timeline(NamedTuple):
         return (*self.nodes, *self.resources, *self.quiet, *self.cluster)
 
 
+class Block(NamedTuple):
+    """A paragraph, a quotation, a list or a table of the postmortem."""
+
+    kind: str  # "paragraph", "quotation", "list", "table"
+    rows: tuple[tuple[str, ...], ...]  # each has one text, except in a table, whose first row is its head
+
+
+class Postmortem(NamedTuple):
+    """The account of an incident for people who do not run the cluster."""
+
+    title: str
+    sections: tuple[tuple[str, tuple[Block, ...]], ...]  # each with its heading
+
+
 @dataclass(frozen=True)
 class Report:
     """Everything that the outputs show of an incident."""
@@ -321,11 +329,16 @@ class Report:
     timeline: Timeline | None = None  # None: no event has a time
     settings: tuple[Setting, ...] = ()
     changes: tuple[Change, ...] = ()
-    proof_contexts: Mapping[tuple[Evidence, ...], ProofContext] = field(default_factory=dict)  # by proof
+    contexts: Mapping[Evidence, LineContext] = field(default_factory=dict)  # by the quoted line
     answers: ClusterAnswers | None = None  # None: no CIB shows the state of the nodes
     chapters: tuple[ChapterTab, ...] = ()  # the incidents, if there are several; the first has the verdict
     left_over: tuple[NodeState, ...] = ()  # listed by the status, but no nodes of the cluster
     older: tuple[Finding, ...] = ()  # failures from before the logs
+    differences: tuple[Difference, ...] = ()  # between the nodes, the relevant first
+    quoted_rows: tuple[
+        EventRow, ...
+    ] = ()  # quoted lines and changes that are no events; their numbers follow those of events
+    postmortem: Postmortem | None = None
     proofs: Mapping[tuple[Evidence, ...], Proof] = field(default_factory=dict)  # by the lines of a finding or verdict
 
     def proof(self, evidence: tuple[Evidence, ...]) -> Proof:
@@ -358,6 +371,12 @@ class Report:
     def advice(self) -> tuple[Finding, ...]:
         """Those of the other findings that are about what may happen, not about what happened."""
         return tuple(finding for finding in self.other_findings if finding.claim.is_about_future)
+
+    @property
+    def dormant_bugs(self) -> tuple[Finding, ...]:
+        """The findings on known bugs of which the files show no sign."""
+        bugs = (finding for finding in self.other_findings if finding.claim.topic is Topic.KNOWN_BUG)
+        return tuple(finding for finding in bugs if finding.severity == "notice")
 
     @cached_property
     def node_names(self) -> frozenset[str]:

@@ -20,7 +20,7 @@ from reports.report_data import SCHEMA
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-NAMES = ("index.html", "report.json", "report.md", "events.csv")
+NAMES = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
 
 
 def check_destination(dest: Path, *, force: bool) -> None:

@@ -1,4 +1,4 @@
-"""Writes the four files of a report: the page, report.json, report.md and events.csv."""
+"""Writes the files of a report: the page, report.json, report.md, postmortem.md and events.csv."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from ha_report.incident.lines.line_map import in_original_lines
 from reports import csv_report, json_report, markdown
 from reports.build_report import build_report
 from reports.html import page
+from reports.postmortem import as_markdown as postmortem
 from reports.report_folder import check_destination, fill_folder, write_private
 
 if TYPE_CHECKING:
@@ -64,10 +65,11 @@ def contents_of(incident: Incident, report: Report) -> Contents:
 
 
 def write_files(contents: Contents, folder: Path, language: str) -> None:
-    """Write the four files into `folder`, where none of them exists; report.json and events.csv are always in English."""
+    """Write the files into `folder`, where none of them exists; report.json and events.csv are always in English."""
     report = contents.report
     as_markdown = markdown.render(report, language)
     write_private(folder / "events.csv", csv_report.render(contents.events))
     write_private(folder / "report.json", json_report.render(report))
     write_private(folder / "report.md", as_markdown)
+    write_private(folder / "postmortem.md", postmortem.render(report, language))
     write_private(folder / "index.html", page.render(report, language, as_markdown))

@@ -25,7 +25,7 @@ else:
     from backports import zstd
 
 ENDINGS = ("xz", "gz", "zst")
-REPORT = ("index.html", "report.json", "report.md", "events.csv")
+REPORT = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
 
 
 def archive_of(dest: Path, ending: str) -> Path:

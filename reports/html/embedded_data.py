@@ -56,13 +56,17 @@ def report_blocks(report: Report) -> list[DataBlock]:
 
 
 def event_columns(report: Report) -> dict[str, Any]:
-    """Return the events by column; rows are in the order of report.json.
+    """Return the events by column; rows are in the order of report.json, and after the first `events` come quoted lines.
 
+    `whole` has the whole line of each event that a finding quotes, as the search finds that, too.
     `same` leads from a row to the one that is shown in its place, `graver` gives the severity of a shown row where
     another log has a higher one, and `key` lists the rows that matter most.
     """
-    rows, merged = report.event_rows, report.excerpt.events
+    rows, merged = (*report.event_rows, *report.quoted_rows), report.excerpt.events
+    quoted = {(line.file, line.line): line.text for evidence in report.proofs for line in evidence}
     return {
+        "events": len(report.event_rows),
+        "whole": {event.numbers[0]: quoted[source] for event in merged for source in event.sources if source in quoted},
         "time": time_steps([row.time for row in rows]),
         "node": column([row.node for row in rows]),
         "kind": column([row.kind for row in rows]),

@@ -18,8 +18,6 @@ if TYPE_CHECKING:
     from collections.abc import Callable
     from datetime import date, datetime
 
-    from ha_report.incident.model import Evidence
-
 
 def number(value: int) -> Markup:
     """Return a number with a comma between its thousands; a dash for 0."""
@@ -82,21 +80,17 @@ def breakable(text: str | None) -> Markup:
     return Markup("<wbr>".join(escape(part) for part in parts))  # noqa: S704 -- each part is escaped
 
 
-def marked(line: Evidence, words: tuple[str, ...]) -> Markup:
-    """Return the text of a line with `words` in <mark>."""
-    return _marked_text(line.text, words)
-
-
-@lru_cache(maxsize=4096)  # one line is often shown as context of several proofs
-def _marked_text(text: str, words: tuple[str, ...]) -> Markup:
+@lru_cache(maxsize=4096)  # one line is often shown in the context of several others
+def marked(text: str, words: tuple[str, ...]) -> Markup:
+    """Return a text with `words` in <mark>."""
     if not any(word in text for word in words):
         return escape(visible(text))
-    parts = [escape(visible(part)) for part in _any_whole_word(words).split(text)]
+    parts = [escape(visible(part)) for part in _any_of(words).split(text)]
     parts[1::2] = [Markup(f"<mark>{part}</mark>") for part in parts[1::2]]  # noqa: S704 -- escaped above
     return Markup("".join(parts))  # noqa: S704 -- as above
 
 
 @lru_cache(maxsize=64)
-def _any_whole_word(words: tuple[str, ...]) -> re.Pattern[str]:
-    """Return an expression for each of `words` that is not part of a longer word."""
-    return re.compile("(" + "|".join(rf"(?<![\w-]){re.escape(word)}(?![\w-])" for word in words) + ")")
+def _any_of(words: tuple[str, ...]) -> re.Pattern[str]:
+    """Return an expression for each of `words`, up to the end of the word in which it ends."""
+    return re.compile("(" + "|".join(rf"{re.escape(word)}\w*" for word in words) + ")")

@@ -15,11 +15,14 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from markupsafe import Markup
 
+from ha_report.incident.claim import Topic
 from ha_report.incident.model import Source
 from ha_report.incident.resource_names import base_name
 from reports import markdown
 from reports.control_characters import encodable
+from reports.differences_table import differences_table
 from reports.excerpts import shortened_story
+from reports.finding_parts import further_reading, labelled_parts, short_title
 from reports.formatting import (
     clock_text,
     common_day,
@@ -33,34 +36,31 @@ from reports.html.answers_table import AnswersTable
 from reports.html.embedded_data import data_block, report_blocks
 from reports.html.environment import TEMPLATES, environment, escaped
 from reports.html.events_table import event_table_rows
-from reports.html.first_screen import cluster_fits, proof_is_longer
 from reports.html.markup import breakable, marked, number, phrase, prose, time_element
-from reports.html.reference_links import linked
 from reports.html.short_paths import common_folder, path_printer
 from reports.language import Language, language_of
 from reports.local_times import in_local_time
 from reports.node_cards import counts_by_node, counts_by_resource
+from reports.postmortem.as_markdown import text_of
 from reports.remedy_steps import all_steps, has_alternatives, remedy_steps
 from reports.timeline.layout import TimelineLayout
 from reports.timeline.svg import SvgWriter
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Mapping
+    from collections.abc import Callable, Mapping
 
     import jinja2
 
     from ha_report.incident.finding import Finding
-    from reports.report_data import FailureGroup, Report
-
-    FirstFailures = Mapping[tuple[str | None, str | None], FailureGroup]  # by resource and node
+    from reports.report_data import Report
 
 STYLES = (
     "page.css", "answer.css", "incidents.css", "cards.css", "cluster.css", "tables.css", "keys.css", "story.css", "evidence.css", "timeline_marks.css",
-    "timeline_density.css", "timeline_bars.css", "timeline_lanes.css", "timeline_details.css", "timeline_moment.css", "why.css", "print.css",
+    "timeline_density.css", "timeline_bars.css", "timeline_lanes.css", "timeline_details.css", "timeline_moment.css", "why.css", "sections.css", "print.css", "paper.css",
 )  # fmt: skip
 # In this order: the first one makes `haReport`, which holds what the scripts share.
 SCRIPTS = (
-    "page_data.js", "address.js", "copy.js", "tables.js", "story.js", "time_links.js", "events_search.js", "events_rows.js",
+    "page_data.js", "address.js", "folds.js", "copy.js", "tables.js", "story.js", "time_links.js", "events_search.js", "events_rows.js",
     "events.js", "keys.js", "download.js",
     "timeline_axis.js", "timeline_lanes.js", "timeline_view.js", "timeline_details.js", "timeline_scope.js",
     "timeline_state.js", "timeline_moment.js", "timeline.js", "incidents.js", "time_zone.js", "picture.js", "print.js",
@@ -69,7 +69,8 @@ NODE_COLOURS = 8  # in the style sheet; the ninth node has the first colour agai
 MOST_ROWS = 1_000  # of a plain table
 MOST_FINDINGS = 60  # with a card of their own
 FEW_ROWS = 12  # events: a table as short as this needs no folding
-LONGEST_STORY = 36  # steps that are shown without unfolding
+MOST_CARDS = 12  # of nodes, that are shown without unfolding
+LONGEST_STORY = 14  # steps that are shown without unfolding
 
 
 class Asset(NamedTuple):
@@ -79,25 +80,31 @@ class Asset(NamedTuple):
     hash: str
 
 
+class FindingsBelow(NamedTuple):
+    """The findings that are no headline, as the page sorts them."""
+
+    shown: list[Finding]  # a line each
+    advice: list[Finding]  # on the configuration; all are folded into one line
+    left_out: int  # for which the page has no room
+
+
 def render(report: Report, language: str = "en", as_markdown: str | None = None) -> str:
     """Return the text of index.html; `as_markdown` is the report as Markdown, made here if it is not given."""
     as_markdown = markdown.render(report, language) if as_markdown is None else as_markdown
     blocks = [*report_blocks(report), data_block("colours", node_colours(report))]
     report = in_local_time(report)
     templates = page_environment(report, language_of(language))
-    small = cluster_fits(report)
     return encodable(
         templates.get_template("index.html.j2").render(
             report=report,
-            small=small,
             shell_switch=shell_switch(report),
-            cluster_section=not small or report.resources or report.cluster.versions,
             dated=common_day(report.window) is None,
             story=shortened_story(report.story, LONGEST_STORY),
             styles=[asset(name) for name in STYLES],
             scripts=[asset(name) for name in SCRIPTS],
             blocks=blocks,
             markdown=as_markdown,
+            postmortem_markdown=text_of(report.postmortem, language_of(language)),
             offset_ms=int((report.zone.utcoffset(None) or timedelta(0)).total_seconds() * 1000),
         )
     )
@@ -132,7 +139,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "prose": partial(prose, say=say),
         "phrase": partial(phrase, say=say),
         "breakable": breakable,
-        "linked": linked,
+        "short_title": short_title,
         "path": path_printer(folder),
         "marked": marked,
         "anchor": row_of_line,
@@ -149,8 +156,8 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "fail_counts": partial(counts_by_node, counts=counts_by_resource(report.fail_counts)),
         "finding_id": finding_ids(report),
         "nodes_of": partial(nodes_of, report),
-        "findings_with_card": partial(findings_with_card, report),
-        "finding_markdown": partial(finding_markdown, nodes=report.node_names, say=say),
+        "below": findings_below(report),
+        "finding_markdown": partial(finding_markdown, report=report, say=say),
         "all_steps": partial(all_steps, nodes=report.node_names),
         "remedy_steps": partial(remedy_steps, nodes=report.node_names),
         "risky": risky_settings(report),
@@ -159,20 +166,21 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "few_rows": FEW_ROWS,
         "language": say.code,
         "in_english": in_english,
-        "proof_is_longer": proof_is_longer,
-        "words_to_mark": partial(words_to_mark, report, first_failures(report)),
+        "labelled_parts": labelled_parts,
+        "differences": differences_table(report.differences),
+        "most_cards": MOST_CARDS,
     }
     return made
 
 
-def findings_with_card(report: Report) -> list[Finding]:
-    """Return the most important findings that are neither headline nor advice, and those to which the headlines link."""
-    advice = set(map(id, report.advice))
-    links = {id(finding) for chapter in report.chapters for finding in chapter.others[:3]} | set(
-        map(id, report.older[:6])
-    )
-    below = [finding for finding in report.findings_below if id(finding) not in advice]
-    return [finding for number, finding in enumerate(below) if number < MOST_FINDINGS or id(finding) in links]
+def findings_below(report: Report) -> FindingsBelow:
+    """Return the findings that are no headline; those to which the headlines link are never left out."""
+    advice = [finding for finding in report.findings_below if finding.claim.topic is Topic.RISK]
+    folded = set(map(id, (*advice, *report.dormant_bugs)))
+    links = set(map(id, (*report.older[:6], *(finding for tab in report.chapters for finding in tab.others[:3]))))
+    below = [finding for finding in report.findings_below if id(finding) not in folded]
+    shown = [finding for number, finding in enumerate(below) if number < MOST_FINDINGS or id(finding) in links]
+    return FindingsBelow(shown, advice, len(below) - len(shown))
 
 
 def nodes_of(report: Report, resource: str | None) -> list[str]:
@@ -197,14 +205,9 @@ def shell_switch(report: Report) -> str | None:
     return None
 
 
-def finding_markdown(finding: Finding, nodes: Collection[str], say: Language) -> str:
+def finding_markdown(finding: Finding, report: Report, say: Language) -> str:
     """Return one finding as Markdown, to be copied."""
-    return "\n".join(markdown.finding_lines(finding, nodes, say))
-
-
-def further_reading(finding: Finding) -> list[str]:
-    """Return the references of a finding without the id of its symptom, which only says where ha-report has its texts."""
-    return [reference for reference in finding.references if not reference.startswith(f"{finding.symptom}: ")]
+    return "\n".join(markdown.finding_lines(finding, report, say))
 
 
 def risky_settings(report: Report) -> dict[Source, Finding]:
@@ -228,22 +231,3 @@ def node_colour(colours: Mapping[str, str], node: str | None) -> str:
 def event_anchors(report: Report) -> dict[Source, str]:
     """Return for each log line the id of its row in the table of events, so that evidence can link to it."""
     return {source: f"e{event.numbers[0]}" for event in report.excerpt.shown for source in event.sources}
-
-
-def first_failures(report: Report) -> FirstFailures:
-    """Return the first failure of each resource on each node, and with None as node the first on any node."""
-    firsts: dict[tuple[str | None, str | None], FailureGroup] = {}
-    for group in report.failure_groups:
-        firsts.setdefault((group.first.resource, None), group)
-        firsts.setdefault((group.first.resource, group.first.node), group)
-    return firsts
-
-
-def words_to_mark(report: Report, firsts: FirstFailures, finding: Finding | None) -> tuple[str, ...]:
-    """Return what to mark in the evidence: the resource, the node, and the results of its failures."""
-    first = firsts.get((finding.resource, finding.node)) if finding else None
-    groups = report.failure_groups[:1] if finding is None else [first] if first else []
-    reasons = [reason for group in groups for reason in group.exit_reasons]
-    results = [f"rc={group.first.rc}" for group in groups if group.first.rc is not None]
-    subjects = [finding.resource, finding.node] if finding else [group.first.resource for group in groups]
-    return tuple(sorted({word for word in [*reasons, *results, *subjects] if word}, key=len, reverse=True))

@@ -98,7 +98,8 @@ class SvgWriter:
         else:
             letter = _SNAPSHOT_SIGNS.get(bar.state, "") if bar.begin == bar.end else ""
         words = "" if bar.state in _WITHOUT_TEXT else state(bar.state, bar.dc, bar.node, bar.number, brief=True)
-        return f"{letter} {words}".strip(), letter
+        names_node = bar.state in WITH_NODE_LETTER and bar.node
+        return str(words).strip() if names_node else f"{letter} {words}".strip(), letter
 
     def brief(self, begin: datetime | None = None, end: datetime | None = None) -> SvgWriter | None:
         """Return the writer of the timeline under the headline of an incident; None if nothing was in trouble."""

@@ -124,6 +124,16 @@ def opened(browser, address):
     WebDriverWait(browser, 20, 0.02).until(lambda it: it.execute_script(ready))
 
 
+def unfold(browser):
+    """Open the sections that are folded."""
+    browser.execute_script("document.querySelectorAll('details.section').forEach((it) => (it.open = true))")
+
+
+def on_paper(browser, choice):
+    """Choose what is printed."""
+    browser.find_element(By.ID, f"paper-{choice}").click()
+
+
 def screen(browser, width, height):
     """Give the browser a screen of that size."""
     size = {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": width < 500}

@@ -125,12 +125,12 @@ def test_the_skip_link_leads_behind_the_navigation(browser, pages):
 
 def test_what_the_keyboard_opens_it_can_leave(browser, pages):
     opened(browser, pages["demo nic"])
-    [summary] = found(browser, "#verdict details.around summary")
+    summary = found(browser, "#verdict details.around summary")[0]
     summary.send_keys(Keys.ENTER)
-    assert seen(browser, "#verdict .second")
+    assert seen(browser, "#verdict .around li")
     assert browser.switch_to.active_element == summary
     summary.send_keys(Keys.ENTER)
-    assert not seen(browser, "#verdict .second")
+    assert not seen(browser, "#verdict .around li")
 
 
 def test_nothing_is_wider_than_the_screen_and_nothing_lies_over_another(browser, address):

@@ -3,7 +3,7 @@
 import pytest
 from selenium.webdriver.common.keys import Keys
 
-from tests.browser.conftest import found, media, opened, page_of, seen, texts
+from tests.browser.conftest import found, media, on_paper, opened, page_of, seen, texts
 from tests.browser.test_accessibility import AXE, RUN
 from tests.browser.test_take_away import CATCH, file_next_to
 from tests.reports.incidents import NO_ROUTE, nic_none
@@ -62,10 +62,12 @@ def test_without_scripts_all_incidents_are_there(no_scripts, address):
     assert [it.text for it in found(no_scripts, HEADLINES)] == [WEB.title, NO_ROUTE.title]
 
 
-def test_all_incidents_are_printed(browser, address):
+@pytest.mark.parametrize(("choice", "printed"), [("answer", 1), ("all", 2)])
+def test_the_other_incidents_are_printed_on_request(browser, address, choice, printed):
     opened(browser, address)
+    on_paper(browser, choice)
     media(browser, kind="print")
-    assert len(seen(browser, HEADLINES)) == 2
+    assert len(seen(browser, HEADLINES)) == printed
 
 
 def test_axe_finds_nothing(browser, address):

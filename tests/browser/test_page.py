@@ -60,15 +60,13 @@ def test_the_verdict_stands_in_the_first_screen(browser, address):
     assert box["y"] + box["height"] < 768
 
 
-def test_remedy_verification_proof_and_cluster_stand_in_the_first_screen(browser, pages):
-    browser.get(pages["one failed start"])
+def test_cause_remedy_verification_and_proof_stand_in_the_first_screen(browser, pages):
+    screen(browser, 1400, 900)
+    browser.get(pages["demo nic"])
     cards = found(browser, "#verdict .card")
-    assert [card.find_element(By.TAG_NAME, "h2").text.lower() for card in cards] == [
-        "remedy",
-        "proof",
-        "cluster at the snapshot",
-    ]
-    assert max(card.rect["y"] + card.rect["height"] for card in cards) < 768
+    assert [card.text.split()[0].lower() for card in cards] == ["cause", "remedy", "proof"]
+    wanted = [cards[0], found(browser, ".remedy .command")[0], found(browser, ".evidence mark")[0]]
+    assert max(element.rect["y"] + element.rect["height"] for element in wanted) < 900
 
 
 def test_no_page_is_wider_than_the_screen(browser, address):
@@ -131,7 +129,7 @@ def test_the_page_reads_without_scripts(no_scripts, pages):
     assert len(seen(no_scripts, ".story li")) == 2
     assert len(lines(no_scripts)) == 14
     no_scripts.find_element(By.ID, "all-events").click()
-    assert len(lines(no_scripts)) == 22
+    assert len(lines(no_scripts)) == 24
 
 
 def test_a_long_story_is_folded_and_says_how_much(browser, pages):

@@ -5,7 +5,7 @@ from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import Select, WebDriverWait
 
-from tests.browser.conftest import found, lines, opened, resized, seen
+from tests.browser.conftest import found, lines, opened, resized, seen, unfold
 
 pytestmark = pytest.mark.browser
 SPAN = "document.dispatchEvent(new CustomEvent('ha-report:span', {{ detail: {{ from: {0}, to: {1} }} }}))"
@@ -75,8 +75,8 @@ def test_severity_node_and_kind_filter_the_events(browser, pages):
     choose(browser, "events-table", "kind", "fail-count")
     assert [line for line in lines(browser) if "fail-count-r_ip" not in line] == []
     choose(browser, "events-table", "node", "node01")
-    assert seen(browser, ".events tbody tr")[0].text == "No event fits."
-    assert counted(browser, "events-table") == "0 of 22"
+    assert seen(browser, ".events tbody tr")[0].text == "No matching events."
+    assert counted(browser, "events-table") == "0 of 24"
     [clear] = seen(browser, ".filters[data-for=events-table] [data-clear]")
     clear.click()
     assert len(lines(browser)) == 14
@@ -97,6 +97,7 @@ def test_a_span_of_the_timeline_filters_events_and_failures(browser, pages):
 
 def test_plain_tables_filter_by_word_and_by_list(browser, pages):
     opened(browser, pages["large cluster"])
+    unfold(browser)
     search(browser, "resources-table", "p_fs_1 example")
     assert len(rows(browser, "resources-table")) == 10
     choose(browser, "resources-table", "node", "prod-db-01.example.com")
@@ -107,6 +108,7 @@ def test_plain_tables_filter_by_word_and_by_list(browser, pages):
 @pytest.mark.parametrize(("table", "head"), [("inputs-table", "Size"), ("inputs-table", "File")])
 def test_a_column_sorts_up_then_down_and_says_so(browser, pages, table, head):
     opened(browser, pages["one failed start"])
+    unfold(browser)
     cell = browser.find_element(By.XPATH, f"//table[@id='{table}']//th[normalize-space()='{head}']")
     column = browser.execute_script("return arguments[0].cellIndex", cell)
     keys = (

@@ -5,6 +5,7 @@ import csv
 import io
 import json
 import re
+import shlex
 import shutil
 import subprocess
 import time
@@ -17,8 +18,10 @@ import jsonschema
 import pytest
 from selenium.webdriver.common.by import By
 
-from tests.browser.conftest import found, media, opened, screen, seen
+from ha_report.diagnosis.advice.command_type import Command
+from tests.browser.conftest import found, media, on_paper, opened, page_of, screen, seen, unfold
 from tests.browser.timelines import settled
+from tests.reports.incidents import NO_ROUTE, nic_none
 from tests.reports.schema import CLOSED
 
 pytestmark = pytest.mark.browser
@@ -65,18 +68,39 @@ def test_the_copy_for_a_ticket_is_report_md(browser, pages, name):
 def test_each_finding_can_be_copied_with_its_proof_and_commands(browser, pages):
     opened(browser, pages["demo heartbeat"])
     browser.execute_script(CATCH)
-    browser.execute_script("document.querySelector('.known').open = true")
-    buttons = seen(browser, ".opens [data-copy]")
+    browser.execute_script("document.querySelectorAll('#findings details').forEach((it) => (it.open = true))")
+    buttons = seen(browser, ".opens .end [data-copy]")
     for button in buttons:
         button.click()
     copied = browser.execute_script("return window.copied")
     report = json.loads(file_next_to(pages["demo heartbeat"], "report.json"))
-    assert len(copied) == len(buttons) == len(report["findings"]) > 3
-    for part, finding in zip(copied, report["findings"], strict=True):
+    findings = [report["findings"][int(button.get_attribute("data-copy").split("-")[1]) - 1] for button in buttons]
+    assert len(copied) == len([entry for entry in report["findings"] if entry["rule"] != "known-issue"]) > 2
+    for part, finding in zip(copied, findings, strict=True):
         assert part.startswith("## ")
         commands = [line[2:] for line in (*finding["remedy"], *finding["verify"]) if line.startswith("$ ")]
         assert [text for text in commands if text not in part] == []
         assert [line for line in finding["evidence"] if f"{line['file']}:{line['line']}\n" not in part] == []
+
+
+def test_a_command_with_a_placeholder_is_copied_only_once_it_is_filled_in(browser, tmp_path):
+    finding = NO_ROUTE._replace(remedy=("Look:", Command("ls -l PATH")))
+    opened(browser, page_of((nic_none(), [finding]), tmp_path / "page"))
+    browser.execute_script(CATCH)
+    [button], [field] = found(browser, ".unfilled button"), found(browser, ".unfilled input")
+    assert not button.is_enabled()
+    assert found(browser, ".unfilled code")[0].value_of_css_property("user-select") == "none"
+    field.send_keys("/srv/it's mine")
+    button.click()
+    assert [*map(shlex.split, browser.execute_script("return window.copied"))] == [["ls", "-l", "/srv/it's mine"]]
+
+
+def test_the_copy_of_the_postmortem_is_postmortem_md(browser, pages):
+    opened(browser, pages["demo nic"])
+    unfold(browser)
+    browser.execute_script(CATCH)
+    found(browser, "#postmortem [data-copy]")[0].click()
+    assert browser.execute_script("return window.copied") == [file_next_to(pages["demo nic"], "postmortem.md")]
 
 
 def test_a_button_says_that_it_copied_and_then_its_name_again(browser, pages):
@@ -128,6 +152,7 @@ def test_the_picture_has_the_whole_timeline_on_a_light_ground(browser, timelines
     screen(browser, width, 900)
     media(browser, scheme)
     opened(browser, timelines["32 nodes"])
+    on_paper(browser, "all")
     settled(browser)
     look = (
         "const plot = document.querySelector('[data-plot]'); const { width, height } = plot.getBoundingClientRect();"
@@ -171,9 +196,27 @@ def text_of(path, *options):
     return subprocess.run(["pdftotext", *options, path, "-"], capture_output=True, text=True, check=True).stdout
 
 
+@pytest.mark.parametrize("name", ["demo nic", "demo nic, ja", "demo heartbeat", "large cluster"])
+def test_the_answer_is_printed_on_two_pages(browser, pages, tmp_path, name):
+    opened(browser, pages[name])
+    text = text_of(printed(browser, tmp_path, "Letter"))
+    assert text.count("\f") <= 2
+    assert "crm_" in text
+
+
+def test_the_postmortem_is_printed_alone(no_scripts, pages, tmp_path):
+    no_scripts.get(pages["demo nic"])
+    on_paper(no_scripts, "postmortem")
+    text = text_of(printed(no_scripts, tmp_path, "A4"))
+    assert text.startswith("Incident report")
+    assert "Root cause" in text
+    assert "What happened" not in text
+
+
 def test_a_table_has_its_head_on_every_page_of_paper(browser, pages, tmp_path):
     opened(browser, pages["5,000 events"])
     browser.find_element(By.ID, "all-events").click()
+    on_paper(browser, "all")
     leaves = text_of(printed(browser, tmp_path, "A4"), "-layout").split("\f")
     with_rows = [leaf for leaf in leaves if "is now member" in leaf]
     assert len(with_rows) > 1
@@ -182,10 +225,11 @@ def test_a_table_has_its_head_on_every_page_of_paper(browser, pages, tmp_path):
 
 @pytest.mark.parametrize("paper", PAPER)
 @pytest.mark.parametrize("name", ["one failed start", "large cluster", "demo heartbeat"])
-def test_paper_holds_the_verdict_the_story_and_every_proof_and_nothing_is_cut_off(
+def test_everything_on_paper_holds_the_verdict_the_story_and_every_proof_and_nothing_is_cut_off(
     browser, pages, tmp_path, name, paper
 ):
     opened(browser, pages[name])
+    on_paper(browser, "all")
     options = text_of(printed(browser, tmp_path, paper), "-bbox")
     pages_ = re.findall(r'<page width="([\d.]+)"', options)
     edges = [float(edge) for edge in re.findall(r'xMax="([\d.]+)"', options)]
@@ -193,13 +237,14 @@ def test_paper_holds_the_verdict_the_story_and_every_proof_and_nothing_is_cut_of
     text = " ".join(re.findall(r">([^<>]+)</word>", options))
     report = json.loads(file_next_to(pages[name], "report.json"))
     for finding in report["findings"]:
-        for line in finding["evidence"]:
+        for line in finding["evidence"] if finding["rule"] != "known-issue" else ():
             assert f"{line['file']}:{line['line']}".replace(" ", "") in text.replace(" ", "")
     assert "What happened" in text or not report["story"]
 
 
 def test_on_paper_the_times_of_the_timelines_stand_side_by_side(browser, timelines, tmp_path):
     opened(browser, timelines["32 nodes"])
+    on_paper(browser, "all")
     words = re.findall(
         r'<word xMin="([\d.]+)" yMin="([\d.]+)" xMax="([\d.]+)" yMax="[\d.]+">(\d\d:\d\d)</word>',
         text_of(printed(browser, tmp_path, "A4"), "-bbox"),
@@ -214,6 +259,7 @@ def test_on_paper_the_times_of_the_timelines_stand_side_by_side(browser, timelin
 
 def test_after_printing_the_timeline_shows_the_same_time_as_before(browser, timelines, tmp_path):
     opened(browser, timelines["32 nodes"])
+    on_paper(browser, "all")
     browser.find_element(By.CSS_SELECTOR, "[data-do=in]").click()
     settled(browser)
     before = browser.find_element(By.ID, "timeline").get_attribute("data-view")

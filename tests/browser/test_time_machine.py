@@ -33,14 +33,14 @@ def test_a_link_to_a_moment_shows_the_cluster_and_the_story_of_then(browser, pag
     assert ["r_ip started on node01" in text for text in texts(browser, "#story li.later")] == [True]
 
 
-def test_the_lines_of_all_nodes_show_which_was_the_latest(browser, pages):
-    opened(browser, f"{pages['demo nic']}#{AFTER_FAILURE}")
-    [first, *_] = browser.find_elements(By.CSS_SELECTOR, ".seconds")
-    latest = first.find_elements(By.CSS_SELECTOR, ".second.latest time")
-    assert [time.get_attribute("datetime")[:19] for time in latest] == ["2026-11-23T02:01:35"]
-    browser.execute_script("haReport.timeline.moveTo(0)")
-    assert first.find_elements(By.CSS_SELECTOR, ".second.later")
-    assert not first.find_elements(By.CSS_SELECTOR, ".second.latest")
+def test_the_playhead_and_the_cards_of_many_nodes_are_visible_together(browser, timelines):
+    opened(browser, timelines["32 nodes"])
+    found(browser, "[data-do=moment]").click()
+    settled(browser)
+    tops = "return ['.playhead', '#cards .node'].map((it) => document.querySelector(it).getBoundingClientRect().top)"
+    browser.execute_script("document.getElementById('timeline').scrollIntoView()")
+    playhead, card = browser.execute_script(tops)
+    assert 0 < playhead < card < 700
 
 
 def test_the_arrow_keys_go_from_change_to_change_and_the_address_follows(browser, pages):
@@ -68,7 +68,7 @@ def test_escape_leaves_the_moment_also_after_a_click_elsewhere(browser, pages):
 def test_paper_says_which_moment_it_shows(browser, pages):
     opened(browser, f"{pages['demo nic']}#{AFTER_FAILURE}")
     media(browser, kind="print")
-    assert "At 2026-11-23 02:01:35.600" in found(browser, "#timeline .moment").text
+    assert "Cluster at 2026-11-23 02:01:35.600" in found(browser, "#cards h2").text
 
 
 def test_the_mouse_moves_the_playhead(browser, pages):

@@ -37,9 +37,9 @@ def section(html):
     return html.partition('<section id="why"')[2].partition("</section>")[0]
 
 
-def test_a_cell_opens_its_reasons_without_a_script():
+def test_the_reasons_of_what_runs_nowhere_are_open():
     text = section(render(report(BANNED, RUNS)))
-    cell = text.partition("<details>")[2].partition("</details>")[0]
+    cell = text.partition("<details open>")[2].partition("</details>")[0]
     assert "may not run" in cell.partition("</summary>")[0]
     for part in ("r_ip needs &lt;db&gt;.", "cib.xml:54", "← db is disabled.", "<code>crm resource start db</code>"):
         assert part in cell.partition("</summary>")[2]

@@ -2,11 +2,9 @@
 
 import pytest
 
-from ha_report.incident.lines.quotes import Quotes
 from ha_report.incident.model import Evidence, InputFile, Source
 from reports.context_lines import (
     LONGEST_NEIGHBOUR,
-    MOST_MOMENTS,
     ContextReader,
     KnownLine,
     TimedLine,
@@ -15,7 +13,6 @@ from reports.context_lines import (
     nearest,
     spans,
 )
-from reports.proof_context import MOST_LINES, MOST_NODES, lines_to_show, nodes_to_show, proof_contexts, seconds_to_show
 from reports.report_data import ContextLine
 from tests.reports.incidents import BEGIN_US, event, incident
 
@@ -79,37 +76,7 @@ def test_another_node_is_quoted_from_its_longest_log_with_neighbouring_lines_tog
     assert list(reader.other_stretches([timed(30, quoted=True)])) == [("detail", 7, 9)]
 
 
-def test_other_nodes_are_quoted_for_the_first_moments_of_a_long_proof():
-    seconds = range(0, 300, 10)
-    proof = [timed(second, quoted=True) for second in seconds]
-    assert list(reader_of(messages=seconds).other_stretches(proof)) == [("messages", 1, MOST_MOMENTS)]
-
-
 def test_logs_are_read_one_after_the_other_each_from_top_to_bottom():
     quoted = {Source(file, line) for file in ("messages", "detail") for line in (100, 200, 300, 400)}
     stretches = reader_of(messages=(0,), detail=(0,)).log_stretches(quoted)
     assert [(file, (first + last) // 2) for file, first, last in stretches] == sorted(quoted)
-
-
-def test_files_that_are_no_logs_are_quoted_by_name_and_line(tmp_path):
-    paths = {name: tmp_path / name for name in ("crm.txt", "cib.xml")}
-    for path in paths.values():
-        path.write_text("text\n" * 40)
-    proof = tuple(Evidence(name, line, "text") for line in (30, 10, 20) for name in paths)
-    [context] = proof_contexts(incident(quotes=Quotes(paths)), [proof]).values()
-    assert [entry.line for stretch in context.files for entry in stretch if entry.quoted] == sorted(proof)
-
-
-def test_nodes_with_quoted_lines_are_shown_first_then_those_with_most_lines():
-    busy = [f"node{number}" for number in range(1, MOST_NODES)]
-    lines = [timed(node="calm"), *(timed(node=node) for node in busy * 2), timed(node="witness", quoted=True)]
-    assert nodes_to_show(lines) == (*busy, "witness")
-
-
-def test_the_seconds_nearest_to_a_quoted_line_are_shown():
-    assert seconds_to_show({second: second == 20 for second in range(40)}) == set(range(13, 28))
-
-
-def test_a_quoted_line_stays_in_a_second_with_too_many_lines():
-    lines = [timed(line=line, quoted=line == 30) for line in range(1, 31)]
-    assert [entry.line.line for entry in lines_to_show(lines, ("node01",))] == [*range(1, MOST_LINES), 30]

@@ -25,7 +25,7 @@ def event_tuples(events):
     """Return the timeline as download.js makes it of columns, less its times."""
     names = ("node", "kind", "text", "resource", "operation", "file")
     columns = [[events[name]["values"][code] for code in events[name]["codes"]] for name in names]
-    return list(zip(*columns, events["line"], strict=True))
+    return list(zip(*columns, events["line"], strict=True))[: events["events"]]
 
 
 def test_every_event_stands_in_the_columns_in_the_order_of_the_report(report):

@@ -1,7 +1,7 @@
 from datetime import timedelta
 
 from reports.event_rows import event_rows, merge_copies
-from reports.excerpts import MOST_KEY_EVENTS, MOST_OF_A_KIND, MOST_SHOWN, excerpt_of, shortened_story
+from reports.excerpts import MOST_OF_A_KIND, MOST_SHOWN, excerpt_of, shortened_story
 from reports.report_data import StoryStep
 from tests.reports.incidents import BEGIN, FAILED_START, START, crowded, event, nic_none, repeating
 
@@ -42,8 +42,7 @@ def test_what_led_to_a_failure_outweighs_errors_far_from_it():
     noise = [event(3_600 + second, f"error {second}", level="error", kind=f"agent-{second}") for second in range(200)]
     before = event(34, "Quorum lost", kind="quorum", level="warning")
     chosen = excerpt_of(merge_copies(event_rows([before, START, *noise], [FAILED_START])), [BEGIN.replace(second=35)])
-    assert [entry.row.text for entry in chosen.key][:2] == ["Quorum lost", START.text]
-    assert len(chosen.key) == MOST_KEY_EVENTS
+    assert [entry.row.text for entry in chosen.key] == ["Quorum lost", START.text]
 
 
 def test_a_line_without_a_time_is_not_among_what_matters():

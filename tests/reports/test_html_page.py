@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from ha_report.incident.model import Evidence, InputFile, NodeState, Source
+from ha_report.incident.model import InputFile, Source
 from reports.build_report import build_report
 from reports.html.markup import breakable, marked, message, prose, time_element
 from reports.html.page import SCRIPTS, STYLES, render
@@ -78,7 +78,7 @@ def test_hostile_text_is_text():
     assert len([attrs for attrs in made.of("script") if "type" not in attrs]) == len(SCRIPTS)
     assert made.of("img") == []
     assert "<script>alert(1)</script>" in made.texts["h1"]
-    assert "{{ 7*7 }}" in made.texts["h1"]
+    assert "{{ 7*7 }}" in made.texts["dd"]
     assert "\\x1b]0;owned" in made.texts["h1"]
 
 
@@ -137,14 +137,6 @@ def test_a_few_events_are_not_folded_away(number, folded):
     assert ('class="notice routine"' in html) is folded
 
 
-def test_a_cluster_of_a_dozen_nodes_is_shown_with_a_verdict_that_has_no_proof():
-    nodes = [NodeState(f"node{number:02}", "online") for number in range(1, 13)]
-    calm = incident([event(1, "x", kind="quorum"), event(9, "y", kind="quorum")], nodes=nodes)
-    failed = dataclasses.replace(nic_none(), nodes=nodes)
-    assert 'class="cluster"' in first_section(render(build_report(calm, [], version=VERSION)))
-    assert 'class="cluster"' not in first_section(render(build_report(failed, [NO_ROUTE], version=VERSION)))
-
-
 def test_a_file_that_covers_one_moment_names_it_once_and_one_that_was_skipped_has_no_size():
     read = dataclasses.replace(log("a", "node01"), last_time_us=log("a", "node01").first_time_us)
     skipped = InputFile("core", None, None, 0, 0, skipped="binary")
@@ -196,10 +188,10 @@ def test_headings_go_down_one_step_at_a_time(made):
     assert all(after - before <= 1 for before, after in itertools.pairwise(levels))
 
 
-def test_the_words_that_count_are_marked_longest_first():
-    line = Evidence("a", 1, "r_ip_start_0 of r_ip <failed> rc=1 rc=12")
-    assert marked(line, ("rc=1", "r_ip")) == (
-        "r_ip_start_0 of <mark>r_ip</mark> &lt;failed&gt; <mark>rc=1</mark> rc=12"
+def test_the_deciding_words_are_marked_to_the_end_of_their_last_word():
+    assert (
+        marked("<error>: certificate has expired.", ("has expir",))
+        == "&lt;error&gt;: certificate <mark>has expired</mark>."
     )
 
 

@@ -163,7 +163,8 @@ def test_paths_are_without_the_folder_of_all_files():
 
 
 def test_a_finding_alone_is_complete_though_the_report_has_its_sentences_already():
-    first, second = ("\n".join(finding_lines(NO_ROUTE, ["node02"], ENGLISH)) for _ in range(2))
+    report = build_report(nic_none(), [NO_ROUTE], version=VERSION)
+    first, second = ("\n".join(finding_lines(NO_ROUTE, report, ENGLISH)) for _ in range(2))
     assert first == second
     assert "crm_resource --cleanup --resource r_ip --node node02" in first
 

@@ -6,14 +6,14 @@ from datetime import timedelta, timezone
 
 import pytest
 
-from ha_report.incident.model import Evidence, Source
+from ha_report.incident.model import Source
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 from reports.build_report import build_report
 from reports.html.embedded_data import data_block, event_columns
 from reports.html.environment import printable
 from reports.html.markup import marked, message, phrase, prose, time_element
-from reports.html.page import first_failures, node_colour, nodes_of, render, risky_settings, words_to_mark
+from reports.html.page import node_colour, nodes_of, render, risky_settings
 from reports.html.short_paths import common_folder
 from reports.language import language_of
 from reports.report_data import Setting
@@ -55,7 +55,7 @@ def test_only_the_details_of_a_message_are_grey():
 
 
 def test_without_words_to_mark_a_line_stays_as_it_is():
-    assert marked(Evidence("ha-log", 1, "Quorum lost: <1>"), ()) == "Quorum lost: &lt;1&gt;"
+    assert marked("Quorum lost: <1>", ()) == "Quorum lost: &lt;1&gt;"
 
 
 def test_an_archive_does_not_count_for_the_folder_of_its_files():
@@ -85,20 +85,6 @@ def test_the_settings_that_a_finding_quotes_lead_to_it():
     settings = tuple(Setting("parameter", "r_ip", "ip", "", Source("node01/cib.xml", line)) for line in (20, 21))
     report = replace(report_of(nic_none(), NO_ROUTE), settings=settings)
     assert risky_settings(report) == {Source("node01/cib.xml", 21): NO_ROUTE}
-
-
-@pytest.mark.parametrize(
-    ("finding", "expected"),
-    [
-        (None, ("[findif] failed", "address", "rc=1")),
-        (NO_ROUTE._replace(resource="address"), ("[findif] failed", "address", "node02", "rc=1")),
-        (NO_ROUTE._replace(resource="web"), ("node02", "web")),
-    ],
-)
-def test_subjects_and_results_are_marked_in_a_proof_the_longest_first(finding, expected):
-    [failed] = nic_none().failed_operations
-    report = report_of(incident(failed_operations=[failed._replace(resource="address")]))
-    assert words_to_mark(report, first_failures(report), finding) == expected
 
 
 def test_a_page_has_its_zone_its_day_and_its_text_for_a_ticket():

@@ -8,7 +8,7 @@ from ha_report.incident.lines.quotes import Places, Quotes
 from ha_report.incident.model import Evidence, InputFile
 from reports import context_lines
 from reports.context_lines import LONGEST_NEIGHBOUR
-from reports.proof_context import MOST_SECONDS, proof_contexts
+from reports.proof_context import MOST_LINES, line_contexts
 from tests.reports.incidents import BEGIN_US, event, incident
 
 LOGS = {
@@ -55,51 +55,40 @@ def evidence(file, line):
 RESULT = evidence("node02/pacemaker.log", 4)
 
 
-def context(logs, *proof):
-    return proof_contexts(logs, [proof])[proof]
-
-
-def texts(found):
-    """Return second -> nodes and line numbers."""
-    return {f"{second.time:%S}": [(line.node, line.line.line) for line in second.lines] for second in found.seconds}
+def context(logs, line):
+    return line_contexts(logs, [line])[line]
 
 
 def test_the_lines_of_all_nodes_are_in_one_order_of_time(logs):
     found = context(logs, RESULT)
-    assert found.nodes == ("node01", "node02")
-    assert texts(found) == {
-        "34": [("node02", 1)],
-        "35": [("node02", 3), ("node01", 2), ("node02", 4), ("node01", 3)],
-        "36": [("node02", 5)],
-    }
+    assert [(line.node, line.line.line) for line in found.lines] == [
+        ("node02", 1), ("node02", 3), ("node01", 2), ("node02", 4), ("node01", 3), ("node02", 5),
+    ]  # fmt: skip
 
 
 def test_only_what_is_proof_is_quoted(logs):
     found = context(logs, RESULT)
-    quoted = [line.line for second in found.seconds for line in second.lines if line.quoted]
+    quoted = [line.line for line in found.lines if line.quoted]
     assert quoted == [RESULT]
 
 
-def test_a_neighbour_is_corrected_as_the_known_line_is(logs):
+def test_a_line_that_is_no_event_has_its_time_corrected_as_the_known_line_has(logs):
     """The clock of node02 is an hour ahead of what its lines are corrected to."""
     logs.event_rows = [
         event._replace(time_us=event.time_us - HOUR) if event.writer == "node02" else event for event in logs.event_rows
     ]
-    assert "34" in texts(context(logs, RESULT))
-    [second] = [second for second in context(logs, RESULT).seconds if f"{second.time:%S}" == "34"]
-    assert second.time.timestamp() * 1_000_000 == BEGIN_US - 3_600_000_000 + 34_000_000
+    found = context(logs, evidence("node02/pacemaker.log", 5))
+    assert (found.node, found.time.timestamp() * 1_000_000) == ("node02", BEGIN_US - HOUR + 36_000_000)
 
 
-def test_files_that_are_no_logs_stand_by_themselves(logs):
+def test_a_line_of_a_file_that_is_no_log_has_only_its_neighbours(logs):
     found = context(logs, evidence("node02/ip_route.txt", 1))
-    assert (found.nodes, found.seconds) == ((), ())
-    assert [[(line.line.line, line.quoted) for line in lines] for lines in found.files] == [[(1, True), (2, False)]]
+    assert (found.time, [(line.line.line, line.quoted) for line in found.lines]) == (None, [(1, True), (2, False)])
 
 
 def test_what_can_no_longer_be_read_has_no_surroundings(logs):
     logs.quotes = Quotes({})
-    found = context(logs, RESULT)
-    assert (found.seconds, found.files) == ((), ())
+    assert line_contexts(logs, [RESULT]) == {}
 
 
 def test_a_proof_of_a_hundred_moments_keeps_its_size(tmp_path):
@@ -110,21 +99,20 @@ def test_a_proof_of_a_hundred_moments_keeps_its_size(tmp_path):
         events, inputs=[InputFile("log", "node01", "x", 900_000, 900)], quotes=Quotes({"log": tmp_path / "log"})
     )
     proof = tuple(Evidence("log", line, lines[line - 1]) for line in range(1, 900, 9))
-    found = context(many, *proof)
-    assert len(found.seconds) == MOST_SECONDS
-    assert found.left_out > 0
-    line = [line for second in found.seconds for line in second.lines]
+    found = line_contexts(many, proof)
+    assert tuple(found) == proof[:MOST_LINES]
+    line = [line for around in found.values() for line in around.lines]
     assert max(len(entry.line.text) for entry in line if not entry.quoted) <= LONGEST_NEIGHBOUR + 2
 
 
 def test_compressed_logs_are_quoted_as_plain_ones_are(logs, tmp_path):
-    proofs = [(RESULT,), (evidence("node01/pacemaker.log", 2), RESULT), (evidence("node02/ip_route.txt", 1),)]
-    plain = proof_contexts(logs, proofs)
+    proofs = [RESULT, evidence("node01/pacemaker.log", 2), evidence("node02/ip_route.txt", 1)]
+    plain = line_contexts(logs, proofs)
     paths = {name: tmp_path / f"{name}.gz" for name in LOGS}
     for name, path in paths.items():
         path.write_bytes(gzip.compress((tmp_path / name).read_bytes()))
     logs.quotes = Quotes(paths)
-    assert proof_contexts(logs, proofs) == plain
+    assert line_contexts(logs, proofs) == plain
 
 
 @pytest.mark.parametrize(("passed", "lines"), [([(800 * 50, 800)], 7), ([], 0)])
@@ -139,4 +127,4 @@ def test_a_budget_is_spent_on_what_must_be_read_alone(tmp_path, monkeypatch, pas
         inputs=[InputFile("log", "node01", "x", 900 * 50, 900)],
         quotes=Quotes({"log": tmp_path / "log"}, {"log": Places(passed)}),
     )
-    assert sum(len(second.lines) for second in proof_contexts(entry, [proof])[proof].seconds) == lines
+    assert sum(len(found.lines) for found in line_contexts(entry, proof).values()) == lines

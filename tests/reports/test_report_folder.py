@@ -33,7 +33,7 @@ def test_a_report_is_four_files_in_a_new_folder_with_its_parents(tmp_path):
 def test_only_the_user_may_read_it(tmp_path):
     written(tmp_path / "report")
     modes = [stat.S_IMODE((tmp_path / "report" / name).stat().st_mode) for name in NAMES]
-    assert modes == [0o600] * 4
+    assert modes == [0o600] * 5
     assert stat.S_IMODE((tmp_path / "report").stat().st_mode) == 0o700
 
 

@@ -1,4 +1,4 @@
-// Buttons that copy the command next to them, or the Markdown in a <template>.
+// Buttons that copy the command next to them, once its placeholders are filled in, or the Markdown in a <template>.
 "use strict";
 
 (() => {
@@ -10,9 +10,12 @@
     return [...(other ? [templateOf(other).trimEnd(), "---"] : []), templateOf(button)].join("\n\n");
   };
 
+  const forShell = (value) => (/^[\w@%+=:,./-]+$/.test(value) ? value : `'${value.replaceAll("'", "'\\''")}'`);
+  const typed = (piece) => (piece.tagName === "INPUT" ? forShell(piece.value.trim()) : piece.textContent);
+
   const textToCopy = (button) => {
     if (button.dataset.copy === "previous") {
-      return button.previousElementSibling.textContent;
+      return Array.from(button.previousElementSibling.childNodes, typed).join("");
     }
     return button.dataset.copy === "markdown" ? ticket(button) : templateOf(button);
   };
@@ -36,6 +39,24 @@
       return copyByHand(text);
     }
   };
+
+  const fieldFor = (placeholder) => {
+    const name = placeholder.textContent;
+    const field = Object.assign(document.createElement("input"), { placeholder: name, size: name.length + 1, spellcheck: false });
+    field.setAttribute("aria-label", name);
+    placeholder.replaceWith(field);
+    return field;
+  };
+
+  for (const command of haReport.all(".command.unfilled")) {
+    const fields = haReport.all("var", command).map(fieldFor);
+    const check = () => {
+      fields.forEach((field) => (field.size = (field.value || field.placeholder).length + 1));
+      command.querySelector("button").disabled = fields.some((field) => !field.value.trim());
+    };
+    command.addEventListener("input", check);
+    check();
+  }
 
   for (const button of haReport.all("[data-copy]")) {
     const name = button.textContent;

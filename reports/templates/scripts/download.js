@@ -25,7 +25,7 @@
 
   const rowsOf = (events) => {
     const value = (name, row) => events[name].values[events[name].codes[row]];
-    return timesOf(events.time).map((time, row) => ({
+    return timesOf(events.time.slice(0, events.events)).map((time, row) => ({
       time: iso(time),
       node: value("node", row),
       kind: value("kind", row),

@@ -35,6 +35,8 @@
     for (const name of ["node", "kind", "text", "resource", "file"]) {
       columns[name] = columnOf(data[name]);
     }
+    columns.whole = { values: ["", ...Object.values(data.whole)], codes: new Uint32Array(data.line.length) };
+    Object.keys(data.whole).forEach((row, number) => (columns.whole.codes[row] = number + 1));
     const severity = Uint8Array.from(data.severity);
     Object.entries(data.graver).forEach(([row, code]) => (severity[row] = code));
     const copies = new Map();

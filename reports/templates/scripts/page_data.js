@@ -1,4 +1,5 @@
 // Reads the data inside the page, each block once, when a script first needs it.
+/* exported haReport */
 "use strict";
 
 const haReport = (() => {
@@ -35,6 +36,7 @@ const haReport = (() => {
     // Makes control and direction characters visible, as reports/control_characters.py does.
     visible: (text) =>
       text.replace(
+        // eslint-disable-next-line no-control-regex -- they are what it looks for
         /[\x00-\x08\x0b-\x1f\x7f-\x9f\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069\u2028\u2029\ufeff]/g,
         (letter) => {
           const code = letter.charCodeAt(0);

@@ -1,13 +1,16 @@
-// Prepares the page for paper: opens the folded proofs, and draws the whole time of the timeline at the width of paper.
+// Prepares the page for paper: opens what the reader chose to print, and draws the whole timeline at the width of paper.
 "use strict";
 
 (() => {
   const { all, timeline } = haReport;
   const PAPER = 900; // pixels: the lanes on A4 and Letter, at the size that print.css gives them
+  const FOLDS = { "paper-postmortem": "#postmortem > details", "paper-all": "details.section, details.lines, #findings details:not(.around)" };
+  const chosen = () => document.querySelector("[name=paper]:checked");
 
   // A style sheet cannot open them in every browser.
-  const openProofs = () => {
-    const opened = all("details.lines:not([open])");
+  const openFolds = () => {
+    const selector = FOLDS[chosen().id];
+    const opened = selector ? all(selector).filter((details) => !details.open) : [];
     opened.forEach((details) => (details.open = true));
     return () => opened.forEach((details) => (details.open = false));
   };
@@ -22,7 +25,17 @@
   };
 
   addEventListener("beforeprint", () => {
-    const restore = [openProofs(), ...(timeline ? [drawTimeline()] : [])];
+    const restore = [openFolds(), ...(timeline && chosen().id === "paper-all" ? [drawTimeline()] : [])];
     addEventListener("afterprint", () => restore.forEach((task) => task()), { once: true });
   });
+
+  for (const button of all("[data-print]")) {
+    button.hidden = false;
+    button.addEventListener("click", () => {
+      const before = chosen();
+      (document.getElementById(`paper-${button.dataset.print}`) ?? before).checked = true;
+      addEventListener("afterprint", () => (before.checked = true), { once: true });
+      print();
+    });
+  }
 })();

@@ -14,7 +14,7 @@
   if (!haReport.hasTimeline) {
     return;
   }
-  for (const time of all("main time[datetime]").filter((it) => !it.closest("a"))) {
+  for (const time of all("main time[datetime]").filter((it) => !it.closest("a, summary, .postmortem"))) {
     const row = time.closest("[data-from]");
     const [begin, end] = row
       ? [Date.parse(row.dataset.from), Date.parse(row.dataset.to)]

@@ -179,7 +179,7 @@
 
   // A failure has the letter of its node, unless the bar below it shows the same letter.
   const drawLetters = ({ bars, marks: entries }) => {
-    for (const { at, where, t, group } of entries.filter(({ letter, group }) => letter && group.length > 0)) {
+    for (const { at, where, t } of entries.filter(({ letter, group }) => letter && group.length > 0)) {
       const named = bars.some(({ a, b, letter, shownText }) => where && letter === where && shownText && a <= t && t <= b);
       at.querySelector(".where").textContent = named ? "" : where;
     }

@@ -27,20 +27,12 @@
     head.style.left = percent(x);
   };
 
-  // The story, and the lines of all nodes around each proof, in order of time
-  const entriesOf = (list, selector) =>
-    all(selector, list).map((entry) => ({ entry, at: Date.parse(entry.querySelector("time")?.dateTime) - begin }));
-  const lists = [
-    ...all("#story").map((list) => entriesOf(list, "li:not(.folded)")),
-    ...all(".seconds").map((list) => entriesOf(list, ".second")),
-  ];
-  const showLists = (t) => {
-    for (const entries of lists) {
-      const latest = t === null ? undefined : entries.findLast(({ at }) => at <= t);
-      for (const it of entries) {
-        it.entry.classList.toggle("later", t !== null && it.at > t);
-        it.entry.classList.toggle("latest", it === latest);
-      }
+  const steps = all("#story li:not(.folded)").map((step) => ({ step, at: Date.parse(step.querySelector("time")?.dateTime) - begin }));
+  const showStory = (t) => {
+    const latest = t === null ? undefined : steps.findLast(({ at }) => at <= t);
+    for (const it of steps) {
+      it.step.classList.toggle("later", t !== null && it.at > t);
+      it.step.classList.toggle("latest", it === latest);
     }
   };
 
@@ -65,7 +57,7 @@
     head.setAttribute("aria-valuenow", Math.round(t ?? 0));
     head.setAttribute("aria-valuetext", time);
     showCards(t, time);
-    showLists(t);
+    showStory(t);
     timeline.drawMoment();
   };
   const moveTo = (t) => {

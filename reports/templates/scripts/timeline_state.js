@@ -54,14 +54,10 @@
   };
 
   const cards = all(".cluster > .node").map((card) => ({ card, name: card.querySelector("b").textContent, content: [...card.childNodes] }));
-  const others = all(".unplaced");
-  const headings = all("#cluster-card-head").map((heading) => ({ heading, text: heading.textContent }));
-  const notes = all("#cluster .cluster").map((cluster) => {
-    const note = made("p", "moment-note");
-    note.hidden = true;
-    cluster.before(note);
-    return note;
-  });
+  const others = all("#cards .card > p");
+  const section = document.getElementById("cards");
+  const heading = section.querySelector("h2");
+  const title = heading.textContent;
 
   const fill = ({ card, name }, { states, running }) => {
     const bar = states.get(name);
@@ -81,11 +77,11 @@
       state ? fill(card, state) : card.card.replaceChildren(...card.content);
     }
     others.forEach((element) => (element.hidden = state !== null));
-    headings.forEach(({ heading, text }) => (heading.textContent = state ? words("cluster", { time }) : text));
-    for (const note of notes) {
-      note.hidden = state === null;
-      note.textContent = state ? summary(state, time) : "";
-    }
+    heading.textContent = state ? words("cluster", { time }) : title;
+    // The cards stay in view while the playhead is moved, in a frame that scrolls.
+    section.classList.toggle("pinned", state !== null);
+    section.querySelector("details").open ||= state !== null;
+    section.querySelector(".card").tabIndex = state ? 0 : -1;
   };
 
   const summary = ({ states, nowhere }, time) => {

@@ -48,9 +48,12 @@ def known_issue(incident: Incident) -> Iterator[Finding]:
 
 
 def issue_sentence(issue: KnownIssue, version: str) -> Phrase:
-    """Return the sentence on an issue: its effect, its name, and the release that fixes it for this version."""
-    return Phrase(
-        "{what} ({name}, {fixed}).", what=Phrase(issue.what), name=issue.cve or issue.id, fixed=_fixed(issue, version)
+    """Return the sentence on an issue: its effect, its CVE, and the release that fixes it for this version."""
+    words = {"what": Phrase(issue.what), "fixed": _fixed(issue, version)}
+    return (
+        Phrase("{what} ({name}, {fixed}).", name=issue.cve, **words)
+        if issue.cve
+        else Phrase("{what} ({fixed}).", **words)
     )
 
 

@@ -1,0 +1,39 @@
+"""What differs between the nodes as a table: a row for each thing, a column for each node."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.node_differences import KINDS
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from ha_report.incident.node_differences import Difference, Value
+
+
+class DifferenceRow(NamedTuple):
+    """A thing that differs."""
+
+    label: str  # of its kind
+    name: str
+    values: tuple[Value | None, ...]  # by column; None: the files of that node do not show it
+    is_relevant: bool
+
+
+class DifferencesTable(NamedTuple):
+    """All that differs."""
+
+    nodes: tuple[str, ...]
+    rows: tuple[DifferenceRow, ...]
+
+
+def differences_table(differences: Sequence[Difference]) -> DifferencesTable:
+    """Return the table, with its rows in the order of `differences`."""
+    nodes = tuple(sorted({value.node for difference in differences for value in difference.values}))
+    by_node = ({value.node: value for value in difference.values} for difference in differences)
+    rows = (
+        DifferenceRow(KINDS[difference.kind], difference.name, tuple(map(values.get, nodes)), difference.is_relevant)
+        for difference, values in zip(differences, by_node, strict=True)
+    )
+    return DifferencesTable(nodes, tuple(rows))

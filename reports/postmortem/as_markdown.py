@@ -1,0 +1,39 @@
+"""`postmortem.md`."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from reports.language import Language, language_of
+from reports.local_times import in_local_time
+from reports.markdown_finding import prose
+from reports.markdown_text import header, row
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from reports.report_data import Block, Postmortem, Report
+
+
+def render(report: Report, language: str = "en") -> str:
+    """Return the text of postmortem.md."""
+    return text_of(in_local_time(report).postmortem, language_of(language))
+
+
+def text_of(postmortem: Postmortem | None, say: Language) -> str:
+    """Return a postmortem whose times are in the cluster's zone already."""
+    if postmortem is None:
+        return ""
+    paragraphs = [f"# {prose(postmortem.title, say)}"]
+    for heading, blocks in postmortem.sections:
+        paragraphs += [f"## {prose(heading, say)}", *("\n".join(_lines(block, say)) for block in blocks)]
+    return "\n\n".join(paragraphs) + "\n"
+
+
+def _lines(block: Block, say: Language) -> Iterator[str]:
+    rows = [[prose(cell, say) for cell in cells] for cells in block.rows]
+    if block.kind == "table":
+        yield from (*header(rows[0]), *map(row, rows[1:]))
+    else:
+        sign = {"list": "- ", "quotation": "> "}.get(block.kind, "")
+        yield from (f"{sign}{text}" for (text,) in rows)

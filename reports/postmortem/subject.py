@@ -1,0 +1,113 @@
+"""What a postmortem is about: the incident of the headline, with its time, its failures and its steps."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from functools import cached_property
+from itertools import pairwise
+from typing import TYPE_CHECKING
+
+from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.history.downtime import downtime
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.story.chapters import QUIET
+from ha_report.times import SECOND, microseconds
+from reports.answer import Clock
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from ha_report.incident.finding import Finding
+    from ha_report.incident.history.downtime import Gap
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.operations.failure import Failure
+    from ha_report.incident.story.step import Step
+    from reports.report_data import Report
+
+LEAD_IN_US = 60 * SECOND  # what happened this shortly before the first failure belongs to the incident
+
+
+@dataclass(frozen=True)
+class Subject:
+    """The incident of the headline."""
+
+    incident: Incident
+    report: Report
+    story: Sequence[Step]  # of all the files
+
+    @property
+    def finding(self) -> Finding | None:
+        """The finding of the headline."""
+        return self.report.verdict.finding
+
+    @cached_property
+    def _errors(self) -> tuple[Finding, ...]:
+        """The other errors that the report shows with its headline."""
+        report = self.report
+        if report.chapters:
+            return report.chapters[0].others
+        older = set(map(id, report.older))
+        return tuple(entry for entry in report.other_findings if entry.severity == "error" and id(entry) not in older)
+
+    @property
+    def other_errors(self) -> list[Finding]:
+        """The other errors of the same time."""
+        return [entry for entry in self._errors if entry.time is None or self.covers(microseconds(entry.time))]
+
+    @cached_property
+    def onset_us(self) -> int | None:
+        """When the first thing failed or stopped; None if the files do not show it."""
+        report = self.report
+        findings = (self.finding, *self._errors) if self.finding else ()
+        known = [finding.time for finding in findings] or [group.first.time for group in report.failure_groups]
+        times = [self._since_last_calm(min(map(microseconds, filter(None, known))))] if any(known) else []
+        if not (times and report.chapters):
+            times += [outage.since_us for outage in report.state.outages if outage.since_us is not None]
+        return min(times, default=None)
+
+    def _since_last_calm(self, first_us: int) -> int:
+        """Return when the trouble began that the deciding line is about: a finding also counts failures long before it."""
+        report = self.report
+        contexts = (report.contexts.get(line) for line in report.proof(report.verdict.evidence).first[:1])
+        deciding = next((microseconds(context.time) for context in contexts if context and context.time), first_us)
+        errors = [step.time_us for step in self.story if step.severity == "error" and step.time_us]
+        earlier = sorted((time_us for time_us in errors if first_us <= time_us <= deciding + SECOND), reverse=True)
+        return next((later for later, before in pairwise(earlier) if later - before > QUIET), first_us)
+
+    @cached_property
+    def end_us(self) -> int:
+        """Until when events belong to it: to the end of the files, unless a later incident follows."""
+        tabs = self.report.chapters
+        if tabs and tabs[0].end and any(tab.begin and tab.begin > tabs[0].end for tab in tabs):
+            return microseconds(tabs[0].end) + QUIET // 2
+        return END_OF_TIME
+
+    def covers(self, time_us: int | None, lead_in_us: int = LEAD_IN_US) -> bool:
+        """Say whether a time belongs to the incident."""
+        return time_us is not None and (self.onset_us or 0) - lead_in_us <= time_us <= self.end_us
+
+    @cached_property
+    def steps(self) -> list[Step]:
+        """The steps of the story in its time."""
+        return [step for step in self.story if self.covers(step.time_us)]
+
+    @cached_property
+    def gaps(self) -> list[Gap]:
+        """The times in which a service ran nowhere."""
+        onset_us = self.onset_us or 0
+        gaps = downtime(self.incident)
+        return [gap for gap in gaps if gap.begin_us <= self.end_us and (gap.end_us or END_OF_TIME) >= onset_us]
+
+    @cached_property
+    def failures(self) -> list[Failure]:
+        """The operations that failed in its time."""
+        return [failure for failure in failures(self.incident) if self.covers(failure.time_us)]
+
+    @cached_property
+    def down(self) -> list[str]:
+        """The services that are known not to run when the files end."""
+        return [outage.name for outage in self.report.state.outages if outage.trouble == "down"]
+
+    def clock(self, time_us: int) -> str:
+        """Return a time, with its date unless all files are of one day."""
+        return Clock(self.report.window, self.report.zone).text(time_us)
