@@ -13,6 +13,7 @@ from ha_report.diagnosis.evidence.machines.network_cards import pasted_card_faul
 from ha_report.diagnosis.graph import Edge, Relation, as_deep_as
 from ha_report.diagnosis.investigation.changes import with_changes
 from ha_report.diagnosis.investigation.misspelt_nodes import with_misspelt_node
+from ha_report.diagnosis.investigation.quotations import words_in
 from ha_report.diagnosis.rules.held_back.inactive_cluster import needs_quorum
 from ha_report.diagnosis.unmentioned_errors import with_unmentioned_error
 from ha_report.incident.claim import Depth, Topic
@@ -64,7 +65,10 @@ def _add_once(
 
 def _finished(incident: Incident, finding: Finding) -> Finding:
     """Return a finding with its whole explanation, each line of its proof once, and commands that its cluster has."""
-    told = dict.fromkeys((Part(Aspect.CAUSE, finding.cause), *finding.parts))
+    told: list[Part] = []
+    for part in (Part(Aspect.CAUSE, finding.cause), *finding.parts):
+        if part not in told and not (part.words and is_mentioned(part.words, *words_in(told))):
+            told.append(part)
     parts = tuple(part for aspect in Aspect for part in told if part.aspect is aspect and part.sentence)
     return with_shown_confidence(finding)._replace(
         cause=Phrase.joined(

@@ -15,8 +15,8 @@ CONFIGURATION = (
 ADDRESSES = "2: eth0: <BROADCAST,UP,LOWER_UP> mtu 1500 state UP\n    inet 192.0.2.{}/24 scope global eth0\n"
 LINK = "192.0.2.0/24 dev eth0 proto kernel scope link\n"
 HOSTS = "127.0.0.1 localhost\n192.0.2.1 node01\n192.0.2.2 node02\n"
-PACKAGES = "pacemaker 2.1.5-1+deb12u1\ncorosync 3.1.7-1\nresource-agents 1:4.12.0-2\n"
-SOCKETS = 'State Recv-Q Send-Q Local Address:Port Peer Address:Port Process\nLISTEN 0 5 0.0.0.0:7420 0.0.0.0:* users:(("relay",pid=77,fd=3))\n'
+PACKAGES = "coreutils 9.1-1\npacemaker 2.1.5-1+deb12u1\ncorosync 3.1.7-1\nresource-agents 1:4.12.0-2\n"
+SOCKETS = 'Netid State Recv-Q Send-Q Local Address:Port Peer Address:Port Process\ntcp LISTEN 0 5 0.0.0.0:7420 0.0.0.0:* users:(("relay",pid=77,fd=3))\n'
 UNKNOWN_WORDS = "wants {} and sulks"
 
 

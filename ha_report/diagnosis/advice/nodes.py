@@ -205,8 +205,10 @@ def _has_votequorum(incident: Incident) -> bool:
     return not old and (not version or version >= (2,))
 
 
-def install_package(incident: Incident, package: str) -> tuple[Command, ...]:
+def install_package(incident: Incident, package: str, *, again: bool = False) -> tuple[Command, ...]:
     """Return the command that installs a package; one for each package manager if the distribution is not known."""
     commands = {"apt": repairs.INSTALL_DEB, "yum": repairs.INSTALL_YUM, "zypper": repairs.INSTALL_ZYPPER}
+    if again:
+        commands = {"apt": repairs.REINSTALL_DEB, "yum": repairs.REINSTALL_YUM, "zypper": repairs.REINSTALL_ZYPPER}
     own = package_manager(incident)
     return tuple(command.given(package=package) for name, command in commands.items() if own in (name, None))

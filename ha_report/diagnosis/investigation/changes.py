@@ -163,7 +163,7 @@ def _last_start_us(incident: Incident, resource: str, time_us: int, node: str | 
     stays = stays_of(incident, resource)
     before = bisect_left(stays, time_us, key=lambda stay: stay.begin_us)
     for stay in reversed(stays[max(before - _MOST_ASKED, 0) : before]):
-        is_failing = (stay.end_us or END_OF_TIME) > time_us and time_us - stay.begin_us < _SETTLED
+        is_failing = (stay.end_us or END_OF_TIME) >= time_us and time_us - stay.begin_us < _SETTLED
         if node in (None, stay.node) and stay.first.is_exact and not is_failing and time_us != END_OF_TIME:
             return stay.begin_us
     return None

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
+from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import resource_of
-from ha_report.incident.event_lookups import results_of
+from ha_report.incident.event_lookups import END_OF_TIME, results_of
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.operations.failure import Failure
@@ -61,17 +62,18 @@ def good_periods(incident: Incident, failure: Failure) -> list[tuple[str | None,
     """Return a good start of the resource on each node, and the minutes before the trouble on the node of the failure."""
     if (period := period_of(incident, failure)) is None:
         return []
-    key = incident
-    found = [(node, _start(incident, failure, node, end_us)) for node, end_us in _good_starts(key, failure.resource)]
-    if not _fails_in(key, failure.resource, period.begin_us - _EARLIER, period.begin_us - 1):
+    starts = _good_starts(incident, failure.resource)
+    found = [(node, _start(incident, failure, node, times[0])) for node, times in starts.items() if times]
+    if not _fails_in(incident, (failure.resource, None), period.begin_us - _EARLIER, period.begin_us - 1):
         found.append((failure.node, before(period.begin_us)))
     return found
 
 
-def last_success(incident: Incident, failure: Failure, node: str | None) -> int:
-    """Return when the resource last started on a node before a failure; 0 if it never did."""
-    starts = _starts(incident, failure.resource).get(node, [])
-    return max((time_us for time_us in starts if time_us < (failure.time_us or time_us + 1)), default=0)
+def last_good_start(incident: Incident, resource: str, node: str | None, before_us: int | None) -> int | None:
+    """Return when a resource last started well before a time: on a node, or with None on any."""
+    starts = (times for place, times in _good_starts(incident, resource).items() if node in (None, place))
+    earlier = (times[place - 1] for times in starts if (place := bisect_left(times, before_us or END_OF_TIME)))
+    return max(earlier, default=None)
 
 
 def before(trouble_us: int) -> Period:
@@ -95,26 +97,29 @@ def _starts(incident: Incident, resource: str) -> dict[str | None, list[int]]:
 
 
 @per_incident
-def _good_starts(incident: Incident, resource: str) -> list[tuple[str | None, int]]:
-    """Return for each node the first start that no failure soon follows."""
-    good = {
-        node: next((at for at in times if not _fails_in(incident, resource, at, at + _SETTLED, node)), None)
+def _good_starts(incident: Incident, resource: str) -> dict[str | None, list[int]]:
+    """Return for each node the starts after which no monitor failed soon."""
+    return {
+        node: [
+            at
+            for at, following in pairwise([*times, END_OF_TIME])
+            if not _fails_in(incident, (resource, node), at, min(at + _SETTLED, following))
+        ]
         for node, times in _starts(incident, resource).items()
     }
-    return [(node, time_us) for node, time_us in good.items() if time_us is not None]
 
 
-def _fails_in(incident: Incident, resource: str, begin_us: int, end_us: int, node: str | None = None) -> bool:
-    times = _failure_times(incident).get((resource, node), [])
+def _fails_in(incident: Incident, place: tuple[str, str | None], begin_us: int, end_us: int) -> bool:
+    times = _failure_times(incident).get(place, [])
     return bisect_left(times, begin_us) < bisect_right(times, end_us)
 
 
 @per_incident
 def _failure_times(incident: Incident) -> dict[tuple[str, str | None], list[int]]:
-    """Return when each resource failed on each node, in order; under None, on any node."""
+    """Return in order when the monitor of each resource failed on each node; under None, any operation on any node."""
     found: dict[tuple[str, str | None], list[int]] = {}
     for failure in failures(incident):
         times = [microseconds(run.time) for run in failure.operations if run.time is not None]
-        for node in {failure.node, None}:
+        for node in {failure.node if failure.operation == "monitor" else None, None}:
             found.setdefault((failure.resource, node), []).extend(times)
     return {place: sorted(times) for place, times in found.items()}

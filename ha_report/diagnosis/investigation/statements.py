@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from enum import IntEnum
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, NamedTuple
@@ -24,8 +24,9 @@ from ha_report.diagnosis.investigation.periods import Period, period_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.event_lookups import between, events_about
 from ha_report.incident.lines.message_clarity import Clarity, clarity
-from ha_report.incident.model import Source
+from ha_report.incident.model import Event, Source
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message, failures, lines_of_agent
 from ha_report.knowledge.model import CLUSTER_DAEMONS
@@ -78,7 +79,7 @@ def statements_of(incident: Incident, failure: Failure) -> tuple[Statement, ...]
     """Return what was said on the node while the operation ran; each source in its own order."""
     period = period_of(incident, failure)
     logged = statements_in(incident, failure, failure.node, period) if period else []
-    return (*_of_agent(incident, failure), *logged, *_of_checks(incident, failure, logged))
+    return (*_joined(lines_of_agent(incident, failure)), *logged, *_of_checks(incident, failure, logged))
 
 
 def statements_in(incident: Incident, failure: Failure, node: str | None, period: Period) -> list[Statement]:
@@ -89,6 +90,10 @@ def statements_in(incident: Incident, failure: Failure, node: str | None, period
         )
         for time_us, path, line in service_log_between(incident, failure, node, *period)
     ]
+    if failure.operation == "monitor":  # an init script reports success, although its program has ended with an error
+        output = between(events_about(incident, [failure.resource], "agent-output"), *period)
+        of_start = _joined(event for event in output if event.operation == "start" and event.writer == node)
+        found += [line._replace(origin=Origin.SERVICE, speaker=failure.agent_type or "") for line in of_start]
     return [*found, *system_statements(incident, node, period, service_names(incident, failure))]
 
 
@@ -107,10 +112,10 @@ def system_statements(incident: Incident, node: str | None, period: Period, name
     return found
 
 
-def _of_agent(incident: Incident, failure: Failure) -> list[Statement]:
+def _joined(events: Iterable[Event]) -> list[Statement]:
     """Return the agent's lines in order; one that only continues the line before is joined to it."""
     found: list[Statement] = []
-    for event in lines_of_agent(incident, failure):
+    for event in events:
         text = agent_message(event)
         words = bare_message(clause_of(text)) if len(clause_of(text)) < _SHORT else clause_of(text)
         if (
@@ -119,7 +124,8 @@ def _of_agent(incident: Incident, failure: Failure) -> list[Statement]:
             and (found[-1].words.endswith((":", ",")) or is_general(words))
         ):
             gap = " " if found[-1].words.endswith((":", ",")) else ": "
-            found[-1] = found[-1]._replace(words=f"{found[-1].words}{gap}{words}")
+            level = max(found[-1].level, Level.NONE) if is_general(words) else found[-1].level
+            found[-1] = found[-1]._replace(words=f"{found[-1].words}{gap}{words}", level=level)
             continue
         # Agents log as errors that something failed, and as warnings why: only the level of what they quote counts.
         level = level_of(text)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from ha_report.diagnosis.investigation.messages import clause_of
 from ha_report.diagnosis.investigation.quotations import of_agent
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.operations.failure import Failure
@@ -22,15 +23,15 @@ NO_ROW = Phrase("ha-report has no explanation for its message.")
 def agent_words(incident: Incident, failure: Failure) -> tuple[Part, ...]:
     """Return the quotations of the agent's reason, and of what else it wrote at that time."""
     said = of_agent(incident, failure)
-    if not said or not (more := " | ".join(_other_messages(incident, failure, said[0].words or ""))):
-        return said
-    return *said, Part(Aspect.SAID, Phrase("The agent also wrote: {lines}.", lines=more), (), failure.agent_type, more)
+    more = _other_messages(incident, failure, said[0].words or "") if said else []
+    sentences = ((Phrase("The agent also wrote: {lines}.", lines=words), words) for words in more)
+    return *said, *(Part(Aspect.SAID, sentence, (), failure.agent_type, words) for sentence, words in sentences)
 
 
 def _other_messages(incident: Incident, failure: Failure, reason: str) -> list[str]:
     """Return the last messages that do not repeat one another, errors first."""
     lines = lines_of_agent(incident, failure)
-    ranked = [agent_message(line).rstrip(". ") for kind in _KINDS for line in reversed(lines) if line.kind == kind]
+    ranked = [clause_of(agent_message(line)) for kind in _KINDS for line in reversed(lines) if line.kind == kind]
     known = {reason.rstrip(". ")}
     found: list[str] = []
     for message in ranked:

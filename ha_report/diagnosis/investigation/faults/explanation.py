@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import posixpath
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain
@@ -14,8 +15,9 @@ from ha_report.diagnosis.investigation.faults.named import Message
 from ha_report.diagnosis.investigation.faults.parameters import changed_parameters, misspelt_parameters
 from ha_report.diagnosis.investigation.faults.paths import path_faults
 from ha_report.diagnosis.investigation.faults.software import software_faults
-from ha_report.diagnosis.investigation.quotations import of_agent, words_in
-from ha_report.diagnosis.investigation.statements import Origin, service_names, statements_of
+from ha_report.diagnosis.investigation.leads import complaints
+from ha_report.diagnosis.investigation.quotations import of_agent, of_statement, words_in
+from ha_report.diagnosis.investigation.statements import Origin, Statement, service_names, statements_of
 from ha_report.incident.cache import per_incident
 from ha_report.incident.claim import Depth
 from ha_report.incident.configuration_lookups import parameters_of
@@ -34,6 +36,7 @@ if TYPE_CHECKING:
     from ha_report.incident.operations.failure import Failure
 
 _MOST_BESIDE = 3  # differences that are told besides the cause
+_MOST_ERRORS = 5  # of the operation, besides those that are quoted
 _MOST_LINES = 50  # of the operation, in which further names are looked for
 
 
@@ -46,7 +49,7 @@ def with_faults(incident: Incident, failures: list[Failure], why: Conclusion) ->
     if not open_ones:
         return why
     parts = why.parts if words_in(why.parts) else (*of_agent(incident, failures[0]), *why.parts)
-    inquiries = [_inquiry(incident, failure, node, words_in(parts)) for node, failure in open_ones.items()]
+    inquiries = [_inquiry(incident, failure, node, why, parts) for node, failure in open_ones.items()]
     found = {inquiry.node: _faults(inquiry) for inquiry in inquiries}
     first = min(
         inquiries, key=lambda inquiry: min((fault.bearing for fault in found[inquiry.node]), default=len(Bearing))
@@ -56,17 +59,30 @@ def with_faults(incident: Incident, failures: list[Failure], why: Conclusion) ->
     cause = faults[0] if _is_cause(faults, why) else None
     beside = [part for fault in faults if fault is not cause and _is_told(fault, cause) for part in fault.parts]
     if cause is None:
+        beside = [] if why.confidence == "certain" else beside
         return why._replace(parts=(*why.parts, *beside[:_MOST_BESIDE]))
     others = dict(_elsewhere(first, cause, found))
-    why = why._replace(parts=(*parts, *cause.parts, *_also_on(cause, others), *beside[:_MOST_BESIDE]))
+    why = why._replace(
+        parts=(*_quotation(first, why, cause, parts), *cause.parts, *_also_on(cause, others), *beside[:_MOST_BESIDE])
+    )
     why = why._replace(also_on=(*why.also_on, *others))
     fix = tuple(_for_all_nodes({first.node: cause, **others}))
-    return _caused_by(incident, failures, why, cause, fix) if cause.title else why._replace(remedy=(*fix, *why.remedy))
+    return _caused_by(incident, failures, why, cause, fix) if cause.title else why._replace(remedy=_with_fix(why, fix))
+
+
+def _with_fix(why: Conclusion, fix: tuple[str, ...]) -> tuple[str, ...]:
+    """Return the remedy of a symptom after the fix; without a symptom, the rule's steps only search for the cause."""
+    is_search = fix and why.symptom is None and CLEAN_UP in why.remedy
+    return (*fix, *why.remedy[why.remedy.index(CLEAN_UP) if is_search else 0 :])
 
 
 def _also_on(cause: Fault, others: Mapping[str, Fault]) -> Iterator[Part]:
     """Yield that other nodes have the same fault, unless it is one of the configuration."""
-    if different := {node: fault.parts[0] for node, fault in others.items() if fault.parts != cause.parts}:
+    if cause.parts and (
+        different := {
+            node: fault.parts[0] for node, fault in others.items() if fault.parts and fault.parts != cause.parts
+        }
+    ):
         proof = tuple(line for part in different.values() for line in part.proof[:1])
         yield Part(cause.parts[0].aspect, Phrase("The same is true of {nodes}.", nodes=listed(different)), proof)
 
@@ -99,13 +115,31 @@ def _last_starts(incident: Incident, resource: str) -> dict[str | None, int]:
     return {stay.node: stay.begin_us for stay in stays_of(incident, resource)}
 
 
-def _inquiry(incident: Incident, failure: Failure, node: str, quoted: Sequence[str]) -> Inquiry:
+def _inquiry(incident: Incident, failure: Failure, node: str, why: Conclusion, parts: Sequence[Part]) -> Inquiry:
+    quoted = dict.fromkeys((*words_in(parts), *(line.words for line in _other_errors(incident, failure, why))))
     parameters = parameters_of(incident, failure.resource) or {}
     lines = [line.words for line in statements_of(incident, failure) if line.origin <= Origin.AGENT][-_MOST_LINES:]
     context = tuple(map(Message, dict.fromkeys((*parameters.values(), *lines))))
     names = service_names(incident, failure)
     peers = _peers(incident, failure.resource)
     return Inquiry(incident, failure, node, peers, tuple(map(Message.of, quoted)), context, parameters, names)
+
+
+def _other_errors(incident: Incident, failure: Failure, why: Conclusion) -> list[Statement]:
+    """Return the gravest new lines of the service and its agent, unless a message has proved the cause already."""
+    lines = () if why.confidence == "certain" else complaints(incident, failure)
+    return [line for line in lines if line.origin <= Origin.AGENT][:_MOST_ERRORS]
+
+
+def _quotation(inquiry: Inquiry, why: Conclusion, fault: Fault, parts: Sequence[Part]) -> tuple[Part, ...]:
+    """Return the parts with the line that names the faulty thing as their first quotation."""
+    name = posixpath.basename(fault.thing)
+    lines = (
+        of_statement(inquiry.incident, inquiry.failure, line)
+        for line in _other_errors(inquiry.incident, inquiry.failure, why)
+    )
+    naming = next((part for part in (*parts, *lines) if name in (part.words or "")), None)
+    return tuple(dict.fromkeys((naming, *parts))) if naming else tuple(parts)
 
 
 @per_incident

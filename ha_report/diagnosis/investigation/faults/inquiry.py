@@ -7,8 +7,11 @@ from enum import IntEnum
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import Command
+from ha_report.diagnosis.investigation.periods import last_good_start
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.system_facts import PathStatus
+from ha_report.times import SECOND
 
 if TYPE_CHECKING:
     from ha_report.diagnosis.investigation.faults.named import Error, Message
@@ -47,6 +50,15 @@ class Inquiry(NamedTuple):
     context: tuple[Message, ...]  # its parameters, and the other lines of the operation; these have no errors
     parameters: Mapping[str, str]
     service_names: frozenset[str]
+
+    @property
+    def worked_us(self) -> int:
+        """When the resource last started well on this node; 0 if it never did."""
+        return last_good_start(self.incident, self.failure.resource, self.node, self.failure.time_us) or 0
+
+    def is_as_before(self, status: PathStatus) -> bool:
+        """Say whether a path has not been changed since the resource started well with it."""
+        return status.changed_us is not None and status.changed_us + SECOND < self.worked_us
 
     def texts(self, *errors: Error) -> Iterator[tuple[Bearing, Message]]:
         """Yield all texts, each with the bearing of a fault that causes one of `errors` and concerns a thing in it."""

@@ -12,6 +12,7 @@ from ha_report.incident.nodes.node_network import Ip, ip_of
 _SEARCHED = 2048  # characters of a message
 _HIGHEST_PORT = 65535
 _PATH = when_used(r"(?<![\w.:/*~-])/[\w.+@%~-][\w.+@%~/-]*")
+_RELATIVE = when_used(r"(?<![\w./])\./([\w.+-]*\w)")
 _ADDRESS = when_used(
     r"(?<![\w.])(?:\d{1,3}\.){3}\d{1,3}(?!\.?\d)|(?<![\w:])(?:[0-9a-fA-F]{0,4}:){2,7}[0-9a-fA-F]{1,4}\b"
 )
@@ -19,7 +20,10 @@ _PORT = when_used(
     r"(?i)(?:\d\.\d{1,3}|[\]*]|localhost):(\d{2,5})\b|\bport\W{1,3}(?:is |number )?(\d{2,5})\b|\btcp/(\d{2,5})\b|\b(\d{2,5})/tcp"
 )
 _WORD = when_used(r"(?<![\w./-])[A-Za-z][\w.-]*\w")
-_LIBRARY = when_used(r"\b(lib[\w+.-]{1,60}?)\.so\b")
+_LINE = when_used(
+    r"(?P<path>/[\w.+@/-]+)(?::|\W{1,3}(?:at )?line )(?P<line>\d{1,6})\b|\bline (?P<line_2>\d{1,6}),? (?:of|in) (?:file )?\W?(?P<path_2>/[\w.+@/-]*\w)"
+)
+_LIBRARY = when_used(r"(?<![\w/])lib[\w+.-]{1,60}?\.so\b(?:\.\d+)*")
 
 
 class Error(Enum):
@@ -27,7 +31,7 @@ class Error(Enum):
 
     MISSING = r"no such file|not found|(?:not|n't) exist|\bmissing\b|(?:not|n't|unable to) (?:find|locate)|ENOENT|not installed"
     DENIED = (
-        r"permission|not permitted|access denied|EACCES|(?:not|n't) (?:be )?(?:writ|read|execut|accessible)|un(?:writ|read)able"
+        r"permission|not permitted|access denied|EACCES|(?:not|n't) (?:be )?(?:writ|read|execut|accessible)|un(?:writ|read)able|must be (?:writ|read)"
         r"|\bownership|owned by|world access|errno[:= ]+13\b"
     )
     NO_SPACE = r"no space|is full|disk full|ENOSPC|out of (?:disk )?space|errno[:= ]+28\b"
@@ -63,6 +67,17 @@ class Message(NamedTuple):
         return list(dict.fromkeys(posixpath.normpath(path.rstrip(".")) for path in _PATH.findall(self.words)))
 
     @property
+    def lines(self) -> list[tuple[str, int]]:
+        """The files in it that come with the number of a line."""
+        matches = _LINE.finditer(self.words)
+        return [(match["path"] or match["path_2"], int(match["line"] or match["line_2"])) for match in matches]
+
+    @property
+    def file_names(self) -> list[str]:
+        """The words in it that look like the name of a file without its folder."""
+        return [*_RELATIVE.findall(self.words), *(name for name in self.names if "." in name)]
+
+    @property
     def addresses(self) -> list[Ip]:
         """The addresses in it that can be of another machine."""
         found = filter(None, map(ip_of, _ADDRESS.findall(self.words)))
@@ -81,5 +96,5 @@ class Message(NamedTuple):
 
     @property
     def libraries(self) -> list[str]:
-        """The shared libraries in it, without suffix and version."""
+        """The shared libraries in it that have no path: the loader searches for these."""
         return list(dict.fromkeys(_LIBRARY.findall(self.words)))

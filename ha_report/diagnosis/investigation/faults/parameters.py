@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import delete_parameter, set_parameter
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.periods import last_good_start
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.configuration_lookups import resource_of
-from ha_report.incident.history.stays import stays_of
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_paths import is_below
 from ha_report.incident.nodes.node_system import system_of
@@ -76,11 +76,12 @@ def _is_named(inquiry: Inquiry, name: str, default: str) -> bool:
 def changed_parameters(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield the parameters that were changed while the resource worked, if it has not started since."""
     incident, resource = inquiry.incident, inquiry.failure.resource
-    stays, failed_us = stays_of(incident, resource), inquiry.failure.time_us
-    for change in changes_of(incident) if stays and failed_us else ():
+    failed_us = inquiry.failure.time_us
+    worked_us = last_good_start(incident, resource, None, None)
+    for change in changes_of(incident) if worked_us and failed_us else ():
         kind, _, name = (change.name or "").partition(" ")
         is_current = change.subject == resource and kind == "params" and inquiry.parameters.get(name) == change.after
-        if not is_current or not stays[-1].begin_us < (change.since_us or change.time_us) <= (failed_us or 0):
+        if not is_current or not (worked_us or 0) < (change.since_us or change.time_us) <= (failed_us or 0):
             continue
         is_named = any(change.after and change.after in message.words for message in inquiry.messages)
         title = Phrase("its parameter {name} was changed", name=name)
@@ -98,7 +99,7 @@ def changed_parameters(inquiry: Inquiry) -> Iterator[Fault]:
                 else delete_parameter(incident, resource, name)
             )
         fact = Phrase(
-            "{resource} has not started since that change, at {time}.", resource=resource, time=clock(change.time_us)
+            "{resource} has not worked since that change, at {time}.", resource=resource, time=clock(change.time_us)
         )
         step = (
             Phrase("Undo the change of {name}:", name=name) if undo else Phrase("Undo the change of {name}.", name=name)

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.named import Error
+from ha_report.diagnosis.investigation.faults.named import Error, Message
 from ha_report.diagnosis.investigation.faults.rights import wrong_rights
 from ha_report.diagnosis.investigation.lookups import first_missing, full_file_system, mount_of
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_log, is_volatile, status_of, statuses_of
@@ -19,6 +19,8 @@ if TYPE_CHECKING:
     from ha_report.incident.system_facts import PathStatus
 
 _OF_KERNEL = ("/dev", "/proc", "/sys")  # agents create these by activating storage; their symptoms know more
+# An error in one of these is most often about what the program was given.
+_OF_PROGRAMS, _SCRIPTS = ("/usr/lib", "/usr/lib64", "/usr/share", "/etc/init.d"), (".py", ".sh", ".pl", ".rb")
 _SHARED_FOLDERS = ("/", "/etc", "/etc/default", "/etc/sysconfig")
 
 
@@ -31,18 +33,37 @@ def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
         (_read_only, (Error.READ_ONLY,)),
         (_other_content, ()),
     ):
-        named = {path: bearing for bearing, text in reversed([*inquiry.texts(*errors)]) for path in text.paths}
-        if inquiry.reports(*errors) and not any(message.paths for message in inquiry.messages):
+        named = {
+            path: bearing for bearing, text in reversed([*inquiry.texts(*errors)]) for path in _paths_in(inquiry, text)
+        }
+        if inquiry.reports(*errors) and not any(_paths_in(inquiry, message) for message in inquiry.messages):
             named = dict.fromkeys(named, Bearing.NAMED)  # the message has a relative name, or none
         for path, bearing in (dict.fromkeys(_configuration_files(inquiry), Bearing.NEARBY) | named).items():
             if not is_below(path, *_OF_KERNEL):
                 yield find(inquiry, path, bearing)
+    yield from (_wrong_line(inquiry, *place) for message in inquiry.messages for place in message.lines)
+
+
+def _paths_in(inquiry: Inquiry, message: Message) -> list[str]:
+    """Return the paths of a message, and the known ones that end in one of its file names."""
+    names = set(message.file_names) if message.errors else ()
+    known = statuses_of(inquiry.incident, inquiry.node) if names else ()
+    return [*message.paths, *(path for path in known if posixpath.basename(path) in names)]
+
+
+def _wrong_line(inquiry: Inquiry, path: str, line: int) -> Fault | None:
+    """Return the line of a configuration file that a message names."""
+    if not has_fixed_content(path) or is_below(path, *_OF_PROGRAMS) or path.endswith(_SCRIPTS):
+        return None
+    step = Phrase("Correct line {line} of {path} on {node}. This shows it:", line=line, path=path, node=inquiry.node)
+    return Fault(Bearing.NAMED, path, "", (), inquiry.here(step, repairs.SHOW_LINE.given(line=str(line), path=path)))
 
 
 def _configuration_files(inquiry: Inquiry) -> Iterator[str]:
-    """Yield the known paths below the folders of the files that parameters name, and below /etc/SERVICE."""
+    """Yield the known paths below the folders of the files that parameters name, and those named after the service."""
     folders = {posixpath.dirname(value) for value in inquiry.parameters.values() if value.startswith("/etc/")}
-    folders = (folders | {f"/etc/{name}" for name in inquiry.service_names}) - {*_SHARED_FOLDERS}
+    names = filter(None, (*inquiry.service_names, inquiry.failure.agent_type))
+    folders = (folders | {f"{folder}/{name}" for name in names for folder in _SHARED_FOLDERS[1:]}) - {*_SHARED_FOLDERS}
     return (path for path in statuses_of(inquiry.incident, inquiry.node) if is_below(path, *folders))
 
 
@@ -107,7 +128,7 @@ def _other_content(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | Non
     if own is None or found is None or not has_fixed_content(path):
         return None
     peer, good = found
-    if None in (own.checksum, good.checksum) or own.checksum == good.checksum:
+    if None in (own.checksum, good.checksum) or own.checksum == good.checksum or inquiry.is_as_before(own):
         return None
     words = {"path": path, "peer": peer, "node": inquiry.node}
     differs = inquiry.difference(Phrase("{path} differs between {node} and {peer}.", **words), own.source, good.source)

@@ -64,7 +64,7 @@ def _lacking(account: Account | None, status: PathStatus, path: str) -> int:
 def _unlike_peer(inquiry: Inquiry, own: PathStatus, bearing: Bearing) -> Fault | None:
     statuses = ((peer, status_of(inquiry.incident, peer, own.path)) for peer in inquiry.peers)
     peer, good = next(((peer, status) for peer, status in statuses if status and rights_of(status)), (None, own))
-    if rights_of(good) == rights_of(own):
+    if rights_of(good) == rights_of(own) or inquiry.is_as_before(own):
         return None
     words = {"path": own.path, "node": inquiry.node, "peer": peer}
     owners = [f"{status.owner}:{status.group}" for status in (own, good)]

@@ -12,7 +12,6 @@ from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inq
 from ha_report.diagnosis.investigation.faults.named import Error, Message
 from ha_report.diagnosis.investigation.faults.rights import OF_ACCOUNT
 from ha_report.diagnosis.investigation.lookups import account_of, packages_of
-from ha_report.diagnosis.investigation.periods import last_success
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.translation import Phrase
 
@@ -42,6 +41,29 @@ def software_faults(inquiry: Inquiry) -> Iterator[Fault]:
         step = Phrase("Install {package} on {node}:", package=closest[0], node=inquiry.node)
         fix = inquiry.here(step, *install_package(inquiry.incident, closest[0]))
         yield Fault(related[closest[0]], closest[0], title, (part,), fix)
+    if best is not Bearing.PROVED:
+        yield from _libraries(inquiry)
+
+
+def _libraries(inquiry: Inquiry) -> Iterator[Fault]:
+    """Yield the libraries that the loader does not find, although a package of that name is installed."""
+    for message in inquiry.messages:
+        for library in message.libraries if Error.MISSING in message.errors else ():
+            packages = packages_of(inquiry.incident, inquiry.node)
+            package = min((name for name in packages if _holds(name, library)), key=len, default=None)
+            if package is not None:
+                words = {"library": library, "package": package, "node": inquiry.node}
+                fact = Phrase("The package {package}, which should have it, is installed on {node}.", **words)
+                step = Phrase("Install {package} again on {node}:", **words)
+                fix = inquiry.here(step, *install_package(inquiry.incident, package, again=True))
+                title = Phrase("the library {library} is missing", **words)
+                yield Fault(Bearing.PROVED, library, title, (inquiry.fact(fact, packages[package].source),), fix)
+
+
+def _holds(package: str, library: str) -> bool:
+    """Say whether a package is named after a library: libssl3 after libssl.so.3, but not libssl-dev or libsslfoo."""
+    name, stem = _plain(package), _plain(library.partition(".so")[0])
+    return name.startswith(stem) and re.fullmatch(r"(?:\d[a-z\d]*)?", name.removeprefix(stem)) is not None
 
 
 def _accounts(inquiry: Inquiry) -> Iterator[Fault]:
@@ -78,7 +100,7 @@ def _only_on_peers(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phrase, Part]]
 
 def _removed(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phrase, Part]]]:
     """Yield the packages that were removed for good after the resource last started on the node, and before it failed."""
-    since_us, failed_us = last_success(inquiry.incident, inquiry.failure, inquiry.node), inquiry.failure.time_us
+    since_us, failed_us = inquiry.worked_us, inquiry.failure.time_us
     latest = {change.package: change for change in system_of(inquiry.incident, inquiry.node).package_changes}
     for package, change in latest.items():
         if (
@@ -97,7 +119,7 @@ def _bearing(inquiry: Inquiry, package: str) -> Bearing | None:
         return None
     words = set(_words(package))
     for message in inquiry.messages:
-        is_library = any(_plain(package).startswith(_plain(library)) for library in message.libraries)
+        is_library = any(_holds(package, library) for library in message.libraries)
         if is_library or (Error.MISSING in message.errors and package in _programs(message)):
             return Bearing.PROVED
     own = {word for word in words if word.removeprefix("lib") in inquiry.service_names}
