@@ -28,9 +28,18 @@ failed_output() {
 # node is part of a URL, or the like.
 paths_of_failures() {
     failed_output | latest_paths
+    troubles_of_services | latest_paths
+    # "./NAME" is in the folder in which the service works, which a parameter may name.
+    { failed_output; troubles_of_services; } | tr -cs 'A-Za-z0-9._+/-' '\n' | matching '^\./[A-Za-z0-9_]' | sort -u | head -n 10 |
+        while IFS= read -r relative_name; do
+            parameter_paths | while IFS= read -r relative_to; do printf '?%s\n' "${relative_to%/}${relative_name#.}"; done
+        done
+}
+
+troubles_of_services() {
     [ ! -s "$work/service_logs.txt" ] ||
         matching '[Ee]rror\|ERROR\|FATAL\|PANIC\|[Ff]atal\|emerg\|crit\|ALERT\|[Ff]ail\|[Cc]an.\?.\?.t \|ould not\|nable to\|denied\|No such\|not found\|[Bb]ad \|nvalid' \
-            <"$work/service_logs.txt" | tail -n 300 | latest_paths
+            <"$work/service_logs.txt" | tail -n 300
 }
 
 latest_paths() {

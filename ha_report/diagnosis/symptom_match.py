@@ -67,7 +67,12 @@ def symptom_in_messages(
     found = _seen_in(agent, messages, operation, rc, None if agent else resource)
     if agent is not None and (found is None or found.symptom.restates) and _may_be_copy(agent):
         copied = _seen_in(None, messages, operation, rc, agent.rpartition(":")[2])
-        if copied and _is_of_stock_agent(copied.symptom) and not (found and copied.symptom.restates):
+        if (
+            copied
+            and _is_of_stock_agent(copied.symptom)
+            and _has_own_words(copied)
+            and not (found and copied.symptom.restates)
+        ):
             return copied
     return found
 
@@ -75,6 +80,11 @@ def symptom_in_messages(
 def _is_of_stock_agent(row: Symptom) -> bool:
     """Say whether a row is a built-in one of a single agent; a site's own row names all agents for which it holds."""
     return row.breadth == OF_ONE_AGENT and row not in site().symptoms
+
+
+def _has_own_words(found: FoundSymptom) -> bool:
+    """Say whether a row knows a message by its words, and not by a form that many programs use, such as "FILE:LINE: bad"."""
+    return any(len(anchor) >= _SHORTEST_MATCH and anchor in found.message for anchor in found.symptom.anchors)
 
 
 @cached_by_site(256)

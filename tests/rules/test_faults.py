@@ -6,7 +6,7 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.finding import Aspect
 from ha_report.incident.node_differences import differences_of
 from ha_report.incident.typing_errors import similar_names
-from tests.rules.incidents import incident_of
+from tests.rules.incidents import diagnosed, incident_of
 from tests.rules.safe_commands import harms_of
 
 CONFIGURATION = (
@@ -230,3 +230,34 @@ def test_a_monitor_and_the_start_after_it_that_fail_for_one_reason_are_one_findi
     finding = examine(said, more_log=("", monitor), **files)
     assert finding.title == f"books could not start on node02: {title}"
     assert "It began at 02:04:30, when its monitor failed on node02" in finding.cause
+
+
+@pytest.mark.parametrize(("said", "path"), [("./seal.db must be writable", "/var/lib/tally/seal.db"), ("tallyd not found", "/opt/bin/tallyd")])  # fmt: skip
+def test_a_file_is_found_by_the_last_part_of_its_path(examine, said, path):
+    files = paths(f"{path} -rwx------ clerk"), paths(f"{path} -r-------- clerk")
+    assert first_command(examine(said, "program=/opt/bin/tallyd", paths=files)) == (f"chmod 700 {path}", "node02")
+
+
+@pytest.mark.parametrize(("package", "is_its_own"), [("libseal2-0", True), ("libsealant1", False)])
+def test_a_library_of_an_installed_package_is_installed_again(examine, package, is_its_own):
+    installed = f"{PACKAGES}{package} 2.4-1\n"
+    finding = examine(FAULTS["library"][0], versions=(installed, installed))
+    assert (f"$ apt-get install --reinstall {package}" in finding.remedy) is is_its_own
+
+
+def test_a_wrong_line_is_corrected_only_where_the_start_failed(examine):
+    finding = examine("/etc/tally/main.cf:4: unknown word colr")
+    assert finding.remedy[0] == "Correct line 4 of /etc/tally/main.cf on node02. This shows it:"
+
+
+def test_a_constraint_on_a_misspelt_node_is_named(tmp_path):
+    options = '<nvpair id="o1" name="symmetric-cluster" value="false"/><nvpair id="o2" name="stonith-enabled" value="false"/>'
+    (tmp_path / "cib.xml").write_text(
+        f"""<cib have-quorum="1" dc-uuid="1" epoch="3" admin_epoch="0" num_updates="1"><configuration>
+        <crm_config><cluster_property_set id="o">{options}</cluster_property_set></crm_config>
+        <nodes><node id="1" uname="birch"/></nodes>
+        <resources><primitive id="books" class="ocf" provider="shop" type="tally"/></resources>
+        <constraints><rsc_location id="l_books" rsc="books" node="brich" score="50"/></constraints></configuration>
+        <status><node_state id="1" uname="birch" in_ccm="true" crmd="online" join="member" expected="member"/></status></cib>"""
+    )
+    assert diagnosed(tmp_path)[0].remedy[0] == "In the constraint l_books, replace brich with birch."

@@ -139,3 +139,26 @@ def test_an_error_that_accompanies_the_problem_of_a_daemon_is_quoted(lasts, tmp_
 )
 def test_a_clause_is_quoted_without_its_header(head):
     assert clause_of(f"{head}cannot open /srv/a at 10:00:00 today.") == "cannot open /srv/a at 10:00:00 today"
+
+
+def died(*lines):
+    """Return the log of a start that works, and of a monitor that finds the service gone ten seconds later."""
+    monitor = "Result of monitor operation for books on node01: not running | call=9 key=books_monitor_10000 rc=7"
+    rows = (*lines, (40, f"pacemaker-controld[94]:  notice: {monitor}"))
+    return start("ok") + "".join(f"2026-11-23T02:01:{at}+09:00 node01 {text}\n" for at, text in rows)
+
+
+def test_what_a_start_printed_explains_why_the_next_monitor_finds_nothing(tmp_path):
+    printed = 30, f"pacemaker-execd[9]:  notice: books_start_0[70] error output [ {REASON} ]"
+    assert "epoch 3" in first_finding(tmp_path, died(printed)).title
+
+
+def test_a_service_that_was_told_to_end_did_not_die_of_its_earlier_errors(tmp_path):
+    finding = first_finding(tmp_path, died((32, f"tallyd[7]: {REASON}"), (35, "tallyd[7]: received SIGTERM, leaving")))
+    assert finding.title.endswith("stopped from outside the cluster")
+    assert "epoch 3" not in finding.cause
+
+
+def test_no_longer_timeout_is_advised_for_a_service_that_came_to_a_halt(tmp_path):
+    finding = first_finding(tmp_path, start(TIMED_OUT, (1, "tallyd[7]: opening the ledger")))
+    assert not any(MORE_TIME in step for step in finding.remedy)

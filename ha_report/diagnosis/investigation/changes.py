@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 import re
-from bisect import bisect_left, bisect_right
+from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from enum import IntEnum
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import programs_of
+from ha_report.diagnosis.investigation.periods import last_good_start
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.changes.change import (
     ADDED,
     BOOT,
+    CHANGED,
     COMMAND,
     DELETED,
     FILE,
@@ -34,7 +36,6 @@ from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration_lookups import agent_of, members_in, parameters_of, parents_of
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
-from ha_report.incident.history.stays import stays_of
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import clock, date_and_clock, listed
 from ha_report.incident.resource_names import base_name
@@ -46,8 +47,8 @@ if TYPE_CHECKING:
     from ha_report.incident.operations.failure import Failure
 
 _MOST_TOLD, _MOST_ASKED, _MOST_RESOURCES = 3, 2000, 20
-_SETTLED = 120 * SECOND  # a start is a success if the resource does not fail so soon after it
 _AT_ONCE = 10 * SECOND  # from a change of the configuration to a daemon's complaint
+_OPEN_TO_ALL = "root:root 0755"  # as nearly all folders of the system are: setting that locks nobody out
 _MINUTES, _DAY = 600 * SECOND, 86400 * SECOND  # before the trouble of a node: for commands, and for all else
 _WORD, _PATH = when_used(r"[a-z]{3,}"), when_used(r"(?<![\w.])/[\w.@+-]+(?:/[\w.@+-]+)+")
 _ADDRESS = when_used(r"\b\d{1,3}(?:\.\d{1,3}){3}\b")
@@ -154,19 +155,11 @@ def _net(changes: Iterable[Change]) -> list[Change]:
 
 def _since_us(incident: Incident, finding: Finding, time_us: int, node: str | None) -> int:
     """Return from when on changes count.  A service reads its files when it starts, so that is its last good start."""
+    if time_us == END_OF_TIME:
+        return 0
     if finding.resource is None:
-        return 0 if time_us == END_OF_TIME else time_us - _DAY
-    return _last_start_us(incident, base_name(finding.resource), time_us, node) or 0
-
-
-def _last_start_us(incident: Incident, resource: str, time_us: int, node: str | None) -> int | None:
-    stays = stays_of(incident, resource)
-    before = bisect_left(stays, time_us, key=lambda stay: stay.begin_us)
-    for stay in reversed(stays[max(before - _MOST_ASKED, 0) : before]):
-        is_failing = (stay.end_us or END_OF_TIME) >= time_us and time_us - stay.begin_us < _SETTLED
-        if node in (None, stay.node) and stay.first.is_exact and not is_failing and time_us != END_OF_TIME:
-            return stay.begin_us
-    return None
+        return time_us - _DAY
+    return last_good_start(incident, base_name(finding.resource), node, time_us) or 0
 
 
 @per_incident
@@ -216,6 +209,8 @@ def _touch(subject: _Subject, change: Change, time_us: int) -> _Touch:
         return _Touch.NOT
     if change.kind in (BOOT, KERNEL):
         return _Touch.SURROUNDINGS
+    if change.kind == FILE and (change.effect, change.after) == (CHANGED, _OPEN_TO_ALL):
+        return _Touch.NOT
     if change.kind == PACKAGE:
         return _touch_of_package(subject, change.subject)
     return _touch_of_path(subject, change.subject) if change.kind == FILE else _touch_of_command(subject, change)
@@ -305,7 +300,7 @@ def _unchanged(incident: Incident, finding: Finding, time_us: int) -> list[Part]
     resource = base_name(finding.resource or "")
     if finding.claim.topic is not Topic.FAULT or resource not in _failures_by_resource(incident):
         return []
-    start_us = _last_start_us(incident, resource, time_us, None)
+    start_us = last_good_start(incident, resource, None, time_us)
     source = unchanged_configuration(incident, start_us, time_us) if start_us else None
     if source is None:
         return []

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.investigation.excerpts import clearest_of_other_runs, clearest_pasted
 from ha_report.diagnosis.investigation.messages import Level, Weight, reports_success, shape_of
 from ha_report.diagnosis.investigation.periods import Period, before, good_periods
-from ha_report.diagnosis.investigation.progress import last_progress
+from ha_report.diagnosis.investigation.progress import last_progress, request_to_end
 from ha_report.diagnosis.investigation.statements import (
     Origin,
     Statement,
@@ -63,7 +63,9 @@ def companion_of(incident: Incident, node: str | None, first_us: int | None, las
 @per_incident
 def complaints(incident: Incident, failure: Failure) -> tuple[Statement, ...]:
     """Return the grave, specific and new lines of a failed operation, each message once, the best lead first."""
-    lines = statements_of(incident, failure)
+    lines = (
+        () if request_to_end(incident, failure) else statements_of(incident, failure)
+    )  # else it had lived through all
     survived = _survived(lines)
     grave = [line for line in lines if _is_grave(line) and not (line in survived and line.level is Level.NONE)]
     usual = _usual(incident, failure) if any(line.origin is not Origin.AGENT for line in grave) else set()

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
-from itertools import pairwise
+from collections import defaultdict
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import resource_of
 from ha_report.incident.event_lookups import END_OF_TIME, results_of
+from ha_report.incident.history.model import Cause
+from ha_report.incident.history.stays import Stay, stays_of
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.operations.failure import Failure
@@ -22,7 +24,7 @@ if TYPE_CHECKING:
 _USUAL_RUN, _USUAL_TIMEOUT = 20 * SECOND, 60 * SECOND  # if no line has the begin
 _TIMEOUT = when_used(r"(?:timeout=|after )(\d{1,7})(m)?s\b")
 _LONGEST_INTERVAL = 120 * SECOND
-_SETTLED = 120 * SECOND  # a start is good if nothing fails so soon after it
+_SETTLED = 120 * SECOND  # a start is good if no monitor fails so soon after it
 _ONSET, _EARLIER = 120 * SECOND, 600 * SECOND  # trouble can show in a log before an operation fails
 
 
@@ -62,18 +64,34 @@ def good_periods(incident: Incident, failure: Failure) -> list[tuple[str | None,
     """Return a good start of the resource on each node, and the minutes before the trouble on the node of the failure."""
     if (period := period_of(incident, failure)) is None:
         return []
-    starts = _good_starts(incident, failure.resource)
-    found = [(node, _start(incident, failure, node, times[0])) for node, times in starts.items() if times]
-    if not _fails_in(incident, (failure.resource, None), period.begin_us - _EARLIER, period.begin_us - 1):
+    found = [(node, _start(incident, failure, node, at)) for node, at in _good_starts(incident, failure.resource)]
+    if not _fails_in(incident, failure.resource, period.begin_us - _EARLIER, period.begin_us - 1):
         found.append((failure.node, before(period.begin_us)))
     return found
 
 
+def last_good_stay(incident: Incident, resource: str, node: str | None, before_us: int | None) -> Stay | None:
+    """Return the last stay that began before a time and did not soon end in a failure: on a node, or with None on any."""
+    stays = _good_stays(incident, resource).get(node, [])
+    place = bisect_left(stays, before_us or END_OF_TIME, key=lambda stay: stay.begin_us)
+    return stays[place - 1] if place else None
+
+
 def last_good_start(incident: Incident, resource: str, node: str | None, before_us: int | None) -> int | None:
-    """Return when a resource last started well before a time: on a node, or with None on any."""
-    starts = (times for place, times in _good_starts(incident, resource).items() if node in (None, place))
-    earlier = (times[place - 1] for times in starts if (place := bisect_left(times, before_us or END_OF_TIME)))
-    return max(earlier, default=None)
+    """Return when `last_good_stay` began, if a line shows that."""
+    stay = last_good_stay(incident, resource, node, before_us)
+    return stay.begin_us if stay and stay.first.is_exact else None
+
+
+@per_incident
+def _good_stays(incident: Incident, resource: str) -> dict[str | None, list[Stay]]:
+    found: dict[str | None, list[Stay]] = defaultdict(list)
+    for stay in stays_of(incident, resource):
+        is_short = stay.first.is_exact and stay.end_us is not None and stay.end_us - stay.begin_us < _SETTLED
+        if not (is_short and stay.after and stay.after.cause is Cause.FAILURE):
+            found[None].append(stay)
+            found[stay.node].append(stay)
+    return dict(found)
 
 
 def before(trouble_us: int) -> Period:
@@ -97,29 +115,21 @@ def _starts(incident: Incident, resource: str) -> dict[str | None, list[int]]:
 
 
 @per_incident
-def _good_starts(incident: Incident, resource: str) -> dict[str | None, list[int]]:
-    """Return for each node the starts after which no monitor failed soon."""
-    return {
-        node: [
-            at
-            for at, following in pairwise([*times, END_OF_TIME])
-            if not _fails_in(incident, (resource, node), at, min(at + _SETTLED, following))
-        ]
-        for node, times in _starts(incident, resource).items()
-    }
+def _good_starts(incident: Incident, resource: str) -> list[tuple[str | None, int]]:
+    """Return for each node the first start after which the resource ran well."""
+    stays = reversed(_good_stays(incident, resource).get(None, []))
+    return [*{stay.node: stay.begin_us for stay in stays if stay.first.is_exact}.items()]
 
 
-def _fails_in(incident: Incident, place: tuple[str, str | None], begin_us: int, end_us: int) -> bool:
-    times = _failure_times(incident).get(place, [])
+def _fails_in(incident: Incident, resource: str, begin_us: int, end_us: int) -> bool:
+    times = _failure_times(incident).get(resource, [])
     return bisect_left(times, begin_us) < bisect_right(times, end_us)
 
 
 @per_incident
-def _failure_times(incident: Incident) -> dict[tuple[str, str | None], list[int]]:
-    """Return in order when the monitor of each resource failed on each node; under None, any operation on any node."""
-    found: dict[tuple[str, str | None], list[int]] = {}
+def _failure_times(incident: Incident) -> dict[str, list[int]]:
+    """Return when each resource failed, in order."""
+    found: dict[str, list[int]] = defaultdict(list)
     for failure in failures(incident):
-        times = [microseconds(run.time) for run in failure.operations if run.time is not None]
-        for node in {failure.node if failure.operation == "monitor" else None, None}:
-            found.setdefault((failure.resource, node), []).extend(times)
-    return {place: sorted(times) for place, times in found.items()}
+        found[failure.resource] += [microseconds(run.time) for run in failure.operations if run.time is not None]
+    return {resource: sorted(times) for resource, times in found.items()}

@@ -1,4 +1,4 @@
-"""Whether a service was still at work when its operation timed out."""
+"""Whether a service was still at work when its operation timed out, or had been told to end when its monitor failed."""
 
 from __future__ import annotations
 
@@ -16,6 +16,10 @@ if TYPE_CHECKING:
 
 _AT_WORK = when_used(
     r"(?i)\b(?:recover|redo|replay|loading|in progress|syncing|rebuilding|upgrading|migrating|checking)|\d ?%"
+)
+_TOLD_TO_END = when_used(
+    r"(?i)\b(?:received|caught|got)\b.{0,30}(?:\bSIG(?:TERM|INT|QUIT|WINCH)\b|\bsignal 15\b|shutdown request)|\bsignal 15\b.{0,20}received"
+    r"|requested shutdown|shutdown requested|normal shutdown|shutting down gracefully"
 )
 _LAST_LINES = 2 * SECOND  # the cluster's reaction to the timeout can be in them
 
@@ -38,3 +42,14 @@ def last_progress(incident: Incident, failure: Failure) -> Statement | None:
         and (_AT_WORK.search(line.words) or shape_of(line.words) not in early)
     ]
     return max(reversed(working), key=lambda line: line.time_us, default=None)
+
+
+def request_to_end(incident: Incident, failure: Failure) -> Statement | None:
+    """Return the line in which a service reports that it was told to end, before a monitor found it gone."""
+    if failure.operation != "monitor" or failure.time_us is None:
+        return None
+    own = (line for line in statements_of(incident, failure) if line.origin is Origin.SERVICE)
+    # The cluster's own stop can be in the same second as the failure.
+    return next(
+        (line for line in own if line.time_us + SECOND <= failure.time_us and _TOLD_TO_END.search(line.words)), None
+    )

@@ -41,6 +41,8 @@ def of_statement(incident: Incident, failure: Failure, line: Statement) -> Part:
         sentence = Phrase("The clearest line near that time: {words}.", words=line.words)
     elif line.origin is Origin.AGENT:
         sentence = Phrase("The agent also wrote: {lines}.", lines=line.words)
+    elif not line.speaker:  # a test of its configuration, or the status of its unit
+        sentence = Phrase("On {node|the node}, the service reports: {words}.", node=failure.node, words=line.words)
     else:
         node = failure.node or Phrase("the node")
         sentence = Phrase("At that time on {node}, {quotation}.", node=node, quotation=in_passing(line))
@@ -49,7 +51,7 @@ def of_statement(incident: Incident, failure: Failure, line: Statement) -> Part:
 
 def of_message(incident: Incident, failure: Failure, message: str, sources: Iterable[Source | Event]) -> Part:
     """Return the quotation of the message that a symptom explains; its line is among `sources` or the operation's own."""
-    words = bare_message(clause_of(message) if has_own_header(message) else message)
+    words = bare_message(clause_of(message))
     proof = _first_with(words, (*quotes(incident, sources), *_own_lines(incident, failure)))
     places = {(line.file, line.line) for line in proof}
     said = next((line for line in statements_of(incident, failure) if line.source in places), None)

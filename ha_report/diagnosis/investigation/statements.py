@@ -24,11 +24,12 @@ from ha_report.diagnosis.investigation.periods import Period, period_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.event_lookups import between, events_about
+from ha_report.incident.event_lookups import between, events_of
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.model import Event, Source
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message, failures, lines_of_agent
+from ha_report.incident.resource_names import base_name
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 
@@ -91,8 +92,11 @@ def statements_in(incident: Incident, failure: Failure, node: str | None, period
         for time_us, path, line in service_log_between(incident, failure, node, *period)
     ]
     if failure.operation == "monitor":  # an init script reports success, although its program has ended with an error
-        output = between(events_about(incident, [failure.resource], "agent-output"), *period)
-        of_start = _joined(event for event in output if event.operation == "start" and event.writer == node)
+        output = between(events_of(incident, "agent-output"), *period)
+        own = (
+            event for event in output if event.writer == node and base_name(event.resource or "") == failure.resource
+        )
+        of_start = _joined(event for event in own if event.operation == "start")
         found += [line._replace(origin=Origin.SERVICE, speaker=failure.agent_type or "") for line in of_start]
     return [*found, *system_statements(incident, node, period, service_names(incident, failure))]
 

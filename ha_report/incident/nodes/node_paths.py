@@ -67,6 +67,11 @@ def is_log(path: str) -> bool:
     return is_below(path, "/var/log") or path.endswith((".log", ".err", ".out", "_log"))
 
 
+def is_program(path: str) -> bool:
+    """Say whether a path is a program, by its folder."""
+    return path.startswith("/") and PurePosixPath(path).parent.name in ("bin", "sbin", "libexec")
+
+
 def has_fixed_content(path: str) -> bool:
     """Say whether a file should be the same on all nodes, as no service writes to it."""
     return not (is_volatile(path) or is_log(path) or is_below(path, *_OF_DATA))

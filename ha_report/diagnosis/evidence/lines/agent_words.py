@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.investigation.messages import clause_of
+from ha_report.diagnosis.investigation.messages import Level, clause_of, level_of
 from ha_report.diagnosis.investigation.quotations import of_agent
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.operations.failure import Failure
@@ -31,7 +31,12 @@ def agent_words(incident: Incident, failure: Failure) -> tuple[Part, ...]:
 def _other_messages(incident: Incident, failure: Failure, reason: str) -> list[str]:
     """Return the last messages that do not repeat one another, errors first."""
     lines = lines_of_agent(incident, failure)
-    ranked = [clause_of(agent_message(line)) for kind in _KINDS for line in reversed(lines) if line.kind == kind]
+    ranked = [
+        clause_of(agent_message(line))
+        for kind in _KINDS
+        for line in reversed(lines)
+        if line.kind == kind and level_of(agent_message(line)) is not Level.LOW
+    ]
     known = {reason.rstrip(". ")}
     found: list[str] = []
     for message in ranked:

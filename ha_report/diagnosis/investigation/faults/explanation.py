@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import product
+from ha_report.diagnosis.evidence.resources.promoted_instance import steps_for_data
 import posixpath
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
@@ -35,6 +37,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
     from ha_report.incident.operations.failure import Failure
 
+_CONFIDENCES = {Bearing.PROVED: "certain", Bearing.NAMED: "likely", Bearing.NEARBY: "possible"}
 _MOST_BESIDE = 3  # differences that are told besides the cause
 _MOST_ERRORS = 5  # of the operation, besides those that are quoted
 _MOST_LINES = 50  # of the operation, in which further names are looked for
@@ -67,13 +70,14 @@ def with_faults(incident: Incident, failures: list[Failure], why: Conclusion) ->
     )
     why = why._replace(also_on=(*why.also_on, *others))
     fix = tuple(_for_all_nodes({first.node: cause, **others}))
-    return _caused_by(incident, failures, why, cause, fix) if cause.title else why._replace(remedy=_with_fix(why, fix))
+    rest = why.remedy if why.symptom or not fix else _after_fix(incident, failures, why)
+    return _caused_by(incident, failures, why, cause, fix) if cause.title else why._replace(remedy=(*fix, *rest))
 
 
-def _with_fix(why: Conclusion, fix: tuple[str, ...]) -> tuple[str, ...]:
-    """Return the remedy of a symptom after the fix; without a symptom, the rule's steps only search for the cause."""
-    is_search = fix and why.symptom is None and CLEAN_UP in why.remedy
-    return (*fix, *why.remedy[why.remedy.index(CLEAN_UP) if is_search else 0 :])
+def _after_fix(incident: Incident, failures: list[Failure], why: Conclusion) -> tuple[str, ...]:
+    """Return a remedy without the steps that search for the cause: what protects the data, and the clean-up."""
+    clean_up = why.remedy[why.remedy.index(CLEAN_UP) :] if CLEAN_UP in why.remedy else ()
+    return *steps_for_data(incident, failures[0]), *clean_up
 
 
 def _also_on(cause: Fault, others: Mapping[str, Fault]) -> Iterator[Part]:
@@ -133,12 +137,12 @@ def _other_errors(incident: Incident, failure: Failure, why: Conclusion) -> list
 
 def _quotation(inquiry: Inquiry, why: Conclusion, fault: Fault, parts: Sequence[Part]) -> tuple[Part, ...]:
     """Return the parts with the line that names the faulty thing as their first quotation."""
-    name = posixpath.basename(fault.thing)
     lines = (
         of_statement(inquiry.incident, inquiry.failure, line)
         for line in _other_errors(inquiry.incident, inquiry.failure, why)
     )
-    naming = next((part for part in (*parts, *lines) if name in (part.words or "")), None)
+    names = fault.thing, posixpath.basename(fault.thing)
+    naming = next((part for name, part in product(names, (*parts, *lines)) if name in (part.words or "")), None)
     return tuple(dict.fromkeys((naming, *parts))) if naming else tuple(parts)
 
 
@@ -167,12 +171,14 @@ def _is_cause(faults: Sequence[Fault], why: Conclusion) -> bool:
     """Say whether the closest fault explains more than the conclusion does; one that no message names must be the only one."""
     if faults[0].bearing is not Bearing.NEARBY:
         return True
-    return len(faults) == 1 and bool(faults[0].title) and why.symptom is None and why.confidence != "certain"
+    return len(faults) == 1 and why.symptom is None and why.confidence != "certain"
 
 
 def _is_told(fault: Fault, cause: Fault | None) -> bool:
     """Say whether a fault besides the cause is worth a sentence: the table of differences has all of them."""
-    return cause is None or cause.bearing is not Bearing.PROVED or fault.bearing is not Bearing.NEARBY
+    if cause is None or fault.bearing is Bearing.PROVED:
+        return True
+    return cause.bearing is not Bearing.PROVED and any(part.aspect is Aspect.DIFFERS for part in fault.parts)
 
 
 def _elsewhere(first: Inquiry, cause: Fault, found: dict[str, list[Fault]]) -> Iterator[tuple[str, Fault]]:
@@ -187,20 +193,16 @@ def _elsewhere(first: Inquiry, cause: Fault, found: dict[str, list[Fault]]) -> I
 def _caused_by(
     incident: Incident, failures: list[Failure], why: Conclusion, fault: Fault, fix: tuple[str, ...]
 ) -> Conclusion:
-    """Return the conclusion with the texts of its fault; the steps for a resource that may still run stay."""
-    is_start = failures[0].operation == "start" or failures[0].is_probe or CLEAN_UP not in why.remedy
-    rest = why.remedy[why.remedy.index(CLEAN_UP) :] if is_start and CLEAN_UP in why.remedy else why.remedy
-    is_compared = any(part.aspect is Aspect.DIFFERS for part in fault.parts)
-    is_proved = fault.bearing is Bearing.PROVED and (is_compared or why.symptom or why.confidence == "certain")
+    """Return the conclusion with the texts of its fault."""
     in_vain = Phrase("The agent waited in vain until the {operation} timed out.", operation=failures[0].operation)
     parts = (*why.parts, Part(Aspect.IMPACT, in_vain)) if failures[0].timed_out else why.parts
     return why._replace(
         title=failure_title(failures, fault.title),
         cause=Phrase.joined(why.outcome),
-        confidence="certain" if is_proved else "possible" if fault.bearing is Bearing.NEARBY else "likely",
+        confidence=_CONFIDENCES[fault.bearing],
         claim=why.claim._replace(depth=Depth.CAUSE, faulty=fault.thing),
         parts=tuple(part for part in parts if part.aspect is not Aspect.OPEN),
         circumstances=(),
-        remedy=(*fix, *rest),
+        remedy=(*fix, *_after_fix(incident, failures, why)),
         verify=(*fault.verify, watch(incident)),
     )

@@ -11,7 +11,7 @@ from ha_report.incident.nodes.node_network import Ip, ip_of
 
 _SEARCHED = 2048  # characters of a message
 _HIGHEST_PORT = 65535
-_PATH = when_used(r"(?<![\w.:/*~-])/[\w.+@%~-][\w.+@%~/-]*")
+_PATH = when_used(r"(?<![\w.:/*~-])/[\w.+@%~-][\w.+@%~/-]*(?![\w.+@%~/(-])")
 _RELATIVE = when_used(r"(?<![\w./])\./([\w.+-]*\w)")
 _ADDRESS = when_used(
     r"(?<![\w.])(?:\d{1,3}\.){3}\d{1,3}(?!\.?\d)|(?<![\w:])(?:[0-9a-fA-F]{0,4}:){2,7}[0-9a-fA-F]{1,4}\b"

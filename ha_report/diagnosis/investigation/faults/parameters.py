@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from ha_report.incident.changes.change import ADDED, Change
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import delete_parameter, set_parameter
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.diagnosis.investigation.periods import last_good_start
+from ha_report.diagnosis.investigation.periods import last_good_stay
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.configuration_lookups import resource_of
@@ -77,32 +78,29 @@ def changed_parameters(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield the parameters that were changed while the resource worked, if it has not started since."""
     incident, resource = inquiry.incident, inquiry.failure.resource
     failed_us = inquiry.failure.time_us
-    worked_us = last_good_start(incident, resource, None, None)
-    for change in changes_of(incident) if worked_us and failed_us else ():
+    stay = last_good_stay(incident, resource, None, None)
+    if stay is None or failed_us is None:
+        return
+    for change in changes_of(incident):
         kind, _, name = (change.name or "").partition(" ")
         is_current = change.subject == resource and kind == "params" and inquiry.parameters.get(name) == change.after
-        if not is_current or not (worked_us or 0) < (change.since_us or change.time_us) <= (failed_us or 0):
+        if not is_current or not stay.begin_us < (change.since_us or change.time_us) <= failed_us:
             continue
         is_named = any(change.after and change.after in message.words for message in inquiry.messages)
         title = Phrase("its parameter {name} was changed", name=name)
-        undo: tuple[str, ...] = ()
-        if not _SECRET.search(name):
-            title = (
-                Phrase("its parameter {name} was changed to {value}", name=name, value=change.after)
-                if change.after
-                else title
-            )
-            before = change.before
-            undo = (
-                set_parameter(incident, resource, name, before)
-                if before
-                else delete_parameter(incident, resource, name)
-            )
+        if change.after and not _SECRET.search(name):
+            title = Phrase("its parameter {name} was changed to {value}", name=name, value=change.after)
         fact = Phrase(
             "{resource} has not worked since that change, at {time}.", resource=resource, time=clock(change.time_us)
         )
-        step = (
-            Phrase("Undo the change of {name}:", name=name) if undo else Phrase("Undo the change of {name}.", name=name)
-        )
         part = inquiry.fact(fact, *change.sources[:1])
-        yield Fault(Bearing.PROVED if is_named else Bearing.NAMED, name, title, (part,), (step, *undo))
+        yield Fault(Bearing.PROVED if is_named else Bearing.NAMED, name, title, (part,), _undone(incident, change, name))
+
+
+def _undone(incident: Incident, change: Change, name: str) -> tuple[str, ...]:
+    step = Phrase("Undo the change of {name}:", name=name)
+    if change.effect == ADDED:
+        return step, *delete_parameter(incident, change.subject, name)
+    if change.before and not _SECRET.search(name):
+        return step, *set_parameter(incident, change.subject, name, change.before)
+    return Phrase("Set {name} back to its earlier value:", name=name), *set_parameter(incident, change.subject, name, "VALUE")

@@ -10,9 +10,17 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.named import Error, Message
-from ha_report.diagnosis.investigation.faults.rights import wrong_rights
+from ha_report.diagnosis.investigation.faults.rights import not_executable, wrong_rights
 from ha_report.diagnosis.investigation.lookups import first_missing, full_file_system, mount_of
-from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_log, is_volatile, status_of, statuses_of
+from ha_report.incident.nodes.node_paths import (
+    has_fixed_content,
+    is_below,
+    is_log,
+    is_program,
+    is_volatile,
+    status_of,
+    statuses_of,
+)
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -29,6 +37,7 @@ def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     for find, errors in (
         (_missing, (Error.MISSING,)),
         (wrong_rights, (Error.DENIED,)),
+        (not_executable, (Error.MISSING,)),
         (_full, (Error.NO_SPACE,)),
         (_read_only, (Error.READ_ONLY,)),
         (_other_content, ()),
@@ -45,15 +54,25 @@ def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
 
 
 def _paths_in(inquiry: Inquiry, message: Message) -> list[str]:
-    """Return the paths of a message, and the known ones that end in one of its file names."""
-    names = set(message.file_names) if message.errors else ()
-    known = statuses_of(inquiry.incident, inquiry.node) if names else ()
-    return [*message.paths, *(path for path in known if posixpath.basename(path) in names)]
+    """Return the paths of a message; with an error, also the known ones of which it has only the last part."""
+    if not message.errors:
+        return message.paths
+    names, words = set(message.file_names), set(message.names)
+    known = (path for path in statuses_of(inquiry.incident, inquiry.node) if posixpath.basename(path) in names)
+    programs = (
+        value for value in inquiry.parameters.values() if is_program(value) and posixpath.basename(value) in words
+    )
+    return [*message.paths, *known, *programs]
 
 
 def _wrong_line(inquiry: Inquiry, path: str, line: int) -> Fault | None:
     """Return the line of a configuration file that a message names."""
-    if not has_fixed_content(path) or is_below(path, *_OF_PROGRAMS) or path.endswith(_SCRIPTS):
+    if (
+        inquiry.node != inquiry.failure.node
+        or not has_fixed_content(path)
+        or is_below(path, *_OF_PROGRAMS)
+        or path.endswith(_SCRIPTS)
+    ):
         return None
     step = Phrase("Correct line {line} of {path} on {node}. This shows it:", line=line, path=path, node=inquiry.node)
     return Fault(Bearing.NAMED, path, "", (), inquiry.here(step, repairs.SHOW_LINE.given(line=str(line), path=path)))
@@ -130,6 +149,9 @@ def _other_content(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | Non
     peer, good = found
     if None in (own.checksum, good.checksum) or own.checksum == good.checksum or inquiry.is_as_before(own):
         return None
+    is_new = max(own.modified_us or 0, good.modified_us or 0) >= (inquiry.incident.window_us[0] or 0)
+    if bearing is Bearing.NEARBY and not is_new:
+        return None  # keys and the like differ on purpose
     words = {"path": path, "peer": peer, "node": inquiry.node}
     differs = inquiry.difference(Phrase("{path} differs between {node} and {peer}.", **words), own.source, good.source)
     compare = (
@@ -141,7 +163,7 @@ def _other_content(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | Non
         repairs.KEEP_COPY.given(path=path),
         repairs.COPY_FROM.given(peer=peer, remote=shlex.quote(f".{path}")),
     )
-    return Fault(bearing, path, "", (differs,), inquiry.here(*compare, *replace))
+    return Fault(bearing, path, "", (differs,), inquiry.here(*compare, *(() if bearing is Bearing.NEARBY else replace)))
 
 
 def _full(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:

@@ -10,7 +10,14 @@ from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inq
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
 from ha_report.diagnosis.investigation.lookups import ENTER, READ, WRITE, account_of, is_allowed
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.nodes.node_paths import from_the_top, has_fixed_content, is_volatile, rights_of, status_of
+from ha_report.incident.nodes.node_paths import (
+    from_the_top,
+    has_fixed_content,
+    is_program,
+    is_volatile,
+    rights_of,
+    status_of,
+)
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -18,7 +25,6 @@ if TYPE_CHECKING:
     from ha_report.incident.system_facts import Account, PathStatus
 
 OF_ACCOUNT = when_used(r"(?i)(?:^|_)(?:user(?:name)?|pgdba|owner|account|run_?as)$")
-_OF_PROGRAMS = ("bin", "sbin", "libexec")
 _LETTERS = {READ: "r", WRITE: "w", ENTER: "x"}
 _ANYBODY_RUNS = 0o111
 
@@ -38,6 +44,12 @@ def wrong_rights(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
     return _closed(inquiry, account, *closed, bearing) if closed and bearing is not Bearing.NEARBY else None
 
 
+def not_executable(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+    """Return a program that nobody may run; agents report that it was not found."""
+    status = status_of(inquiry.incident, inquiry.node, path) if is_program(path) else None
+    return wrong_rights(inquiry, path, bearing) if status and status.exists and _lacking(None, status, path) else None
+
+
 def service_account(inquiry: Inquiry) -> Account | None:
     """Return the account under which the service runs, by a parameter or by the agent's default."""
     settings = {**defaults_of(inquiry.incident, inquiry.failure), **inquiry.parameters}
@@ -48,7 +60,7 @@ def service_account(inquiry: Inquiry) -> Account | None:
 
 def _lacking(account: Account | None, status: PathStatus, path: str) -> int:
     """Return the permissions that the service needs on the way to `path`, and lacks."""
-    if status.kind == "file" and posixpath.basename(posixpath.dirname(path)) in _OF_PROGRAMS:
+    if status.kind == "file" and is_program(path):
         is_closed = not (status.mode or 0) & _ANYBODY_RUNS or (account and not is_allowed(account, status, ENTER))
         return ENTER if is_closed else 0
     if account is None:

@@ -12,6 +12,7 @@ from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inq
 from ha_report.diagnosis.investigation.faults.named import Error, Message
 from ha_report.diagnosis.investigation.faults.rights import OF_ACCOUNT
 from ha_report.diagnosis.investigation.lookups import account_of, packages_of
+from ha_report.incident.nodes.node_paths import is_program
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.translation import Phrase
 
@@ -118,11 +119,12 @@ def _bearing(inquiry: Inquiry, package: str) -> Bearing | None:
     if package.endswith(_NOT_NEEDED):
         return None
     words = set(_words(package))
+    own = {word for word in words if word.removeprefix("lib") in inquiry.service_names}
     for message in inquiry.messages:
         is_library = any(_holds(package, library) for library in message.libraries)
-        if is_library or (Error.MISSING in message.errors and package in _programs(message)):
+        is_of_program = package in _programs(message) or (own and all(map(is_program, message.paths)))
+        if is_library or (Error.MISSING in message.errors and is_of_program):
             return Bearing.PROVED
-    own = {word for word in words if word.removeprefix("lib") in inquiry.service_names}
     said = {word for message in inquiry.messages for word in _words(message.words)} - _IN_MANY_NAMES
     is_missed = inquiry.reports(Error.MISSING)
     if (own and (words - own) & said) or (is_missed and words & said):

@@ -17,7 +17,8 @@ from ha_report.diagnosis.evidence.machines.ipaddr2_starts import is_address, oth
 from ha_report.diagnosis.evidence.machines.lost_interfaces import is_gone, missing_nic, start_without_nic
 from ha_report.diagnosis.evidence.resources.promoted_instance import steps_for_data
 from ha_report.diagnosis.investigation.leads import lead_of
-from ha_report.diagnosis.investigation.quotations import of_agent
+from ha_report.diagnosis.investigation.progress import request_to_end
+from ha_report.diagnosis.investigation.quotations import of_agent, of_statement
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_search import findings_by_cause
 from ha_report.files.safe_regex import when_used
@@ -197,7 +198,8 @@ def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
     last, near = _last_good(incident, first), system_lines(incident, first.node, first.time_us, _KILLED)
     of_service = [line for line in near if names_service(first, line.text)]
     lines = (of_service or [line for line in near if _OUT_OF_MEMORY.search(line.text)])[:3]
-    how = _how(lines)
+    request = request_to_end(incident, first)
+    how = _how(lines) or (_TOLD if request else None)
     return Conclusion(
         rule="service-died",
         confidence="likely" if how is None or not of_service else OPEN_CAUSE if how == _CRASHED else "certain",
@@ -213,18 +215,18 @@ def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
                 Phrase("The log has at that time: {line}.", line=words_of(lines[0]))
                 if lines
                 else ""
-                if lead_of(incident, first)
+                if request or lead_of(incident, first)
                 else Phrase("The service's own log should show why it ended."),
                 *(_ended_by_itself(first) if not lines else ()),
             ]
         ),
-        parts=of_agent(incident, first),
+        parts=(of_statement(incident, first, request),) if request else of_agent(incident, first),
         sources=(
             *([last] if last else []),
             *(Source(line.file, line.line) for line in lines),
         ),
         remedy=(
-            *(_who_stopped if how == _STOPPED else _why_ended)(incident, failures),
+            *(_who_stopped if how in (_STOPPED, _TOLD) else _why_ended)(incident, failures),
             *steps_for_data(incident, first),
             *_clear(incident, failures),
         ),
@@ -246,8 +248,7 @@ def _why_ended(incident: Incident, failures: list[Failure]) -> Iterator[str]:
 def _who_stopped(incident: Incident, failures: list[Failure]) -> Iterator[str]:
     first = failures[0]
     yield Phrase(
-        "Find out who asked systemd to stop it on {node} before {time}: an administrator, a package upgrade or a"
-        " configuration tool:",
+        "Find out who stopped it on {node} before {time}: an administrator, a package upgrade or a configuration tool:",
         node=listed(failure.node or Phrase("its node") for failure in failures),
         time=clock(first.time_us),
     )
@@ -263,6 +264,7 @@ def _clear(incident: Incident, failures: list[Failure]) -> tuple[str, ...]:
 
 
 _STOPPED = Phrase("stopped by systemd")
+_TOLD = Phrase("stopped from outside the cluster")
 _CRASHED = Phrase("it crashed")
 
 
