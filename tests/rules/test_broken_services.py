@@ -42,7 +42,7 @@ def test_what_an_unknown_agent_says_is_quoted_as_its_own_message_errors_first(tm
     first = diagnosed(tmp_path)[0]
     assert first.title == "r_app could not start on node01: The ledger wants seat 45"
     assert "ha-report has no explanation for its message." in first.cause
-    assert "The agent also wrote: Engine failed to start | seat 44 is old." in first.cause
+    assert "The agent also wrote: Engine failed to start. The agent also wrote: seat 44 is old." in first.cause
 
 
 def test_the_log_of_an_unknown_service_is_quoted_where_a_parameter_names_it(tmp_path):

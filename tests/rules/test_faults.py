@@ -251,7 +251,9 @@ def test_a_wrong_line_is_corrected_only_where_the_start_failed(examine):
 
 
 def test_a_constraint_on_a_misspelt_node_is_named(tmp_path):
-    options = '<nvpair id="o1" name="symmetric-cluster" value="false"/><nvpair id="o2" name="stonith-enabled" value="false"/>'
+    options = (
+        '<nvpair id="o1" name="symmetric-cluster" value="false"/><nvpair id="o2" name="stonith-enabled" value="false"/>'
+    )
     (tmp_path / "cib.xml").write_text(
         f"""<cib have-quorum="1" dc-uuid="1" epoch="3" admin_epoch="0" num_updates="1"><configuration>
         <crm_config><cluster_property_set id="o">{options}</cluster_property_set></crm_config>

@@ -7,7 +7,7 @@ from pathlib import PurePosixPath
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.evidence.lines.original_words import bare_message, is_mentioned
-from ha_report.diagnosis.investigation.messages import clause_of, has_own_header
+from ha_report.diagnosis.investigation.messages import clause_of
 from ha_report.diagnosis.investigation.statements import Origin, Statement, statements_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Part

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from itertools import product
-from ha_report.diagnosis.evidence.resources.promoted_instance import steps_for_data
 import posixpath
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import chain
+from itertools import chain, product
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, Command, is_command, watch
+from ha_report.diagnosis.evidence.resources.promoted_instance import steps_for_data
 from ha_report.diagnosis.investigation.faults.addresses import address_faults
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry, closest
 from ha_report.diagnosis.investigation.faults.named import Message

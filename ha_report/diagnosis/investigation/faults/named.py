@@ -29,7 +29,7 @@ _LIBRARY = when_used(r"(?<![\w/])lib[\w+.-]{1,60}?\.so\b(?:\.\d+)*")
 class Error(Enum):
     """Kinds of errors that the facts of a node can confirm; the values find them, mostly by strerror(3) and gai_strerror(3)."""
 
-    MISSING = r"no such file|not found|(?:not|n't) exist|\bmissing\b|(?:not|n't|unable to) (?:find|locate)|ENOENT|not installed"
+    MISSING = r"no such file|not found|(?:not|n't) exist|\bmissing\b|(?:not|n't|unable to) (?:find|locate)|ENOENT|not installed|open shared object"
     DENIED = (
         r"permission|not permitted|access denied|EACCES|(?:not|n't) (?:be )?(?:writ|read|execut|accessible)|un(?:writ|read)able|must be (?:writ|read)"
         r"|\bownership|owned by|world access|errno[:= ]+13\b"

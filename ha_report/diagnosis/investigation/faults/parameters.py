@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from ha_report.incident.changes.change import ADDED, Change
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
@@ -10,6 +9,7 @@ from ha_report.diagnosis.advice import delete_parameter, set_parameter
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.periods import last_good_stay
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.changes.change import ADDED, Change
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.configuration_lookups import resource_of
 from ha_report.incident.model import OcfRc
@@ -94,7 +94,9 @@ def changed_parameters(inquiry: Inquiry) -> Iterator[Fault]:
             "{resource} has not worked since that change, at {time}.", resource=resource, time=clock(change.time_us)
         )
         part = inquiry.fact(fact, *change.sources[:1])
-        yield Fault(Bearing.PROVED if is_named else Bearing.NAMED, name, title, (part,), _undone(incident, change, name))
+        yield Fault(
+            Bearing.PROVED if is_named else Bearing.NAMED, name, title, (part,), _undone(incident, change, name)
+        )
 
 
 def _undone(incident: Incident, change: Change, name: str) -> tuple[str, ...]:
@@ -103,4 +105,6 @@ def _undone(incident: Incident, change: Change, name: str) -> tuple[str, ...]:
         return step, *delete_parameter(incident, change.subject, name)
     if change.before and not _SECRET.search(name):
         return step, *set_parameter(incident, change.subject, name, change.before)
-    return Phrase("Set {name} back to its earlier value:", name=name), *set_parameter(incident, change.subject, name, "VALUE")
+    return Phrase("Set {name} back to its earlier value:", name=name), *set_parameter(
+        incident, change.subject, name, "VALUE"
+    )
