@@ -197,7 +197,7 @@ def test_a_fault_of_all_nodes_is_repaired_on_all_in_one_step(examine):
 
 
 def test_a_file_of_other_content_leaves_the_title_to_the_message(examine):
-    files = [paths(f"/etc/tally/main.cf -rw-r--r-- root {checksum}-1") for checksum in ("aa", "bb")]
+    files = [paths(f"/etc/tally/main.cf -rw-r--r-- root 1-{checksum}") for checksum in ("aa", "bb")]
     finding = examine("/etc/tally/main.cf:4: unknown word colr", paths=files)
     assert "colr" in finding.title
     assert first_command(finding) == ("ssh node01 cat /etc/tally/main.cf | diff - /etc/tally/main.cf", "node02")

@@ -101,7 +101,7 @@ def test_the_reason_of_the_agent_is_quoted_beside_a_row_that_leaves_the_cause_op
     log = start(TIMED_OUT, *((80, f"pgsql(books)[7]: WARNING: {text}") for text in said))
     finding = first_finding(tmp_path, log, crm_configure="node 1: node01\nprimitive books ocf:heartbeat:pgsql\n")
     assert finding.symptom
-    assert finding.title.endswith("no password supplied")
+    assert "no password supplied" in finding.cause
     assert not any(MORE_TIME in step for step in finding.remedy)
 
 
