@@ -148,6 +148,12 @@ def test_inputs_of_the_scheduler_show_time_and_author_only_of_the_next_epoch(rea
     assert (seconds(change.since_us), change.user) == (since, user)
 
 
+def test_what_the_controller_writes_into_the_cib_is_no_change(read):
+    later = saved(9, 6).replace("cibadmin", "crmd").replace("<nodes>", '<nodes><node id="3" uname="green"/>')
+    assert told(read(RUNS, files=inputs(saved(1, 5), later))) == []
+    assert told(read(RUNS, files=inputs(saved(1, 5), later.replace("crmd", "cibadmin")))) == ["node 3: green was added"]
+
+
 def test_a_secret_that_only_one_file_has_masked_has_not_changed(read):
     assert told(read(RUNS, files=inputs(saved(1, 5, key="****"), saved(9, 6, key="hunter22")))) == []
 

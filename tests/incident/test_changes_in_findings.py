@@ -60,9 +60,9 @@ def test_packages_and_files_of_the_service_or_of_the_message_are_named(read, row
 
 def test_the_same_change_on_all_nodes_on_which_it_fails_is_one_sentence(read):
     incident = read(*RAN, *FAILS, result(602, "start", 1, node="blue"), files=CIB)
-    for node in ("red", "blue"):
-        with_system(incident, node, package_changes=(package(100, "nginx"),))
-    assert changed(incident) == ["The package nginx was removed on blue and red at 10:01:40."]
+    for node, second in (("red", 100), ("blue", 102)):
+        with_system(incident, node, package_changes=(package(second, "nginx"),))
+    assert changed(incident) == ["The package nginx was removed on blue and red between 10:01:40 and 10:01:42."]
 
 
 def test_a_service_that_was_stopped_by_hand_has_the_command(read):

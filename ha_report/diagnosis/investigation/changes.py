@@ -199,6 +199,7 @@ def _subject(incident: Incident, finding: Finding) -> _Subject:
 def _touch(subject: _Subject, change: Change, time_us: int) -> _Touch:
     if change.kind not in OF_NODE:
         is_answer = not subject.resources and subject.topic is Topic.MESSAGE and time_us - change.time_us <= _AT_ONCE
+        is_answer &= change.kind != SETTING
         return max(_touch_in_cluster(subject, change), _Touch.SURROUNDINGS if is_answer else _Touch.NOT)
     if not subject.resources:
         is_near = change.kind != COMMAND or time_us - change.time_us <= _MINUTES
@@ -285,11 +286,13 @@ def _told(incident: Incident, same: Sequence[Change], time_us: int) -> Part:
     """Return the part that tells the last of some changes, with the nodes of all."""
     last = {change.node: change for change in same}
     change, end_us = same[-1], min(time_us, incident.window_us[1] or time_us)
-    shown = clock if abs(end_us - (change.since_us or change.time_us)) < _DAY // 2 else date_and_clock
-    if change.since_us is None or change.kind in OF_NODE:
+    is_exact = change.since_us is None or change.kind in OF_NODE
+    begin_us = min(other.time_us for other in last.values()) if is_exact else change.since_us or 0
+    shown = clock if abs(end_us - begin_us) < _DAY // 2 else date_and_clock
+    if begin_us // SECOND == change.time_us // SECOND:
         when = Phrase("at {time}", time=shown(change.time_us))
     else:
-        when = Phrase("between {begin} and {end}", begin=shown(change.since_us), end=shown(change.time_us))
+        when = Phrase("between {begin} and {end}", begin=shown(begin_us), end=shown(change.time_us))
     nodes = None if change.kind in (BOOT, KERNEL) else listed(sorted(filter(None, last)))
     proof = quotes(incident, (source for change in last.values() for source in change.sources))
     return Part(Aspect.CHANGED, Phrase("{change}.", change=attributed(change, nodes, when)), proof)

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.changes.change import ADDED, RESOURCE, SETTING, Change
-from ha_report.incident.changes.patches import Patch, patches_of
+from ha_report.incident.changes.patches import DAEMONS, Patch, patches_of
 from ha_report.incident.changes.revisions import Saved, saved_configurations
 from ha_report.incident.changes.tree import Tree
 from ha_report.times import SECOND
@@ -63,7 +63,7 @@ class _Follower:
         self._tree = Tree(self._first[1])
         self._epoch, self._time_us = -1, 0
         self._missed = 0  # epochs without a diff since the last whole CIB
-        self._whole_us = 0  # until when the configuration is known without a gap
+        self._whole_us = 0  # when the last whole CIB was last seen
         self._is_new = False
         self.first_resources_us: int | None = None
 
@@ -75,7 +75,6 @@ class _Follower:
         """Return what a logged diff changes."""
         self._missed += abs(patch.epoch - self._epoch - 1)
         self._epoch, self._time_us = patch.epoch, patch.time_us
-        self._whole_us = self._whole_us if self._missed else patch.time_us
         node, client, _ = patch.origin
         changes = [
             change._replace(time_us=patch.time_us, node=node, command=client)
@@ -104,10 +103,8 @@ class _Follower:
         since_us, revision = min(self._whole_us, cib.seen_us), cib.revision
         is_dated = cib.written_us is not None and since_us <= cib.written_us <= cib.seen_us
         time_us = cib.written_us if is_dated and cib.written_us else cib.seen_us
-        is_single = not self._missed and revision.epoch - self._epoch in (0, 1)
-        if is_single and revision.epoch == self._epoch:  # the log has only a part of its diff
-            time_us, is_dated = self._time_us, True
-        for change in changes:
+        is_single = not self._missed and revision.epoch == self._epoch + 1
+        for change in () if is_single and revision.client in DAEMONS else changes:
             dated = change._replace(time_us=time_us, since_us=None if is_single and is_dated else since_us)
             yield (
                 dated._replace(node=revision.node, user=revision.user, command=revision.client) if is_single else dated

@@ -36,7 +36,7 @@ _TAG = re.compile(r"<(?P<end>/?)(?P<tag>[\w-]+)")
 _ATTRIBUTE = re.compile(r' ([\w-]+)="([^"]*)"')
 _ASSIGNED = re.compile(r"(?:^|, )@([\w-]+)=?")
 _MARKER = "__crm_diff_marker__"
-_DAEMONS = frozenset({"crmd", "cib", "attrd", "pacemaker-controld", "pacemaker-based", "pacemaker-attrd"})
+DAEMONS = frozenset({"crmd", "cib", "attrd", "pacemaker-controld", "pacemaker-based", "pacemaker-attrd"})
 
 
 class Edit(NamedTuple):
@@ -68,7 +68,7 @@ class Patch(NamedTuple):
     @property
     def is_of_cluster(self) -> bool:
         """Whether one of the cluster's daemons made it."""
-        return self.origin.client in _DAEMONS
+        return self.origin.client in DAEMONS
 
 
 def patches_of(incident: Incident) -> list[Patch]:
