@@ -169,8 +169,7 @@ def test_every_kind_of_mark_is_worded_drawn_and_explained():
         "tries",
         "number",
         "status",
-        "tool",
-        "section",
+        "change",
         "places",
     )
     words = tuple((name, f"<{name}>") for name in names)
