@@ -64,6 +64,7 @@ def test_a_report_loads_nothing_heavy(tmp_path):
     loaded = loaded_for("analyze", log, "-o", tmp_path / "report")
     assert "jinja2" in loaded
     assert not loaded & HEAVY
+    assert not loaded_for("show", log) & (HEAVY | {"jinja2", "rich"})
 
 
 def test_the_version_is_told():
