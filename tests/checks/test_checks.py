@@ -15,6 +15,7 @@ from ha_report.knowledge.checks import check_texts
 from tests.checks import cases_of_cluster as cluster
 from tests.checks import cases_of_services as services
 from tests.checks.healthy import add, cib, drop, edit, incident_with
+from tests.rules.incidents import incident_of
 
 CASES = [*cluster.CASES, *services.CASES]
 SUBJECT_OF = {check: subject for subject in SUBJECTS for check in checks_in(subject)}
@@ -147,3 +148,18 @@ def test_a_report_without_a_risk_reads_no_texts_of_checks(tmp_path):
 def test_the_page_of_checks_is_up_to_date():
     page = runpy.run_path(str(ROOT / "tools/checks_page.py"))
     assert page["PAGE"].read_text() == page["page"]()
+
+
+@pytest.mark.parametrize(
+    ("case", "said"),
+    [
+        ("whole/cib-dlm-drbd-healthy", []),
+        ("whole/cib-osp13-healthy", []),
+        ("services/control-maintenance", []),
+        ("live/control-healthy-switchover", ["node01 is in standby"]),
+        ("live/control-node-dies", ["node02 is offline"]),
+    ],
+)
+def test_a_healthy_cluster_from_the_field_will_fail_only_if_its_one_spare_node_is_away(case, said, field):
+    with incident_of(field / case / "in") as incident:
+        assert [result.sentence for result in checks_of(incident) if result.level == Level.WILL_FAIL] == said
