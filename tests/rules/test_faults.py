@@ -247,7 +247,7 @@ def test_a_library_of_an_installed_package_is_installed_again(examine, package, 
 
 def test_a_wrong_line_is_corrected_only_where_the_start_failed(examine):
     finding = examine("/etc/tally/main.cf:4: unknown word colr")
-    assert finding.remedy[0] == "Correct line 4 of /etc/tally/main.cf on node02. This shows it:"
+    assert finding.remedy[0] == "Correct line 4 of /etc/tally/main.cf on node02. To see that line:"
 
 
 def test_a_constraint_on_a_misspelt_node_is_named(tmp_path):

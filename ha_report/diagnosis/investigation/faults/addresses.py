@@ -62,9 +62,9 @@ def _port_taken(inquiry: Inquiry, port: int, bearing: Bearing) -> Fault | None:
         return None
     process = f"{holder.process} (pid {holder.pid})" if holder.pid else holder.process
     words = {"process": process, "node": inquiry.node, "port": port}
-    fact = Phrase("{process} still used the port on {node} when these files were collected.", **words)
+    fact = Phrase("{process} was still using the port on {node} when these files were collected.", **words)
     fix = inquiry.here(
-        Phrase("Stop {process} on {node}, or give it another port. This shows what it is:", **words),
+        Phrase("Stop {process} on {node}, or give it another port. To identify it:", **words),
         system.PROCESS.filled({"pid": str(holder.pid or "")}) or networking.LISTENERS,
     )
     verify = inquiry.here(Phrase("Before the clean-up, port {port} must be free:", **words), networking.LISTENERS)
@@ -82,15 +82,15 @@ def _unresolved(inquiry: Inquiry, name: str, bearing: Bearing) -> Fault | None:
     verify = inquiry.here(Phrase("This must print an address:"), networking.ADDRESSES_OF_NAME.given(name=name))
     for peer in inquiry.peers:
         if (entry := host_entry(incident, peer, name)) and name.partition(".")[0] != peer:
-            differs = Phrase("/etc/hosts of {peer} has the name {name}; that of {node} does not.", peer=peer, **words)
+            differs = Phrase("{name} is in /etc/hosts on {peer}, but not on {node}.", peer=peer, **words)
             add = repairs.ADD_NAME.given(line=" ".join([entry.address, *entry.names]))
-            fix = inquiry.here(Phrase("Add the line of {peer} to /etc/hosts on {node}:", peer=peer, **words), add)
+            fix = inquiry.here(Phrase("Add the entry from {peer} to /etc/hosts on {node}:", peer=peer, **words), add)
             if bearing is not Bearing.PROVED:
                 title = Phrase("the name {name} is missing from /etc/hosts", **words)
             return Fault(bearing, name, title, (inquiry.difference(differs, entry.source),), fix, verify)
     if bearing is not Bearing.PROVED or not _DOMAIN_NAME.fullmatch(name):
         return None
-    fact = Phrase("/etc/hosts of {node} does not have {name}, and no name server gave an address for it.", **words)
+    fact = Phrase("{name} is not in /etc/hosts on {node}, and DNS gave no address for it.", **words)
     step = Phrase("Check the spelling of {name}. If it is right, add it to /etc/hosts on {node} or to DNS.", **words)
     return Fault(Bearing.NAMED, name, title, (inquiry.fact(fact, hosts[0].source),), (step,), verify)
 

@@ -100,7 +100,7 @@ def changed_parameters(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def _undone(incident: Incident, change: Change, name: str) -> tuple[str, ...]:
-    step = Phrase("Undo the change of {name}:", name=name)
+    step = Phrase("Undo the change to {name}:", name=name)
     if change.effect == ADDED:
         return step, *delete_parameter(incident, change.subject, name)
     if change.before and not _SECRET.search(name):

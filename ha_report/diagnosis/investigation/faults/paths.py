@@ -74,7 +74,7 @@ def _wrong_line(inquiry: Inquiry, path: str, line: int) -> Fault | None:
         or path.endswith(_SCRIPTS)
     ):
         return None
-    step = Phrase("Correct line {line} of {path} on {node}. This shows it:", line=line, path=path, node=inquiry.node)
+    step = Phrase("Correct line {line} of {path} on {node}. To see that line:", line=line, path=path, node=inquiry.node)
     return Fault(Bearing.NAMED, path, "", (), inquiry.here(step, repairs.SHOW_LINE.given(line=str(line), path=path)))
 
 
@@ -155,11 +155,11 @@ def _other_content(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | Non
     words = {"path": path, "peer": peer, "node": inquiry.node}
     differs = inquiry.difference(Phrase("{path} differs between {node} and {peer}.", **words), own.source, good.source)
     compare = (
-        Phrase("Compare {path} on {node} with that of {peer}:", **words),
+        Phrase("Compare {path} on {node} with the one on {peer}:", **words),
         repairs.COMPARE_WITH.given(peer=peer, remote=shlex.quote(path), path=path),
     )
     replace = (
-        Phrase("If no line has to differ between the nodes, keep a copy and take the file of {peer}:", **words),
+        Phrase("If the file should be the same on all nodes, back it up and copy the one from {peer}:", **words),
         repairs.KEEP_COPY.given(path=path),
         repairs.COPY_FROM.given(peer=peer, remote=shlex.quote(f".{path}")),
     )
@@ -177,11 +177,13 @@ def _full(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
     if disk.of_inodes:
         title = Phrase("the file system {mount} has no inodes left", **words)
         fact = Phrase("df shows that {mount} has no inodes left on {node}.", **words)
-        step = Phrase("Remove files that are not needed from {mount} on {node}. These folders have the most:", **words)
+        step = Phrase(
+            "Delete unneeded files from {mount} on {node}. This lists the directories with the most files:", **words
+        )
     else:
         title = Phrase("the file system {mount} is full", **words)
         fact = Phrase("df shows that {mount} is full on {node}.", **words)
-        step = Phrase("Free some space on {mount} of {node}, or enlarge it. These folders are the largest:", **words)
+        step = Phrase("Free up space in {mount} on {node}, or enlarge it. This lists the largest directories:", **words)
     search = repairs.MOST_FILES if disk.of_inodes else repairs.LARGEST_FOLDERS
     verify = (
         Phrase("{mount} must be below 100 %:", **words),

@@ -54,8 +54,8 @@ def _libraries(inquiry: Inquiry) -> Iterator[Fault]:
             package = min((name for name in packages if _holds(name, library)), key=len, default=None)
             if package is not None:
                 words = {"library": library, "package": package, "node": inquiry.node}
-                fact = Phrase("The package {package}, which should have it, is installed on {node}.", **words)
-                step = Phrase("Install {package} again on {node}:", **words)
+                fact = Phrase("The package {package} should provide it, and is installed on {node}.", **words)
+                step = Phrase("Reinstall {package} on {node}:", **words)
                 fix = inquiry.here(step, *install_package(inquiry.incident, package, again=True))
                 title = Phrase("the library {library} is missing", **words)
                 yield Fault(Bearing.PROVED, library, title, (inquiry.fact(fact, packages[package].source),), fix)
@@ -81,7 +81,7 @@ def _accounts(inquiry: Inquiry) -> Iterator[Fault]:
         if peer and good.uid is not None:
             differs = Phrase("{peer} has the account {account}; {node} does not.", peer=peer, **words)
             part = inquiry.difference(differs, own.source, good.source)
-            step = Phrase("Create {account} on {node}, with the number that it has on {peer}:", peer=peer, **words)
+            step = Phrase("Create {account} on {node}, with the same UID as on {peer}:", peer=peer, **words)
             fix = inquiry.here(step, repairs.ADD_ACCOUNT.given(uid=str(good.uid), name=own.name))
         verify = inquiry.here(Phrase("The account must be listed:"), system.USER.given(name=own.name))
         bearing = Bearing.NEARBY if own.name not in named else Bearing.PROVED if peer else Bearing.NAMED
