@@ -198,17 +198,17 @@ $parent
 }
 
 # Prints the line of the path $1, and succeeds if it exists; with $2, it prints nothing else.
-status_of() (
-    work=''  # the line says that it is unknown
-    status_said=$(reach "$1" && status_of_leaf "$1" 2>&1)
+status_of() {
+    # shellcheck disable=SC2030  # nothing is noted as left out: the line says that it is unknown
+    status_said=$(work='' && reach "$1" && status_of_leaf "$1" 2>&1)
     case $status_said in
-    [-dbcsp][-r][-w]*) printf '%s\t%s\n' "$status_said" "$1"; exit ;;
+    [-dbcsp][-r][-w]*) printf '%s\t%s\n' "$status_said" "$1"; return ;;
     *': No such file or directory' | *': Not a directory') status_said=missing ;;
     *) status_said=unknown ;;
     esac
     [ -n "$2" ] || printf '%s\t%s\n' "$status_said" "$1"
-    exit 1
-)
+    return 1
+}
 
 status_of_leaf() {
     status_form='%A	uid=%u(%U)	gid=%g(%G)	%Y	%Z	%s'
@@ -225,12 +225,12 @@ status_of_leaf() {
         [ "$status_size" = 0 ] || [ "$status_size" -ge $smallest_measured ] || status_size=- ;;
     *) status_size=- ;;
     esac
-    printf '%s\t%s\t%s\n' "${status_line%	*}" "$status_size" "$status_sum"
+    printf '%s\t%s\t%.23s\n' "${status_line%	*}" "$status_size" "$status_sum"
 }
 
 # Sets status_sum for the file $1, which was reached.  It covers the path, so equal files of other names do not show.
 checksum() {
     case $key_name:$1 in :* | *:/run/* | *:/var/run/* | *:/var/log/* | *.pid | *.log) return ;; esac
     status_hash=$({ { printf '%s %s\n' "$checksum_key" "$1"; opened head -c $largest_checked || echo failed >&4; } | sha256sum; } 4>&1)
-    case $status_hash in *failed* | '') ;; *) status_sum=$(printf '%s-%.16s' "$key_name" "$status_hash") ;; esac
+    case $status_hash in *failed* | '') ;; *) status_sum=$key_name-$status_hash ;; esac
 } 2>/dev/null

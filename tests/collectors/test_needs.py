@@ -9,7 +9,8 @@ from datetime import timezone
 
 import pytest
 
-from collectors.node.program import Window, assembled
+from collectors.node import shared_paths
+from collectors.node.program import Window, assembled, for_paths
 from collectors.redaction.mask_file import Redactor
 from parsers.documents import read_document
 from parsers.system.formats import system_format
@@ -268,3 +269,14 @@ def test_a_unit_gives_its_state_its_program_and_its_account(node):
     assert [row[:2] for row in agents.agents] == [("systemd:gone", False), ("systemd:ledger", True)]
     assert "nobody" in [row.name for row in accounts.accounts]
     assert (str(program), 0o755) in [(row.path, row.mode) for row in paths.paths]
+
+
+def test_a_node_is_asked_for_the_paths_that_only_others_have_listed(tmp_path, run):
+    odd = f"{tmp_path}/it's $(touch {tmp_path}/ran) `x`"
+    lists = {"a": f"# ha-report: paths\nmissing\t{odd}\nunknown\t/etc\nmissing\t/srv/******\n", "b": "unknown\t/etc\n"}
+    asked = shared_paths.lacking({node: shared_paths.paths_in([text.encode()]) for node, text in lists.items()})
+    assert asked == {"b": [odd]}
+    now = int(time.time())
+    came, _ = run(["dash"], for_paths(Window(now, now, now), asked["b"], KEY))
+    assert came["out", "paths.txt"].startswith(f"missing\t{odd}\n".encode())
+    assert not (tmp_path / "ran").exists()

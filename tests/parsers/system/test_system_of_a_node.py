@@ -5,8 +5,12 @@ from datetime import datetime, timezone
 import pytest
 
 from ha_report.errors import NothingToRead
+from ha_report.incident.model import InputFile
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.reading import read_incident
+from parsers.logs.log_file import read_blocks
+from parsers.logs.parallel import join
+from parsers.logs.parsed_log import ParsedLog
 from parsers.system import sudo_lines
 
 CLUSTER = "2024-11-23T02:00:00+09:00 node01 pacemaker-controld[9]:  notice: Node node01 state is now member\n"
@@ -69,6 +73,14 @@ def test_a_service_that_runs_sudo_all_the_time_does_not_push_out_what_people_typ
     flood = "".join(sudo("/usr/bin/probe", user="nagios", fields="", pid=pid) for pid in range(50))
     commands = read({"node01/syslog": sudo("/usr/sbin/reboot") + flood})[1].sudo_commands
     assert (len(commands), commands[0].command) == (10, "/usr/sbin/reboot")
+
+
+def test_a_command_keeps_its_line_number_if_a_log_is_read_in_parts():
+    first, second = ParsedLog(InputFile("syslog")), ParsedLog(InputFile("syslog"))
+    for part in (first, second):
+        read_blocks([(CLUSTER + sudo("/usr/sbin/reboot")).encode()], part)
+    join(first, second)
+    assert [number for number, _ in first.sudo_lines] == [2, 4]
 
 
 def test_apt_gives_the_user_and_dpkg_the_time_of_one_change(read):
