@@ -85,12 +85,13 @@ def test_a_notice_that_is_frequent_has_a_row_or_is_known_chatter(unclaimed):
 
 @pytest.mark.lab
 def test_diffs_of_the_cib_are_hardly_ever_candidates(lab_captures):
-    """They are half of a detail log; each candidate is decoded and tried."""
+    """They are half of a detail log; each candidate is decoded and tried.  A change of the configuration needs one."""
     scanner, lines, candidates = Scanner(ANCHORS), 0, 0
     for path in lab_captures.glob("*/*/pacemaker.log"):
         diffs = [raw for raw in path.read_bytes().splitlines(keepends=True) if b"(cib_perform_op)" in raw]
         lines += len(diffs)
         candidates += sum(map(len, scanner.candidates([b"".join(diffs)])))
+        candidates -= sum(b"/cib:  @epoch=" in raw for raw in diffs)
     assert lines > 1000
     assert candidates <= 0.02 * lines
 
