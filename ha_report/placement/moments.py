@@ -65,6 +65,12 @@ def latest_state(incident: Incident) -> StateFile | None:
     return state_at(incident, inputs[-1][0]) if inputs else None
 
 
+def latest_configuration(incident: Incident) -> StateFile | None:
+    """Return the newest CIB that names nodes, with or without their state."""
+    found = (state for state in _gathered(incident) if any(children(child(child(state.root, "configuration"), "nodes"), "node")))  # fmt: skip
+    return max(found, key=lambda state: _version(state.root), default=None)
+
+
 def state_at(incident: Incident, time_us: int) -> StateFile | None:
     """Return the scheduler's last input up to a time."""
     before = [entry for entry in scheduler_inputs(incident) if entry[0] <= time_us]
@@ -93,11 +99,12 @@ def _version(root: Element) -> tuple[int, ...]:
 
 def evaluated(incident: Incident, state: StateFile) -> Evaluated:
     """Return the evaluation of a CIB for its time, or for the time when the files were gathered."""
-    moment, assigner = evaluate(state.root, _time_of(incident, state))
+    moment, assigner = evaluate(state.root, time_of(incident, state))
     return Evaluated(state.file, state.time_us, Situation.of(moment, assigner))
 
 
-def _time_of(incident: Incident, state: StateFile) -> datetime | None:
+def time_of(incident: Incident, state: StateFile) -> datetime | None:
+    """Return the time of a CIB, or the last time in the files."""
     gathered = [snapshot.time_us for snapshot in incident.snapshots if snapshot.time_us is not None] + [
         incident.window_us[1] or 0
     ]

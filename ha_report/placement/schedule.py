@@ -27,6 +27,7 @@ from ha_report.placement.constraint_model import Location
 from ha_report.placement.model import Kind, Moment, Node, Place, Probes, Resource, Role
 
 _LAST_TIME = 253_402_300_800  # the year 10000, in seconds since 1970
+_LARGE = 10_000  # resources times nodes: from here, the scores that decide nothing take seconds
 _GUEST = {"remote-allow-migrate": "allow-migrate", "is-managed": "is-managed"}
 
 
@@ -36,7 +37,12 @@ def evaluate(root: Element, now: datetime | None = None) -> tuple[Moment, Assign
     if recorded is not None and 0 <= recorded < _LAST_TIME:
         now = datetime.fromtimestamp(recorded, timezone.utc)
     moment = read_moment(Document(root), now or datetime.now(timezone.utc))
-    assigner = Assigner(moment)
+    return moment, assign_all(moment, with_all_scores=len(moment.by_id) * len(moment.nodes) < _LARGE)
+
+
+def assign_all(moment: Moment, *, with_all_scores: bool = True) -> Assigner:
+    """Apply the constraints, and decide where each resource goes."""
+    assigner = Assigner(moment, with_all_scores=with_all_scores)
     _apply_constraints(moment)
     for resource in moment.resources:
         add_implied_colocations(moment, resource)
@@ -48,7 +54,7 @@ def evaluate(root: Element, now: datetime | None = None) -> tuple[Moment, Assign
     for resource in moment.resources:
         if not resource.is_connection:
             assigner.assign(resource)
-    return moment, assigner
+    return assigner
 
 
 def read_moment(document: Document, now: datetime) -> Moment:

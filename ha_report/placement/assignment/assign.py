@@ -11,7 +11,7 @@ from ha_report.placement.assignment.apply_colocation import apply
 from ha_report.placement.assignment.capacity import ban_small_nodes, strategy
 from ha_report.placement.assignment.colocated_scores import add_dependent_scores
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
-from ha_report.placement.assignment.instances import assign_instances, compare_instances
+from ha_report.placement.assignment.instances import assign_instances, compare_instances, sort_instances
 from ha_report.placement.assignment.promotion import add_promotion_scores, set_roles
 from ha_report.placement.assignment.settle import settle, sorted_places
 from ha_report.placement.cib.colocations import add_colocation, implied
@@ -25,9 +25,9 @@ from ha_report.placement.model import Kind, Moment, Node, Place, Replica, Resour
 class Assigner:
     """Assigns the resources of one moment to nodes."""
 
-    def __init__(self, moment: Moment) -> None:
-        """Prepare for one moment."""
-        self._moment = moment
+    def __init__(self, moment: Moment, *, with_all_scores: bool = True) -> None:
+        """Prepare for one moment; without `with_all_scores`, scores that decide nothing may be left out."""
+        self._moment, self._with_all_scores = moment, with_all_scores
         self._by_kind = {
             Kind.PRIMITIVE: self._primitive,
             Kind.GROUP: self._group,
@@ -159,10 +159,14 @@ class Assigner:
             add_promotion_scores(clone)
         for colocation in this_with(clone):
             self.assign(colocation.primary, prefer, stop_if_fail=stop_if_fail)
+        dependents = clone.with_this
+        if not self._with_all_scores and fills_all_nodes(self._moment, clone):
+            clone.with_this = []  # most of the work in a large cluster
         for colocation in with_this(clone):
             add_dependent_scores(colocation, clone)
-        clone.children.sort(key=cmp_to_key(compare_instances))
+        sort_instances(clone.children)
         assign_instances(self._moment, self.assign, clone, clone.children)
+        clone.with_this = dependents
         if clone.promotable:
             set_roles(self._moment, clone)
         clone.unassigned = clone.assigning = False
@@ -199,6 +203,14 @@ class Assigner:
         child.parent.assigning = True
         self.assign(child, replica.node, stop_if_fail=stop_if_fail)
         child.parent.assigning = False
+
+
+def fills_all_nodes(moment: Moment, resource: Resource) -> bool:
+    """Return whether a resource is a clone with an instance for each node, so that its dependents have no say in its place."""
+    is_plain = (
+        resource.kind == Kind.CLONE and resource.parent is None and not resource.promotable and not resource.unique
+    )
+    return is_plain and resource.instance_max >= len(moment.nodes) and strategy(moment) == "default"
 
 
 def reaches_threshold(moment: Moment, resource: Resource, node: Node) -> bool:

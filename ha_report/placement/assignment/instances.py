@@ -5,6 +5,8 @@ Source: Pacemaker's lib/pacemaker/pcmk_sched_instances.c.
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from functools import cache, cmp_to_key, partial
 from typing import Protocol
 
 from ha_report.placement.assignment.colocated_scores import Selection, add_scores, has_influence
@@ -37,7 +39,14 @@ def _is_bad(flag: bool, other: bool) -> int:
     return flag - other
 
 
-def compare_instances(first: Resource, second: Resource) -> int:
+def sort_instances(instances: list[Resource]) -> None:
+    """Sort instances in the order in which they are assigned."""
+    instances.sort(key=cmp_to_key(partial(compare_instances, colocated_score=cache(_colocated_score))))
+
+
+def compare_instances(
+    first: Resource, second: Resource, colocated_score: Callable[[Resource, Node], int] | None = None
+) -> int:
     """Return a negative number for an instance that is assigned first: one that can stay where it runs."""
     counts = len(first.nodes(current=True)), len(second.nodes(current=True))
     if min(counts) > 0 and counts[0] != counts[1]:
@@ -52,10 +61,11 @@ def compare_instances(first: Resource, second: Resource) -> int:
     shared = _shared_places(first).get(node.id), _shared_places(second).get(other.id)
     if shared[0] is None or shared[1] is None:
         return (shared[0] is None) - (shared[1] is None)
+    score = colocated_score or _colocated_score
     return (
         shared[0].count - shared[1].count
         or _is_bad(first.any("failed"), second.any("failed"))
-        or _compare_by_colocation(first, node, second, other)
+        or score(second, other) - score(first, node)
         or _number(first) - _number(second)
     )
 
@@ -69,12 +79,8 @@ def _allowed_current_node(instance: Resource) -> tuple[Node | None, bool]:
     return (None, True) if place is None or place.score < 0 else (node, False)
 
 
-def _compare_by_colocation(first: Resource, node: Node, second: Resource, other: Node) -> int:
-    """Compare how much the nodes on which two instances run suit what is colocated with them."""
-    return _colocated_score(second, other) - _colocated_score(first, node)
-
-
 def _colocated_score(instance: Resource, node: Node) -> int:
+    """Return how much the node of an instance suits what is colocated with it."""
     places = {node.id: Place(node, node.score)}
     for colocation in this_with(instance):
         places = add_scores(colocation.primary, instance, places, colocation, colocation.score / INFINITY, Selection())

@@ -13,6 +13,7 @@ from collections.abc import Mapping
 from ha_report.incident.cib_tree import Element
 from ha_report.placement.cib.elements import add_settings
 from ha_report.placement.cib.operations import configured_operation, interval_of
+from ha_report.placement.cib.parameters import parameters_on
 from ha_report.placement.cib.rules import Circumstances
 from ha_report.placement.cib.values import milliseconds
 from ha_report.placement.model import Moment, Node, Resource
@@ -49,11 +50,7 @@ def _has_changed_openly(parameters: Mapping[str, str], entry: Element) -> bool:
 def _parameters(moment: Moment, resource: Resource, node: Node, entry: Element) -> dict[str, str]:
     task, interval_ms = entry.attrib["operation"], interval_of(entry)
     circumstances = Circumstances(moment.now, node_attributes=node.attributes)
-    found: dict[str, str] = {}
-    holder: Resource | None = resource
-    while holder is not None:
-        add_settings(found, holder.element, "instance_attributes", moment.document, circumstances)
-        holder = holder.parent
+    found = parameters_on(moment, resource, node)
     operation = configured_operation(resource, task, interval_ms)
     of_operation: dict[str, str] = {}
     add_settings(of_operation, operation, "instance_attributes", moment.document, circumstances)

@@ -6,6 +6,7 @@ Source: Pacemaker's lib/common/nvpair.c (pcmk__unpack_nvpair_blocks) and xml_idr
 from __future__ import annotations
 
 from collections.abc import Iterator
+from copy import copy
 from dataclasses import dataclass, field
 
 from ha_report.incident.cib_tree import Element
@@ -41,6 +42,12 @@ class Document:
             if "id" in element.attrib and element.tag not in ("lrm_rsc_op", "lrm_resource", "node_state"):
                 self._by_id.setdefault((element.tag, element.attrib["id"]), element)
             waiting += element.children
+
+    def with_root(self, root: Element) -> Document:
+        """Return a changed copy of the CIB, whose references still lead to the elements of this one."""
+        document = copy(self)
+        document.root = root
+        return document
 
     def resolved(self, element: Element) -> Element | None:
         """Return the element that `element` refers to; itself where it refers to none."""

@@ -1,0 +1,153 @@
+"""Copies of a CIB as it would be after a failure.  They share all unchanged elements with the original.
+
+Source: Pacemaker's lib/pacemaker/pcmk_injections.c, with which crm_simulate does the same.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from typing import NamedTuple
+
+from ha_report.incident.cib_tree import Element
+from ha_report.placement.cib.elements import Implied, child, children
+from ha_report.placement.cib.values import whole_number
+from ha_report.placement.model import Kind, Moment, Node, Resource, Role
+
+NO_LINE = 0  # of what stands in no file
+_ONLINE = {"in_ccm": "true", "crmd": "online", "join": "member", "expected": "member"}
+_LOST = {"in_ccm": "false", "crmd": "offline", "join": "down"}
+_NOT_RUNNING = 7
+
+
+class Failure(NamedTuple):
+    """An operation that fails on a node so often that its fail count is INFINITY."""
+
+    resource: Resource
+    node: Node
+    task: str  # "start" or "monitor"
+    rc: int
+    interval_ms: int = 0
+
+
+def changed(element: Element, inner: Iterable[Element] | None = None, **attributes: str) -> Element:
+    """Return a copy of an element with other children or attributes."""
+    kept = element.children if inner is None else inner
+    return Implied(element.tag, {**element.attrib, **attributes}, element.line, list(kept))
+
+
+def changed_at(element: Element, path: tuple[str, ...], change: Callable[[Element], Element]) -> Element:
+    """Return a copy of an element in which that at the end of a path of tags is changed; missing ones are added."""
+    if not path:
+        return change(element)
+    old = child(element, path[0])
+    new = changed_at(old or Implied(path[0], {}, NO_LINE), path[1:], change)
+    return changed(element, [*(inner for inner in element.children if inner is not old), new])
+
+
+def with_states(root: Element, change: Callable[[Element], Element]) -> Element:
+    """Return a CIB with each node_state changed."""
+
+    def each(status: Element) -> Element:
+        return changed(status, (change(state) if state.tag == "node_state" else state for state in status.children))
+
+    return changed_at(root, ("status",), each)
+
+
+def with_histories(state: Element, keep: Callable[[Element], bool]) -> Element:
+    """Return a node_state with only some of its lrm_resource."""
+    return changed_at(state, ("lrm", "lrm_resources"), lambda holder: changed(holder, filter(keep, holder.children)))
+
+
+def _with_state(root: Element, node: Node, change: Callable[[Element], Element]) -> Element:
+    def is_of_node(state: Element) -> bool:
+        return state.attrib.get("id") == node.id or state.attrib.get("uname", "").lower() == node.key
+
+    if not any(map(is_of_node, children(child(root, "status"), "node_state"))):
+        new = Implied("node_state", {"id": node.id, "uname": node.name}, NO_LINE)
+        root = changed_at(root, ("status",), lambda status: changed(status, [*status.children, new]))
+    return with_states(root, lambda state: change(state) if is_of_node(state) else state)
+
+
+def without_node(root: Element, node: Node, *, keeps_quorum: bool = True) -> Element:
+    """Return the CIB after a cluster node has vanished."""
+    after = _with_state(root, node, lambda state: changed(state, None, **_LOST))
+    return after if keeps_quorum else changed(after, None, **{"have-quorum": "0", "no-quorum-panic": "1"})
+
+
+def with_failure(root: Element, failure: Failure) -> Element:
+    """Return the CIB after an operation has failed; after a start, the cluster has stopped the resource again."""
+    name = failure.resource.history_id or failure.resource.id
+    results = [(failure.task, failure.interval_ms, failure.rc), *([("stop", 0, 0)] if failure.task == "start" else [])]
+    count = {f"fail-count-{name}#{failure.task}_{failure.interval_ms}": "INFINITY"}
+    return _with_state(root, failure.node, lambda state: _with_attributes(_with_results(state, name, results), count))
+
+
+def _with_results(state: Element, name: str, results: list[tuple[str, int, int]]) -> Element:
+    def add(holder: Element) -> Element:
+        old = next((entry for entry in holder.children if entry.attrib.get("id") == name), None)
+        before = list(old.children) if old is not None else []
+        last = max((whole_number(entry.attrib.get("call-id")) or 0 for entry in before), default=0)
+        new = [_result(name, call, *result) for call, result in enumerate(results, last + 1)]
+        entry = changed(old or Implied("lrm_resource", {"id": name}, NO_LINE), before + new)
+        return changed(holder, [*(other for other in holder.children if other is not old), entry])
+
+    return changed_at(state, ("lrm", "lrm_resources"), add)
+
+
+def _result(name: str, call: int, task: str, interval_ms: int, rc: int) -> Element:
+    attributes = {
+        "id": f"{name}_{task}_{interval_ms}_{call}", "operation": task, "interval": str(interval_ms), "call-id": str(call),
+        "rc-code": f"{rc:d}", "op-status": "0", "transition-key": "1:1:0:0",
+    }  # fmt: skip
+    return Implied("lrm_rsc_op", attributes, NO_LINE)
+
+
+def _with_attributes(state: Element, values: dict[str, str]) -> Element:
+    pairs = [Implied("nvpair", {"name": name, "value": value}, NO_LINE) for name, value in values.items()]
+    path = ("transient_attributes", "instance_attributes")
+    return changed_at(state, path, lambda holder: changed(holder, [*pairs, *holder.children])) if pairs else state
+
+
+def all_online(root: Element, moment: Moment) -> Element:
+    """Return a CIB without a status as if all nodes had joined, and any instance could be promoted."""
+    promotable = (part for top in moment.resources for part in top.walk() if part.promotable and not part.children)
+    scores = {f"master-{part.element.attrib['id']}": "1" for part in promotable}
+    states = [
+        _with_attributes(Implied("node_state", {"id": node.id, "uname": node.name, **_ONLINE}, NO_LINE), scores)
+        for node in moment.nodes
+    ]
+    return changed(changed_at(root, ("status",), lambda status: changed(status, states)), None, **{"have-quorum": "1"})
+
+
+def with_started(root: Element, resources: Iterable[Resource]) -> Element:
+    """Return the CIB after resources were started, and promoted, where they are assigned."""
+    for resource in resources:
+        if resource.kind == Kind.PRIMITIVE and resource.assigned_to is not None:
+            root = _with_start(root, resource, resource.assigned_to)
+    return root
+
+
+def _with_start(root: Element, resource: Resource, node: Node) -> Element:
+    results = [("start", 0, 0), *([("promote", 0, 0)] if resource.next_role == Role.PROMOTED else [])]
+    return _with_state(root, node, lambda state: _with_results(state, resource.id, results))
+
+
+def without_idle_probes(root: Element, moment: Moment) -> Element:
+    """Return a CIB without the probes that found a resource stopped, where these decide nothing.
+
+    They are most of the status of a large cluster.  They count for clones, and on nodes that are joining.
+    """
+    if any(node.pending for node in moment.nodes):
+        return root
+    single = {part.id for top in moment.resources if top.kind < Kind.CLONE and not top.removed for part in top.walk()}
+
+    def counts(entry: Element) -> bool:
+        is_plain = entry.attrib.get("id") in single and "shutdown-lock" not in entry.attrib
+        return not (is_plain and all(map(_found_stopped, entry.children)))
+
+    return with_states(root, lambda state: with_histories(state, counts))
+
+
+def _found_stopped(result: Element) -> bool:
+    found = tuple(result.attrib.get(name) for name in ("operation", "interval", "rc-code", "op-status"))
+    return found == ("monitor", "0", str(_NOT_RUNNING), "0")
