@@ -22,7 +22,7 @@ LAYERS = (
     ("ha_report.incident", "ha_report.demo", "ha_report.knowledge"),
     ("ha_report.placement",),
     ("ha_report.diagnosis", "parsers", "collectors", "reports"),
-    ("ha_report.sources",),
+    ("ha_report.sources", "ha_report.audit"),
     ("ha_report.reading", "ha_report.masking", "ha_report.knowledge_check"),
     ("ha_report.notebook",),
     ("ha_report.fleet",),

@@ -57,6 +57,15 @@ def collect(**options: Any) -> None:
     _collect(Options(**options))
 
 
+def gather_quickly(dest: Path, arguments: list[str]) -> Manifest:
+    """Gather the state and the last hour of all nodes into a directory, without a report; `arguments` are further options."""
+    quickly = ["--from", "1H", "--quick", "--no-compress", "--no-report", "--quiet", *arguments, str(dest)]
+    with collect.make_context("collect", quickly) as context:
+        options = Options(**{name: context.params[name] for name in Options._fields})
+    with _access(options) as access:
+        return _gather(options, fresh_job(options, access), access)
+
+
 def _collect(options: Options) -> None:
     """Ask, gather, report, pack, say."""
     with _access(options) as access:

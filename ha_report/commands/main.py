@@ -13,6 +13,7 @@ from ha_report.commands.screen import has_piped_input
 # Each command and what it does: so --help lists them in a tenth of the time that it takes to load them all.
 COMMANDS = {
     "analyze": "Write a report on an incident from bundles, logs and status outputs.",
+    "audit": "Say whether the next failover will work.",
     "collect": "Gather a bundle from the nodes of a cluster, and report on it.",
     "demo": "Write a report on a sample incident that ships with the program.",
     "diff": "Show what changed between two bundles of one cluster.",
@@ -30,7 +31,7 @@ Exit status:
   1  failure; the message says what to do
   2  wrong command line
   3  partial result; the messages name what could not be read
-  4  with --check only: a finding has severity error, or a symptom file has a mistake
+  4  with --check only: a finding has severity error, a failover will fail, or a symptom file has a mistake
 """
 
 

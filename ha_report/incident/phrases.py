@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from functools import reduce
 
 from ha_report.times import TimeWord
@@ -11,6 +11,7 @@ from ha_report.translation import Phrase
 
 _QUOTE = re.compile(r"(?<!\w)['`]|'(?!\w)")  # not the apostrophe in a word
 _LONGEST_QUOTE = 200  # characters; a longer message is a dump
+_MOST_NAMES = 8
 MOST_LISTED = 100  # the time for a list grows with its square, and a crafted CIB names tens of thousands
 
 
@@ -39,6 +40,13 @@ def listed(names: Iterable[str]) -> str:
             "{items} and {count} more", items=_commas(distinct[:MOST_LISTED]), count=f"{len(distinct) - MOST_LISTED:,}"
         )
     return Phrase("{items} and {last}", items=_commas(distinct[:-1]), last=distinct[-1])
+
+
+def some(names: Sequence[str]) -> str:
+    """Return a list of names for a sentence; of many, the first ones and the number of the others."""
+    if len(names) <= _MOST_NAMES:
+        return listed(names)
+    return listed([*names[: _MOST_NAMES - 1], Phrase("{count} more", count=f"{len(names) - _MOST_NAMES + 1:,}")])
 
 
 def _commas(names: Iterable[str]) -> str:

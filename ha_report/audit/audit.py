@@ -1,0 +1,99 @@
+"""Joins the rehearsal and the checks into one result."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from datetime import datetime
+from typing import TYPE_CHECKING
+
+from ha_report import __version__
+from ha_report.audit.accepted import Deviation, with_acceptance
+from ha_report.audit.margins import margins_of
+from ha_report.audit.problems import Kind
+from ha_report.audit.rehearsal import rehearsal_of
+from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of
+from ha_report.incident.audit_result import Audit, Problem
+from ha_report.incident.check_result import CheckResult, Level, Outcome
+from ha_report.incident.configuration_lookups import known_nodes
+from ha_report.incident.lines.line_map import in_original_lines
+from ha_report.times import local_zone, utc
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+# Checks whose faults the rehearsal can show with their consequences, and the kinds of causes that it then has.
+_ALSO_REHEARSED = {
+    "leftover-constraints": ("left-by-move",),
+    "fail-counts": ("fail-count",),
+    "maintenance": ("maintenance-mode", "node-maintenance", "resource-maintenance", "unmanaged"),
+    "spare-node": ("node-standby", "node-offline"),
+    "capacity": ("capacity",),
+    "two-node": ("no-quorum",),
+    "device-for-each-node": ("no-device",),
+    "device-state": ("device-disabled", "device-failed"),
+    "device-placement": ("device-banned",),
+    "address-network": ("no-segment", "interface-down", "no-interface"),
+    "address-interface": ("no-interface",),
+    "agents-installed": ("no-agent", "unit-masked", "probe-failed"),
+    "files-present": ("no-path",),
+    "accounts-present": ("no-account",),
+    "on-fail-block": ("on-fail",),
+}
+_OF_ONE_PARAMETER = ("files-present", "accounts-present")  # a resource can have several such faults
+
+
+def names_of_checks() -> set[str]:
+    """Return all names by which a site can accept a problem."""
+    return {kind.value for kind in Kind} | {check for subject in SUBJECTS for check in checks_in(subject)}
+
+
+def audit_of(incident: Incident, deviations: Iterable[Deviation] = ()) -> Audit:
+    """Return the audit of a cluster."""
+    rehearsal, results = rehearsal_of(incident), checks_of(incident)
+    faults = [result for result in results if result.outcome is Outcome.FAILED]
+    found = [*rehearsal.problems, *(_problem(fault) for fault in faults if not _is_shown(fault, rehearsal.problems))]
+    found.sort(key=lambda problem: list(Level).index(problem.level))
+    today = datetime.now(local_zone()).date()
+    problems, notes = with_acceptance(in_original_lines(found, incident.line_maps), deviations, incident.cluster.name, today)  # fmt: skip
+    return Audit(
+        version=__version__,
+        cluster=incident.cluster.name,
+        time=utc(incident.window_us[1]),
+        sources=tuple(incident.sources),
+        nodes=tuple(known_nodes(incident)),
+        services=rehearsal.services,
+        scenarios=rehearsal.scenarios,
+        problems=tuple(problem for problem in problems if problem.accepted is None),
+        accepted=tuple(problem for problem in problems if problem.accepted is not None),
+        passed=tuple(result for result in results if result.outcome is Outcome.PASSED),
+        not_made=tuple(result for result in results if result.outcome is Outcome.NOT_MADE),
+        margins=margins_of(incident),
+        notes=(*rehearsal.notes, *notes),
+    )
+
+
+def _problem(fault: CheckResult) -> Problem:
+    return Problem(
+        fault.id,
+        fault.level or Level.ADVICE,
+        fault.sentence,
+        fault.why,
+        (fault.resource,) if fault.resource else (),
+        (fault.node,) if fault.node else (),
+        fault.proof,
+        fault.fix,
+        fault.references,
+    )
+
+
+def _is_shown(fault: CheckResult, problems: Sequence[Problem]) -> bool:
+    """Return whether the rehearsal reports the fault of a check, and as no less severe."""
+    levels, kinds = [*Level, None], _ALSO_REHEARSED.get(fault.id, ())
+    lines = {line.text for line in fault.proof}
+    return any(
+        kind in kinds and fault.resource in (None, resource) and fault.node in (None, node, *problem.nodes)
+        for problem in (problems if kinds else ())
+        if levels.index(problem.level) <= levels.index(fault.level)
+        and (fault.id not in _OF_ONE_PARAMETER or lines.intersection(line.text for line in problem.proof))
+        for kind, resource, node in problem.causes
+    )

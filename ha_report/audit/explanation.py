@@ -1,0 +1,108 @@
+"""Why a service is down after a rehearsed failure: the last causes behind the scheduler's reasons."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.audit.cause import Cause, in_cib
+from ha_report.diagnosis.placement_remedies import is_after_failure, remedies
+from ha_report.incident.audit_result import Ending, Fate
+from ha_report.placement.model import Kind
+from ha_report.placement.reasons.explain import Explainer
+from ha_report.placement.reasons.nodes import node_reasons
+from ha_report.placement.reasons.reason import Answer, Reason, Verdict
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.audit.play import Played
+    from ha_report.incident.incident import Incident
+    from ha_report.placement.model import Moment
+
+# The agent can set a promotion score at any time, and what is not explained is not proven.
+_UNCERTAIN = ("no-promotion-score", "unexplained", "node-pending", "waits-for-node")
+# Preferences and counts: they say where a resource would rather be, and only matter if nothing else explains.
+_MINOR = (
+    "apart",
+    "avoids",
+    "equal",
+    "near",
+    "prefers",
+    "score",
+    "stickiness",
+    "clone-max",
+    "clone-node-max",
+    "unexplained",
+)
+_PLACED_BY_DESIGN = ("location", "opt-in", "discovery", "remote-node")
+_OF_LOST_NODES = ("node-lost", "node-lost-for-good", "node-offline", "remote-offline", "guest-offline")
+
+
+class Explanation:
+    """Explains the end of one failure, which happened on `node`."""
+
+    def __init__(self, incident: Incident, file: str, played: Played, node: str) -> None:
+        self._incident, self._file, self._played, self._node = incident, file, played, node
+        self._explainer = Explainer(played.after)
+
+    def causes(self, fate: Fate, first_stopped: str | None) -> list[Cause]:
+        """Return one or more causes for each node that could have taken the service, without the failure itself."""
+        answers = self._explainer.answers(first_stopped or fate.service)
+        if fate.ending is Ending.UNPROMOTED:
+            answers = [answer for answer in answers if answer.verdict is Verdict.RUNS]
+        found = [cause for answer in answers for cause in self._of_answer(answer)]
+        found = [*self._played.failed.get(fate.service, ()), *found]
+        distinct = list({str(cause.sentence): cause for cause in found}.values())
+        causes = [cause for cause in distinct if cause.kind not in _MINOR] or distinct
+        top = self._played.after.moment.resource(fate.service)
+        serves_its_nodes = top is not None and top.kind == Kind.CLONE and not top.promotable
+        if serves_its_nodes and all(cause.kind in _PLACED_BY_DESIGN for cause in causes):
+            return [cause._replace(is_certain=False) for cause in causes]  # it may be needed on that node alone
+        return causes
+
+    def _of_answer(self, answer: Answer) -> Iterator[Cause]:
+        """Yield all that has to change on a node; on that of the failure, only what holds for all nodes."""
+        last = [leaf for reason in answer.reasons for leaf in _last_reasons(reason)]
+        if answer.node == self._node:
+            last = [reason for reason in last if reason.node is None]
+        direct = [reason for reason in last if reason.kind not in ("colocation", "with-group") and "waits-" not in reason.kind]  # fmt: skip
+        for reason in direct or (last if answer.node != self._node else ()):
+            yield from self._of_reason(reason)
+
+    def _of_reason(self, reason: Reason) -> Iterator[Cause]:
+        if reason.kind in _OF_LOST_NODES and (reason.node == self._node or reason.kind == "guest-offline"):
+            return
+        if is_after_failure(reason) and not reason.line:  # one that the rehearsal added
+            starts = self._played.barred
+            yield from (cause for cause in starts if cause.resource == reason.resource and reason.node in (None, cause.node))  # fmt: skip
+            return
+        yield _cause(self._incident, self._file, reason)
+
+
+def absent_nodes(incident: Incident, file: str, moment: Moment) -> list[Cause]:
+    """Return why a cluster has only one node online."""
+    absent = (node for node in moment.nodes if not node.is_remote and (node.unclean or not node.online))
+    causes = [_cause(incident, file, next(node_reasons(moment, node))) for node in absent]
+    return causes or [Cause("only-node", Phrase("The cluster has no other node."))]
+
+
+def _cause(incident: Incident, file: str, reason: Reason) -> Cause:
+    lines, fix = in_cib(file, reason.line), remedies(incident, reason)
+    if reason.kind == "left-by-move":
+        fix = Phrase("When the node may run it again, remove the constraint:"), *fix
+    return Cause(
+        reason.kind,
+        Phrase("{sentence}.", sentence=reason.text),
+        lines,
+        fix,
+        reason.kind not in _UNCERTAIN,
+        reason.resource,
+        reason.node,
+    )
+
+
+def _last_reasons(reason: Reason) -> Iterator[Reason]:
+    if not reason.because:
+        yield reason
+    for cause in reason.because:
+        yield from _last_reasons(cause)

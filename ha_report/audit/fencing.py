@@ -1,0 +1,205 @@
+"""Whether the other nodes can fence a lost one.
+
+Sources: `register_if_fencing_device()`, `can_fence_host_with_device()` and `topology_matches()` in daemons/fenced of Pacemaker.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.audit.cause import Cause, in_cib
+from ha_report.diagnosis.advice import (
+    add_fence_devices,
+    constraints_of,
+    enable_fence_device,
+    installed_fence_agents,
+    set_parameter,
+    show_resource,
+    try_fence_device,
+)
+from ha_report.incident.audit_result import Holds, Precondition
+from ha_report.incident.nodes.fence_devices import fences_by_watchdog
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.phrases import listed
+from ha_report.placement.cib.elements import children
+from ha_report.placement.cib.fail_counts import fail_count
+from ha_report.placement.cib.options import is_on
+from ha_report.placement.cib.parameters import parameters_on
+from ha_report.placement.cib.resources import target_role
+from ha_report.placement.cib.values import INFINITY, line_of, total
+from ha_report.placement.model import Node, Resource, Role
+from ha_report.placement.reasons.limits import locations_of
+from ha_report.placement.reasons.reason import shown_name
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.audit.stage import Stage
+    from ha_report.incident.cib_tree import Element
+    from ha_report.incident.incident import Incident
+
+_HOSTS = {"pcmk_host_list": re.compile(r"[^\s,;]+"), "pcmk_host_map": re.compile(r"(?:^|[\s;])([^\s;:=]+)[:=]")}
+_OF_PLUGINS = ("hostlist", "hostname")  # parameters from which the plugins of cluster-glue make their list
+
+
+class Device(NamedTuple):
+    """A fence device as it stands to one node."""
+
+    name: str
+    covers: bool | None  # None: the cluster asks the device
+    fault: Cause | None
+    hosts: Cause | None = None  # of one that does not cover the node: the list that lacks it
+
+
+class Fencing:
+    """The fence devices of a cluster."""
+
+    def __init__(self, incident: Incident, stage: Stage, file: str) -> None:
+        self._incident, self._stage, self._file = incident, stage, file
+        parts = (part for top in stage.moment.resources for part in top.walk())
+        self._devices = {shown_name(part): part for part in parts if part.is_fence_device and not part.removed}
+
+    def after_loss(self, lost: Node) -> tuple[Precondition, list[Cause]]:
+        """Return whether a node can be fenced, and why not."""
+        if not is_on(self._stage.moment.options, "fencing-enabled"):
+            return Precondition(Holds.NOT_USED, Phrase("Fencing is turned off.")), []
+        if fences_by_watchdog(self._incident):
+            return Precondition(Holds.YES, Phrase("The watchdog resets {node}.", node=lost.name)), []
+        survivors = [node for node in self._stage.members if node is not lost]
+        devices = {name: self._device(name, lost, survivors) for name in self._devices} if survivors else {}
+        levels = self._levels(lost, devices) or [[device] for device in devices.values()]
+        levels = [level for level in levels if all(device.covers is not False for device in level)]
+        working = [level for level in levels if not any(device.fault for device in level)]
+        if working:
+            return _by(max(working, key=lambda level: all(device.covers for device in level)), lost), []
+        causes = list(dict.fromkeys(device.fault for level in levels for device in level if device.fault))
+        if any(all(device.fault is None or not device.fault.is_certain for device in level) for level in levels):
+            doubts = [cause._replace(is_certain=False) for cause in causes]
+            return Precondition(Holds.NOT_KNOWN, Phrase("The fencing of {node} may fail.", node=lost.name)), doubts
+        sentence = Phrase("{node} cannot be fenced.", node=lost.name)
+        return Precondition(Holds.NO, sentence), causes or [self._uncovered(lost, list(devices.values()))]
+
+    def _levels(self, lost: Node, devices: dict[str, Device]) -> list[list[Device]]:
+        """Return the devices of each fencing level of a node: all of one level have to succeed."""
+        found = []
+        for level in children(self._stage.document.section("configuration", "fencing-topology"), "fencing-level"):
+            if _is_for(level, lost):
+                names = re.findall(r"[^\s,]+", level.attrib.get("devices", ""))
+                found.append([devices.get(name) or self._unknown(name, level, lost) for name in names])
+        return found
+
+    def _unknown(self, name: str, level: Element, lost: Node) -> Device:
+        sentence = Phrase(
+            "A fencing level of {node} names {device}, which is not configured.", node=lost.name, device=name
+        )
+        fix = (Phrase("Correct the fencing level {id}.", id=level.attrib.get("id", "")),)
+        return Device(name, None, Cause("unknown-device", sentence, in_cib(self._file, level.line), fix))
+
+    def _device(self, name: str, lost: Node, survivors: list[Node]) -> Device:
+        device = self._devices[name]
+        parameters = parameters_on(self._stage.moment, device, survivors[0])
+        lists = [parameter for parameter in _HOSTS if parameter in parameters]
+        check = parameters.get("pcmk_host_check", "static-list" if lists else "").lower()
+        hosts = [host for parameter in lists for host in _HOSTS[parameter].findall(parameters[parameter])]
+        if check == "static-list" and lost.key not in map(str.lower, hosts):
+            return Device(name, covers=False, fault=None, hosts=self._hosts(name, parameters, lists, lost))
+        named = (host for key in _OF_PLUGINS for host in parameters.get(key, "").lower().replace(",", " ").split())
+        covers = True if check in ("static-list", "none") or lost.key in named else None
+        return Device(name, covers, next(self._faults(name, lost, survivors), None))
+
+    def _hosts(self, name: str, parameters: dict[str, str], lists: list[str], lost: Node) -> Cause:
+        lines = in_cib(self._file, *(line_of(parameters[parameter]) for parameter in lists))
+        fix: tuple[str, ...] = ()
+        if lists == ["pcmk_host_list"] and len(self._devices) == 1:
+            value = f"{parameters['pcmk_host_list']} {lost.name}"
+            fix = (
+                Phrase("If {device} can switch {node}, add the node to its list:", device=name, node=lost.name),
+                *set_parameter(self._incident, name, "pcmk_host_list", value),
+            )
+        return Cause("hosts", "", lines, fix)
+
+    def _faults(self, name: str, lost: Node, survivors: list[Node]) -> Iterator[Cause]:
+        """Yield why no surviving node can use a device, the certain reasons first."""
+        device, incident = self._devices[name], self._incident
+        if target_role(device) == Role.STOPPED:
+            sentence = Phrase("The fence device {device} is disabled (target-role=Stopped).", device=name)
+            fix = Phrase("Enable the device:"), enable_fence_device(incident, name)
+            lines = in_cib(self._file, line_of(device.meta.get("target-role")))
+            yield Cause("device-disabled", sentence, lines, fix, resource=name)
+        allowed = [node for node in survivors if self._may_use(device, node)]
+        if not allowed:
+            sentence = Phrase(
+                "No node other than {node} may use the fence device {device}.", node=lost.name, device=name
+            )
+            lines = in_cib(
+                self._file, *(found.line for node in survivors for _, found, _ in locations_of(device, node))
+            )
+            fix = Phrase("Allow the device on the other nodes. See its constraints:"), constraints_of(incident, name)
+            yield Cause("device-banned", sentence, lines, fix, resource=name)
+            return
+        yield from self._not_installed(name, allowed)
+        counts = [fail_count(self._stage.moment, device, node) for node in allowed]
+        if all(count.failures >= INFINITY for count in counts):
+            nodes = listed(node.name for node in allowed)
+            sentence = Phrase("The fence device {device} failed to start on {nodes}.", device=name, nodes=nodes)
+            lines = in_cib(self._file, *(count.line for count in counts))
+            steps = tuple(try_fence_device(incident, name, lost.name))
+            yield Cause("device-failed", sentence, lines, steps, is_certain=False, resource=name)
+
+    def _may_use(self, device: Resource, node: Node) -> bool:
+        scores = [score for _, location, score in locations_of(device, node) if location.id != "node-health"]
+        return total(scores) >= 0 if scores else is_on(self._stage.moment.options, "symmetric-cluster")
+
+    def _not_installed(self, name: str, nodes: list[Node]) -> Iterator[Cause]:
+        program = self._devices[name].element.attrib.get("type", "")
+        rows = [
+            next((row for row in system_of(self._incident, node.name).agents if row.name == f"stonith:{program}"), None)
+            for node in nodes
+        ]
+        if all(row is not None and not row.installed for row in rows):
+            names = listed(node.name for node in nodes)
+            sentence = Phrase("The agent {agent} is not installed on {node}.", agent=program, node=names)
+            fix = (
+                Phrase("Install {agent} on {node}. It must then be listed here:", agent=program, node=names),
+                installed_fence_agents(self._incident).on(nodes[0].name),
+            )
+            yield Cause("no-agent", sentence, tuple(row.source for row in rows if row), fix, resource=name)
+
+    def _uncovered(self, lost: Node, devices: list[Device]) -> Cause:
+        lists = [device.hosts for device in devices if device.hosts]
+        fix = [step for hosts in lists for step in hosts.fix]
+        if not fix and lists:
+            fix = [
+                Phrase(
+                    "Add a fence device for {node}, or add it to the hosts of one that can switch it:", node=lost.name
+                ),
+                show_resource(self._incident, devices[0].name),
+            ]
+        return Cause(
+            "no-device",
+            Phrase("No fence device is configured for {node}.", node=lost.name),
+            tuple(source for hosts in lists for source in hosts.sources),
+            tuple(fix or add_fence_devices(self._incident)),
+            node=lost.name,
+        )
+
+
+def _by(level: list[Device], lost: Node) -> Precondition:
+    words = {"devices": listed(device.name for device in level), "node": lost.name}
+    if all(device.covers for device in level):
+        return Precondition(Holds.YES, Phrase("{node} is fenced by {devices}.", **words))
+    sentence = Phrase("{devices} has no list of hosts, so the files do not show whether it can fence {node}.", **words)
+    return Precondition(Holds.NOT_KNOWN, sentence)
+
+
+def _is_for(level: Element, node: Node) -> bool:
+    attributes = level.attrib
+    if "target-attribute" in attributes:
+        return node.attributes.get(attributes["target-attribute"]) == attributes.get("target-value")
+    if "target-pattern" in attributes:
+        try:
+            return re.search(attributes["target-pattern"], node.name) is not None
+        except re.error:  # the fencer ignores such a level
+            return False
+    return attributes.get("target", "").lower() == node.key

@@ -1,0 +1,146 @@
+"""Plays one failure through: the scheduler decides, starts that cannot work fail, and it decides again."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.audit.stage import Instance, Stage, instances_of
+from ha_report.incident.audit_result import Ending, Fate, Start
+from ha_report.incident.model import OcfRc
+from ha_report.placement import what_if
+from ha_report.placement.cib.operations import OnFail, on_fail_of
+from ha_report.placement.cib.options import is_on
+from ha_report.placement.cib.values import INFINITY
+from ha_report.placement.model import Kind, Moment, Resource
+
+if TYPE_CHECKING:
+    from ha_report.audit.cause import Cause
+    from ha_report.audit.start import Starts
+    from ha_report.incident.cib_tree import Element
+    from ha_report.placement.reasons.reason import Situation
+
+_MOST_ROUNDS = 8
+
+
+class Played(NamedTuple):
+    """How a failure ends."""
+
+    after: Situation
+    running: dict[str, list[Instance]]  # by service, of those that ran before
+    failed: dict[str, list[Cause]]  # by service: starts that are tried and fail
+    barred: list[Cause]  # these, and the starts that would fail on other nodes
+
+
+def play(stage: Stage, starts: Starts, root: Element, decide: Callable[[Element], Situation]) -> Played:
+    """Return how the failure in a changed CIB ends."""
+    failed: dict[str, list[Cause]] = {}
+    barred: list[Cause] = []
+    for _ in range(_MOST_ROUNDS):
+        after = decide(root)
+        running = {top.id: instances_of(after, top) for top in after.moment.resources if stage.running.get(top.id)}
+        known = len(barred)
+        for service, instances in running.items():
+            for instance in _new(stage.running[service], instances):
+                obstacle = _certain(starts.obstacles(instance.name, instance.node))
+                if obstacle is not None and obstacle not in barred:
+                    failed.setdefault(service, []).append(obstacle)
+                    root = _with_failed_starts(root, after.moment, starts, instance, barred)
+                    break
+        if len(barred) == known:
+            break
+    return Played(after, running, failed, barred)
+
+
+def _certain(obstacles: tuple[Cause, ...] | None) -> Cause | None:
+    return next((obstacle for obstacle in obstacles or () if obstacle.is_certain), None)
+
+
+def _new(before: list[Instance], after: list[Instance]) -> list[Instance]:
+    """Return the instances that start on a node where none of their resource ran."""
+    known = {(instance.name, instance.node.name) for instance in before}
+    return [instance for instance in after if (instance.name, instance.node.name) not in known]
+
+
+def _with_failed_starts(root: Element, moment: Moment, starts: Starts, tried: Instance, barred: list[Cause]) -> Element:
+    """Return the CIB after a start has failed, and add its obstacle to `barred`.
+
+    To save a round for each, the other nodes where it would fail in the same way get their failure at once.
+    """
+    resource = tried.resource
+    stays = not moves_after_failures(moment, resource) or on_fail_of(moment, resource, "start", 0) in (OnFail.BLOCK, OnFail.STOP)  # fmt: skip
+    for node in moment.nodes:
+        obstacle = _certain(starts.obstacles(tried.name, node)) if node.is_available else None
+        if obstacle is None or obstacle in barred or obstacle.rc is None:
+            continue
+        rc = OcfRc.NOT_CONFIGURED if stays else obstacle.rc  # either keeps it from all nodes
+        if node is tried.node or (rc != OcfRc.NOT_CONFIGURED and node not in resource.top.nodes(current=True)):
+            root = what_if.with_failure(root, what_if.Failure(resource, node, "start", int(rc)))
+            barred.append(obstacle)
+    return root
+
+
+def moves_after_failures(moment: Moment, resource: Resource) -> bool:
+    """Return whether the cluster ever gives up a node on which a resource does not start."""
+    threshold = resource.migration_threshold
+    return threshold > 0 and (threshold < INFINITY or is_on(moment.options, "start-failure-is-fatal"))
+
+
+def fate_of(stage: Stage, starts: Starts, played: Played, service: str) -> Fate | None:
+    """Return what becomes of a service; None if it stays as it is."""
+    before, after = stage.running[service], played.running[service]
+    if _places(before) == _places(after):
+        return None
+    new = _new(before, after)
+    start = Start.FAILS if service in played.failed else _start(starts, new)
+    stopped = stopped_members(before, after)
+    if not after:
+        return Fate(service, Ending.DOWN, start=start)
+    if stopped:
+        return Fate(service, Ending.PARTLY_DOWN, _hosts(after), stopped, start)
+    promoted, was_promoted = ([instance for instance in found if instance.promoted] for found in (after, before))
+    if was_promoted and not promoted:
+        return Fate(service, Ending.UNPROMOTED, _hosts(after), start=start)
+    if set(_hosts(promoted)) - set(_hosts(was_promoted)):
+        return Fate(service, Ending.PROMOTED, _hosts(promoted), start=start)
+    if before[0].resource.outermost.kind >= Kind.CLONE and set(_hosts(before)) & set(_hosts(after)):
+        return Fate(service, Ending.CONTINUES, _hosts(after), start=start)
+    return Fate(service, Ending.MOVES, _hosts(after), start=start, is_tie=_is_tie(played.after, after[0]))
+
+
+def _places(instances: list[Instance]) -> Counter[tuple[str, str, bool]]:
+    served = (instance for instance in instances if not instance.resource.is_connection)
+    return Counter((instance.name, instance.host.name, instance.promoted) for instance in served)
+
+
+def _hosts(instances: list[Instance]) -> tuple[str, ...]:
+    hosts = {instance.host for instance in instances if not instance.resource.is_connection}
+    return tuple(sorted(host.name for host in hosts))
+
+
+def stopped_members(before: list[Instance], after: list[Instance]) -> tuple[str, ...]:
+    """Return the primitives of a service that no longer run anywhere; the containers of a bundle replace each other."""
+    left = {instance.name for instance in after}
+    names = (instance.name for instance in before if not instance.resource.is_bundled)
+    return tuple(name for name in dict.fromkeys(names) if name not in left)
+
+
+def _start(starts: Starts, new: list[Instance]) -> Start | None:
+    found = [starts.obstacles(instance.name, instance.node) for instance in new]
+    if any(found):
+        return Start.MAY_FAIL
+    return Start.NOT_KNOWN if None in found else Start.NO_OBSTACLE if found else None
+
+
+def doubts_of(stage: Stage, starts: Starts, played: Played, service: str) -> Iterator[Cause]:
+    """Yield what may keep a service from starting where it ends up."""
+    for instance in _new(stage.running[service], played.running[service]):
+        yield from starts.obstacles(instance.name, instance.node) or ()
+
+
+def _is_tie(after: Situation, instance: Instance) -> bool:
+    """Return whether only the load or the names of the nodes decided where a resource goes."""
+    best = after.score(instance.resource, instance.node)
+    others = (node for node in after.moment.nodes if node is not instance.node and node.is_available)
+    return any(after.score(instance.resource, node) == best for node in others)

@@ -1,0 +1,210 @@
+"""Puts what goes wrong in the rehearsal into words: one problem for each cause, however many failures and services show it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+from enum import Enum
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.diagnosis.advice import for_this_cluster
+from ha_report.incident.audit_result import Ending, Fate, Problem, Scenario, worst
+from ha_report.incident.check_result import Level
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.model import OcfRc
+from ha_report.incident.phrases import listed, some
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.audit.cause import Cause
+    from ha_report.incident.incident import Incident
+
+_MOST_CAUSES, _MOST_LINES = 6, 8
+_DOWN = (Ending.DOWN, Ending.PARTLY_DOWN, Ending.UNPROMOTED, Ending.WAITS)
+# Obstacles for which the source of the agent, or Pacemaker, gives the result.
+_WITH_KNOWN_RESULT = ("no-interface", "no-segment", "interface-down", "no-agent")
+_RESULTS = {OcfRc.UNKNOWN_ERROR: "unknown error", OcfRc.NOT_INSTALLED: "not installed", OcfRc.NOT_CONFIGURED: "not configured"}  # fmt: skip
+
+
+class Kind(Enum):
+    """What goes wrong; the values are the names by which a site accepts it."""
+
+    QUORUM = "failover-quorum"
+    FENCING = "failover-fencing"
+    NO_NODE = "failover-no-node"
+    START = "failover-start"
+    NO_RECOVERY = "failover-no-recovery"
+
+
+class Trouble(NamedTuple):
+    """What goes wrong for one service in one scenario."""
+
+    kind: Kind
+    fate: Fate | None  # None: the cluster itself has it
+    causes: tuple[Cause, ...]
+
+    @property
+    def level(self) -> Level:
+        """It will fail if a service is down afterwards, for causes that are all certain."""
+        is_down = self.fate is not None and self.fate.ending in _DOWN
+        is_certain = bool(self.causes) and all(cause.is_certain for cause in self.causes)
+        return Level.WILL_FAIL if is_down and is_certain else Level.AT_RISK
+
+
+class Outcome(NamedTuple):
+    """A scenario with its troubles."""
+
+    scenario: Scenario
+    troubles: tuple[Trouble, ...]
+
+
+@dataclass
+class _Draft:
+    """The troubles of one scenario that have the same causes, and the other scenarios that show them."""
+
+    scenario: Scenario
+    troubles: list[Trouble]
+    nodes: list[str] = field(default_factory=list)  # whose loss does the same
+    scenarios: list[int] = field(default_factory=list)
+
+    @property
+    def services(self) -> list[str]:
+        return [*dict.fromkeys(trouble.fate.service for trouble in self.troubles if trouble.fate)]
+
+
+def with_problems(incident: Incident, outcomes: Sequence[Outcome]) -> tuple[tuple[Scenario, ...], tuple[Problem, ...]]:
+    """Return the scenarios with their levels, and the problems.  The losses of nodes have to come first."""
+    drafts: dict[tuple[object, ...], _Draft] = {}
+    by_cause: dict[tuple[str, str], _Draft] = {}  # by sentence and service
+    for number, (scenario, troubles) in enumerate(outcomes):
+        for alike in _by_causes(troubles):
+            draft = _Draft(scenario, alike)
+            pairs = [(str(cause.sentence), service) for cause in alike[0].causes for service in draft.services]
+            key = _key(alike[0]), tuple(draft.services), scenario.resources
+            if scenario.resources and pairs and all(pair in by_cause for pair in pairs):
+                draft = by_cause[pairs[0]]  # it only shows again what is reported already
+            elif alike[0].kind is Kind.NO_RECOVERY:  # one setting can hold many resources
+                draft = drafts.setdefault(key[0], _Draft(scenario, []))
+                draft.troubles += alike
+            else:
+                draft = drafts.setdefault(key, draft)
+                draft.nodes.append(scenario.node)
+                by_cause |= {pair: draft for pair in pairs if pair not in by_cause}
+            draft.scenarios.append(number)
+    return tuple(map(_with_levels, outcomes)), tuple(_problem(incident, draft) for draft in drafts.values())
+
+
+def _key(trouble: Trouble) -> tuple[object, ...]:
+    return trouble.kind, trouble.level, frozenset(str(cause.sentence) for cause in trouble.causes)
+
+
+def _by_causes(troubles: Iterable[Trouble]) -> Iterable[list[Trouble]]:
+    found: dict[tuple[object, ...], list[Trouble]] = {}
+    for trouble in troubles:
+        found.setdefault(_key(trouble), []).append(trouble)
+    return found.values()
+
+
+def _with_levels(outcome: Outcome) -> Scenario:
+    levels: dict[str, list[Level]] = {}
+    for trouble in outcome.troubles:
+        levels.setdefault(trouble.fate.service if trouble.fate else "", []).append(trouble.level)
+    fates = tuple(fate._replace(level=worst(levels.get(fate.service, ()))) for fate in outcome.scenario.fates)
+    return outcome.scenario._replace(fates=fates, level=worst(trouble.level for trouble in outcome.troubles))
+
+
+def _problem(incident: Incident, draft: _Draft) -> Problem:
+    first = draft.troubles[0]
+    causes = first.causes[:_MOST_CAUSES]
+    why = [_told(cause) for cause in causes] or [Phrase("The CIB does not show why.")]
+    if more := len(first.causes) - len(causes):
+        why.append(Phrase.counted("There is {count} more reason.", "There are {count} more reasons.", more))
+    fixes = {tuple(map(str, cause.fix)): cause.fix for cause in causes}
+    return Problem(
+        first.kind.value,
+        first.level,
+        Phrase("{condition}, {consequence}", condition=_condition(draft), consequence=_consequence(draft)),
+        Phrase.joined(why),
+        tuple(draft.services),
+        tuple(draft.nodes),
+        quotes(incident, (source for cause in causes for source in cause.sources))[:_MOST_LINES],
+        tuple(step for fix in fixes.values() for step in for_this_cluster(incident, fix)),
+        scenarios=tuple(dict.fromkeys(draft.scenarios)),
+        causes=tuple((cause.kind, cause.resource, cause.node) for cause in first.causes),
+    )
+
+
+def _told(cause: Cause) -> str:
+    words = {"resource": cause.resource, "node": cause.node}
+    if cause.rc is None:
+        return cause.sentence
+    if cause.kind in _WITH_KNOWN_RESULT:
+        result = Phrase(
+            'The start of {resource} there fails with "{result}".', result=_RESULTS[OcfRc(cause.rc)], **words
+        )
+    else:
+        result = Phrase("The start of {resource} there fails.", **words)
+    fatal = Phrase("After that result, the cluster tries no other node.") if cause.rc == OcfRc.NOT_CONFIGURED else ""
+    return Phrase.joined((cause.sentence, result, fatal))
+
+
+def _condition(draft: _Draft) -> str:
+    scenario = draft.scenario
+    if scenario.resources and len(draft.troubles) > 1 and draft.troubles[0].kind is Kind.NO_RECOVERY:
+        if len(draft.services) > 1:
+            return Phrase("If one of {resources} fails", resources=some(draft.services))
+        return Phrase("If {resource} fails on {node}", resource=draft.services[0], node=scenario.node)
+    if scenario.resources:
+        return Phrase("If {resource} fails on {node}", resource=scenario.resources[0], node=scenario.node)
+    if len(draft.nodes) > 1:
+        return Phrase("If one of {nodes} is lost", nodes=some(draft.nodes))
+    return Phrase("If {node} is lost", node=scenario.node)
+
+
+def _consequence(draft: _Draft) -> str:
+    first = draft.troubles[0]
+    fates = [trouble.fate for trouble in draft.troubles if trouble.fate]
+    names, count = some(draft.services), len(draft.services)
+    if first.kind is Kind.FENCING:
+        return _of_fencing(first, names)
+    if first.kind is Kind.NO_RECOVERY:
+        return Phrase("the cluster does not move it")
+    if first.kind is Kind.QUORUM:
+        return Phrase("the cluster loses quorum, and {consequence}", consequence=_down(fates))
+    if fates[0].ending in _DOWN:
+        return _down(fates)
+    failing = listed(cause.node for cause in first.causes if cause.node and cause.rc is not None)
+    if failing:
+        words = {"services": names, "node": failing, "other": listed(fates[0].nodes)}
+        return Phrase.counted(
+            "{services} fails to start on {node} before it goes to {other}",
+            "{services} fail to start on {node} before they go to {other}",
+            count,
+            **words,
+        )
+    nodes = listed(cause.node for cause in first.causes if cause.node)
+    return Phrase("{services} may fail to start on {node}", services=names, node=nodes)
+
+
+def _of_fencing(trouble: Trouble, services: str) -> str:
+    if trouble.fate is None:
+        is_certain = all(cause.is_certain for cause in trouble.causes)
+        return Phrase("it cannot be fenced") if is_certain else Phrase("its fencing may fail")
+    if trouble.level is Level.WILL_FAIL:
+        return Phrase("it cannot be fenced, and the cluster does not recover {services}", services=services)
+    return Phrase("its fencing may fail, and the cluster then does not recover {services}", services=services)
+
+
+def _down(fates: Sequence[Fate]) -> str:
+    """Return what is down: whole services, members of groups, and promoted roles."""
+    stopped = [
+        name for fate in fates if fate.ending is not Ending.UNPROMOTED for name in fate.stopped or [fate.service]
+    ]
+    unpromoted = [fate.service for fate in fates if fate.ending is Ending.UNPROMOTED]
+    parts = []
+    if unpromoted:
+        names, count = some(unpromoted), len(unpromoted)
+        parts.append(Phrase.counted("{services} is promoted nowhere", "{services} are promoted nowhere", count, services=names))  # fmt: skip
+    if stopped:
+        parts.append(Phrase.counted("{services} runs nowhere", "{services} run nowhere", len(stopped), services=some(stopped)))  # fmt: skip
+    return listed(parts)

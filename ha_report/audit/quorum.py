@@ -1,0 +1,135 @@
+"""Whether the other nodes keep quorum when one is lost.
+
+Source: `are_we_quorate()` and `calculate_quorum()` in exec/votequorum.c of corosync; votequorum(5).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.audit.cause import Cause
+from ha_report.diagnosis.advice import QUORUM, start_cluster
+from ha_report.incident.audit_result import Holds, Precondition
+from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration import Member, StackFacts
+from ha_report.incident.configuration_lookups import node_list
+from ha_report.incident.model import Source
+from ha_report.incident.phrases import listed
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.audit.stage import Stage
+    from ha_report.incident.incident import Incident
+    from ha_report.placement.model import Node
+
+_PAIR = 2
+
+
+class Votes(NamedTuple):
+    """How corosync counts votes; what it runs with comes before what its file says."""
+
+    is_known: bool
+    expected: int | None
+    two_node: bool
+    device: int | None  # votes that the quorum device gives; None: it is configured, and they are not known
+    has_device: bool
+    tie_breaker: str | None  # "lowest", "highest", or ids
+    sources: tuple[Source | None, ...]
+
+
+def quorum_after(incident: Incident, stage: Stage, lost: Node) -> tuple[Precondition, list[Cause]]:
+    """Return whether quorum holds after the loss of a node, and why not."""
+    if stage.moment.no_quorum_policy == "ignore":
+        return Precondition(Holds.NOT_USED, Phrase("The cluster ignores quorum (no-quorum-policy=ignore).")), []
+    votes, nodes = _votes(incident), [node for node in stage.moment.nodes if not node.is_remote]
+    others = [node for node in stage.members if node is not lost]
+    left = sum(_votes_of(incident, node) for node in others) + (votes.device or 0)
+    expected = votes.expected or sum(_votes_of(incident, node) for node in node_list(incident) or nodes) + (votes.device or 0)  # fmt: skip
+    needed = 1 if votes.two_node and expected <= _PAIR else expected // 2 + 1
+    words = {"left": str(left), "expected": str(expected), "needed": str(needed)}
+    count = Phrase("{left} of {expected} votes remain, and quorum needs {needed}.", **words)
+    if left >= needed and others:
+        return Precondition(Holds.YES, count), []
+    if (
+        others
+        and 2 * left == expected
+        and votes.tie_breaker
+        and (wins := _wins_tie(incident, votes, others)) is not False
+    ):
+        sentence = Phrase("Half of the votes remain, and auto_tie_breaker decides.")
+        return Precondition(Holds.YES if wins else Holds.NOT_KNOWN, sentence), []
+    if others and (not votes.is_known or votes.device is None):
+        sentence = Phrase("Quorum depends on two_node or a quorum device. That needs corosync.conf and quorum.txt.")
+        return Precondition(Holds.NOT_KNOWN, sentence), []
+    absent = [node.name for node in nodes if node not in stage.members]
+    cause = Cause("no-quorum", count, votes.sources, tuple(_fix(incident, votes, absent, len(nodes))))
+    return Precondition(Holds.NO, count), [cause]
+
+
+@per_incident
+def _votes(incident: Incident) -> Votes:
+    stacks = [file.facts for file in reversed(incident.facts) if isinstance(file.facts, StackFacts)]
+    running = [stack for stack in stacks if stack.total_votes is not None and stack.expected_votes]
+    running.sort(key=lambda stack: -(stack.total_votes or 0))
+    settings = {row.name: row for stack in reversed(stacks) for row in (*stack.settings, *stack.loaded)}
+    provider, model = settings.get("quorum.provider"), settings.get("quorum.device.model")
+    counting = next(iter(running or [stack for stack in stacks if stack.expected_votes]), None)
+    pair = next((stack for stack in (*running, *stacks) if stack.two_node is not None), None)
+    device = _device_votes(running[0]) if running else None
+    breaks_ties = (row := settings.get("quorum.auto_tie_breaker")) is not None and row.value == "1"
+    chosen = settings.get("quorum.auto_tie_breaker_node")
+    sources = [counting.sources.get("expected_votes") if counting else None]
+    sources += [running[0].sources.get("device_votes") if running else None, provider.source if provider else None]
+    return Votes(
+        is_known=bool(running) or (provider is not None and provider.value == "corosync_votequorum"),
+        expected=counting.expected_votes if counting and (running or not node_list(incident)) else None,
+        two_node=bool(pair and pair.two_node) and model is None,
+        device=device if device is not None else None if model is not None and not running else 0,
+        has_device=model is not None or device is not None,
+        tie_breaker=(chosen.value if chosen else "lowest") if breaks_ties else None,
+        sources=tuple(sources),
+    )
+
+
+def _device_votes(stack: StackFacts) -> int | None:
+    """Return the votes that the quorum device gives; corosync-quorumtool lists one that votes as a member with the id 0."""
+    if stack.device_votes is not None:
+        return stack.device_votes
+    return next((row.votes for row in stack.nodes if row.id == 0), None)
+
+
+def _member(incident: Incident, node: Node) -> Member | None:
+    return next((row for row in node_list(incident) if node.name == row.name or node.id == str(row.id)), None)
+
+
+def _votes_of(incident: Incident, node: Node | Member) -> int:
+    member = node if isinstance(node, Member) else _member(incident, node)
+    return 1 if member is None or member.votes is None else member.votes
+
+
+def _wins_tie(incident: Incident, votes: Votes, others: list[Node]) -> bool | None:
+    """Return whether the node that breaks a tie is among those that remain."""
+    ids = [row.id for row in node_list(incident) if row.id is not None]
+    if not ids or votes.tie_breaker not in ("lowest", "highest"):
+        return None
+    decides = min(ids) if votes.tie_breaker == "lowest" else max(ids)
+    return any(node.id == str(decides) for node in others)
+
+
+def _fix(incident: Incident, votes: Votes, absent: list[str], nodes: int) -> Iterator[str]:
+    if absent:
+        yield Phrase("Start the cluster on {node}:", node=listed(absent))
+        yield from (start_cluster(incident).on(name) for name in absent)
+    elif votes.has_device:
+        yield Phrase("Repair the quorum device. This must then show its vote on each node:")
+        yield QUORUM
+    elif nodes == _PAIR:
+        yield Phrase(
+            "Set two_node: 1 in the quorum section of /etc/corosync/corosync.conf on both nodes, or add a quorum device, and"
+            " restart corosync. This must then show the flag 2Node or Qdevice:"
+        )
+        yield QUORUM
+    else:
+        yield Phrase("Correct expected_votes and the votes of the nodes in corosync.conf. This shows them:")
+        yield QUORUM

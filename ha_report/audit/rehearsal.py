@@ -1,0 +1,228 @@
+"""Rehearses the loss of each node and the failure of each resource."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.audit.cause import Cause, in_cib
+from ha_report.audit.explanation import Explanation, absent_nodes
+from ha_report.audit.fencing import Fencing
+from ha_report.audit.parts import Parts
+from ha_report.audit.play import Played, doubts_of, fate_of, play, stopped_members
+from ha_report.audit.problems import Kind, Outcome, Trouble, with_problems
+from ha_report.audit.quorum import quorum_after
+from ha_report.audit.resource_failures import Reaction, failing_instances, monitor_interval_ms, reaction_to
+from ha_report.audit.stage import Instance, Stage
+from ha_report.audit.start import Starts
+from ha_report.incident.audit_result import Ending, Fate, Holds, Rehearsal, Scenario, Service
+from ha_report.incident.model import OcfRc
+from ha_report.incident.phrases import listed
+from ha_report.placement import what_if
+from ha_report.placement.cib.operations import OnFail
+from ha_report.placement.moments import Evaluated, StateFile, latest, latest_configuration, time_of
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+    from ha_report.placement.model import Node
+
+_DOWN = (Ending.DOWN, Ending.PARTLY_DOWN, Ending.UNPROMOTED)
+_MOST_WORK = 300_000  # resources times nodes, over all failures of resources: some seconds
+NO_CIB = Phrase("No failover was rehearsed: that needs the CIB as XML (cib.xml, or the output of `cibadmin --query`).")
+
+
+def rehearsal_of(incident: Incident, *, with_resources: bool = True) -> Rehearsal:
+    """Return what the loss of each node does to the services, and `with_resources` the failure of each resource."""
+    state: Evaluated | StateFile | None
+    if state := latest(incident):
+        stage = Stage.at(state.situation)
+    elif state := latest_configuration(incident):
+        stage = Stage.of(state.root, time_of(incident, state))
+    else:
+        return Rehearsal(notes=(NO_CIB,))
+    director = _Director(incident, stage, state.file)
+    outcomes = []
+    if any(stage.running.values()):
+        outcomes = [director.loss(node) for node in stage.moment.nodes if _can_be_lost(node)]
+        outcomes += director.resource_failures() if with_resources else ()
+    services = tuple(_service(name, instances) for name, instances in stage.running.items())
+    notes = tuple(_notes(stage, state, director.left_out))
+    return Rehearsal(services, *with_problems(incident, outcomes), notes)
+
+
+def _can_be_lost(node: Node) -> bool:
+    """Return whether a node is a machine that is up; a guest node is lost with the resource in which it runs."""
+    return node.online and not node.unclean and not node.is_guest
+
+
+def _service(name: str, instances: list[Instance]) -> Service:
+    served = [instance for instance in instances if not instance.resource.is_connection]
+    promoted = {instance.host.name for instance in served if instance.promoted}
+    return Service(name, tuple(sorted({instance.host.name for instance in served})), tuple(sorted(promoted)))
+
+
+def _notes(stage: Stage, state: Evaluated | StateFile, left_out: int) -> Iterator[str]:
+    if stage.is_assumed:
+        yield Phrase(
+            "{file} has no status. The rehearsal assumes that all nodes are online and that nothing has failed.", file=state.file
+        )  # fmt: skip
+    elif state.time_us is not None:
+        yield Phrase("The rehearsal starts from the scheduler's last input, {file}.", file=state.file)
+    if stopped := [name for name, instances in stage.running.items() if not instances]:
+        yield Phrase("Not rehearsed, as stopped already: {resources}.", resources=listed(stopped))
+    if left_out:
+        yield Phrase.counted(
+            "The failure of {count} resource was not rehearsed, as too many resources depend on each other.",
+            "The failures of {count} resources were not rehearsed, as too many resources depend on each other.",
+            left_out,
+        )
+
+
+class _Failing(NamedTuple):
+    """A resource whose failure is to be rehearsed."""
+
+    service: str
+    instance: Instance
+    reaction: Reaction
+
+
+class _Director:
+    """Plays the failures of one cluster."""
+
+    def __init__(self, incident: Incident, stage: Stage, file: str) -> None:
+        self._incident, self._stage, self._file = incident, stage, file
+        self._starts, self._fencing = Starts(incident, stage, file), Fencing(incident, stage, file)
+        self._parts, self.left_out = Parts(stage), 0
+
+    def loss(self, node: Node) -> Outcome:
+        """Return what happens when a node vanishes."""
+        stage = self._stage
+        quorum, no_quorum = (None, []) if node.is_remote else quorum_after(self._incident, stage, node)
+        fencing, no_fencing = self._fencing.after_loss(node)
+        scenario = Scenario(node.name, (), quorum=quorum, fencing=fencing)
+        if [node] == stage.members:
+            fates = [Fate(name, Ending.DOWN) for name, instances in stage.running.items() if instances]
+            causes = tuple(absent_nodes(self._incident, self._file, stage.moment))
+            return _outcome(scenario, fates, [Trouble(Kind.NO_NODE, fate, causes) for fate in fates])
+        if no_quorum:
+            return self._without_quorum(scenario, node, no_quorum)
+        outcome = self._played(scenario, self._without(node))
+        return self._unfenced(outcome, node, no_fencing) if no_fencing else outcome
+
+    def _without(self, node: Node, *, keeps_quorum: bool = True) -> Played:
+        """Play the loss of a node; of a remote node, the connection fails and starts nowhere."""
+        names = self._parts.around_node(node) if keeps_quorum else self._parts.whole()
+        root, connection = self._parts.cib_of(names), node.connection
+        if connection is None or not node.is_remote:
+            root = what_if.without_node(root, node, keeps_quorum=keeps_quorum)
+        else:
+            for host in self._stage.members:
+                task, interval_ms = ("monitor", 60_000) if host in connection.active_on else ("start", 0)
+                failure = what_if.Failure(connection, host, task, OcfRc.UNKNOWN_ERROR, interval_ms)
+                root = what_if.with_failure(root, failure)
+        return play(self._stage, self._starts, root, partial(self._parts.decide, names))
+
+    def _without_quorum(self, scenario: Scenario, node: Node, causes: list[Cause]) -> Outcome:
+        stage = self._stage
+        if stage.moment.no_quorum_policy == "fence":  # the other nodes reset themselves
+            fates = [Fate(name, Ending.DOWN) for name, instances in stage.running.items() if instances]
+        else:
+            played = self._without(node, keeps_quorum=False)
+            fates = [*filter(None, (fate_of(stage, self._starts, played, service) for service in played.running))]
+        hit = [fate for fate in fates if fate.ending in _DOWN]
+        return _outcome(scenario, fates, [Trouble(Kind.QUORUM, fate, tuple(causes)) for fate in hit])
+
+    def _unfenced(self, outcome: Outcome, node: Node, causes: list[Cause]) -> Outcome:
+        """Return the outcome if the lost node is not fenced, or may not be: what ran there is not recovered."""
+        is_certain = outcome.scenario.fencing is not None and outcome.scenario.fencing.holds is Holds.NO
+        fates, troubles = [], list(outcome.troubles)
+        for fate in outcome.scenario.fates:
+            there = [instance for instance in self._stage.running[fate.service] if instance.host is node]
+            waits = fate.ending is not Ending.CONTINUES and any(instance.resource.needs_fencing for instance in there)
+            fates.append(Fate(fate.service, Ending.WAITS) if waits and is_certain else fate)
+            troubles += [Trouble(Kind.FENCING, fates[-1], tuple(causes))] if waits else []
+        if len(troubles) == len(outcome.troubles):
+            troubles.append(Trouble(Kind.FENCING, None, tuple(causes)))
+        return _outcome(outcome.scenario, fates, troubles)
+
+    def _played(self, scenario: Scenario, played: Played) -> Outcome:
+        stage, starts = self._stage, self._starts
+        explanation = Explanation(self._incident, self._file, played, scenario.node)
+        fates = [*filter(None, (fate_of(stage, starts, played, service) for service in played.running))]
+        troubles = []
+        for fate in fates:
+            if fate.ending in _DOWN:
+                stopped = stopped_members(stage.running[fate.service], played.running[fate.service])
+                causes = explanation.causes(fate, stopped[0] if stopped else None)
+                kind = Kind.START if any(cause.rc is not None for cause in causes) else Kind.NO_NODE
+                troubles.append(Trouble(kind, fate, tuple(causes)))
+            elif causes := [*played.failed.get(fate.service, ()), *doubts_of(stage, starts, played, fate.service)]:
+                troubles.append(Trouble(Kind.START, fate, tuple(causes)))
+        return _outcome(scenario, fates, troubles)
+
+    def resource_failures(self) -> list[Outcome]:
+        """Return what happens when each resource fails, and does not start on its node again."""
+        waiting: dict[str, list[_Failing]] = {}
+        for service, instance in failing_instances(self._stage):
+            reaction = reaction_to(self._incident, self._stage.moment, instance)
+            waiting.setdefault(service, []).append(_Failing(service, instance, reaction))
+        outcomes: dict[str, list[Outcome]] = {service: [] for service in waiting}
+        work = 0
+        while waiting and work < _MOST_WORK:
+            batch = self._batch([queue[0] for queue in waiting.values()])
+            names = {name for failing, part in batch if failing.reaction.ending is None for name in part}
+            work += self._parts.size(names)
+            for (failing, _), outcome in zip(batch, self._failures(batch, names), strict=True):
+                outcomes[failing.service].append(_with_alike(outcome, waiting[failing.service]))
+            waiting = {service: queue for service, queue in waiting.items() if queue}
+        self.left_out = sum(map(len, waiting.values()))
+        return [outcome for found in outcomes.values() for outcome in found]
+
+    def _batch(self, candidates: list[_Failing]) -> list[tuple[_Failing, set[str]]]:
+        """Return failures with their parts of the cluster: one, or in a large cluster all that cannot affect each other."""
+        parts, taken = self._parts, set[str]()
+        batch: list[tuple[_Failing, set[str]]] = []
+        for failing in candidates[:1] if parts.is_small else candidates:
+            top = failing.instance.resource.outermost
+            if top.id in taken:
+                continue
+            is_for_node = failing.reaction.on_fail in (OnFail.FENCE_NODE, OnFail.STANDBY_NODE)
+            names = parts.whole() if is_for_node else parts.around(top)
+            if taken.isdisjoint(names):
+                batch.append((failing, names))
+                taken |= parts.affected(top, names)
+        return batch
+
+    def _failures(self, batch: list[tuple[_Failing, set[str]]], names: set[str]) -> Iterator[Outcome]:
+        root, played = self._parts.cib_of(names), None
+        for instance in (failing.instance for failing, _ in batch if failing.reaction.ending is None):
+            interval_ms = monitor_interval_ms(instance)
+            failure = what_if.Failure(instance.resource, instance.node, "monitor", OcfRc.NOT_RUNNING, interval_ms)
+            root = what_if.with_failure(root, failure)
+        for (service, instance, reaction), part in batch:
+            scenario = Scenario(instance.host.name, (), service, (instance.name,))
+            if reaction.ending is None:
+                played = played or play(self._stage, self._starts, root, partial(self._parts.decide, names))
+                affected = self._parts.affected(instance.resource.outermost, part)
+                running = {name: found for name, found in played.running.items() if name in affected}
+                yield self._played(scenario, played._replace(running=running))
+            else:
+                fate = Fate(service, reaction.ending)
+                cause = Cause(reaction.kind, reaction.sentence, in_cib(self._file, reaction.line), reaction.fix, resource=instance.name)  # fmt: skip
+                yield _outcome(
+                    scenario, [fate], [Trouble(Kind.NO_RECOVERY, fate, (cause,))] if reaction.sentence else []
+                )
+
+
+def _with_alike(outcome: Outcome, queue: list[_Failing]) -> Outcome:
+    """Take the first failure off the queue of a group; if it does no harm, also those after it that are set up alike."""
+    first, names = queue.pop(0), list(outcome.scenario.resources)
+    while queue and not outcome.troubles and (queue[0].instance.node, queue[0].reaction) == (first.instance.node, first.reaction):  # fmt: skip
+        names.append(queue.pop(0).instance.name)
+    return outcome._replace(scenario=outcome.scenario._replace(resources=tuple(names)))
+
+
+def _outcome(scenario: Scenario, fates: list[Fate], troubles: list[Trouble]) -> Outcome:
+    return Outcome(scenario._replace(fates=tuple(fates)), tuple(troubles))

@@ -1,0 +1,123 @@
+"""Which failures of resources are rehearsed, and how the configuration has the cluster react to each.
+
+Source: "Failure Response" and "Operation Properties" in Pacemaker Explained.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.audit.play import moves_after_failures
+from ha_report.diagnosis.advice import set_default, set_meta, show_resource
+from ha_report.diagnosis.placement_remedies import remedies
+from ha_report.incident.audit_result import Ending
+from ha_report.placement.cib.operations import OnFail, on_fail_of
+from ha_report.placement.cib.options import option
+from ha_report.placement.cib.resources import role_of
+from ha_report.placement.cib.values import boolean, line_of, milliseconds
+from ha_report.placement.model import Kind, Moment, Role
+from ha_report.placement.reasons.nodes import node_reasons
+from ha_report.placement.reasons.settings import setting_reasons
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.audit.stage import Instance, Stage
+    from ha_report.incident.cib_tree import Element
+    from ha_report.incident.incident import Incident
+
+_NO_RECOVERY = {OnFail.IGNORE: "ignore", OnFail.BLOCK: "block", OnFail.STOP: "stop"}
+_OF_CONTAINERS_MS = 60_000  # the monitor that a bundle gives them
+
+
+class Reaction(NamedTuple):
+    """What the cluster does when a resource fails; with `ending`, it does not move the resource."""
+
+    on_fail: OnFail = OnFail.RESTART
+    is_critical: bool = True
+    ending: Ending | None = None
+    kind: str = ""
+    sentence: str = ""
+    line: int | None = None
+    fix: tuple[str, ...] = ()
+
+
+def failing_instances(stage: Stage) -> Iterator[tuple[str, Instance]]:
+    """Yield each primitive that runs, with its service; of a clone the instance on which most depends."""
+    singles = [instances[0].host for instances in stage.running.values() if instances and instances[0].resource.unique]
+    for service, instances in stage.running.items():
+        if instances and instances[0].resource.is_bundled:
+            promoted = [instance.host for instance in instances if instance.promoted]
+            containers = [instance for instance in instances if instance.resource.is_container]
+            yield from ((service, found) for found in sorted(containers, key=lambda row: row.host not in promoted)[:1])
+            continue
+        by_name: dict[str, list[Instance]] = {}
+        for instance in instances:
+            by_name.setdefault(instance.name, []).append(instance)
+        for alike in by_name.values():
+            chosen = (
+                alike[0] if len(alike) == 1 else max(alike, key=lambda row: (row.promoted, singles.count(row.host)))
+            )
+            if not chosen.resource.is_connection and not chosen.resource.is_fence_device:
+                yield service, chosen
+
+
+def monitor_interval_ms(instance: Instance) -> int:
+    """Return the interval of the monitor that watches an instance; 0 if none does."""
+    if instance.resource.is_container:
+        return _OF_CONTAINERS_MS
+    monitor = _monitor(instance)
+    return milliseconds(monitor.attrib.get("interval")) if monitor is not None else 0
+
+
+def _monitor(instance: Instance) -> Element | None:
+    for operation in instance.resource.operations:
+        attributes, role = operation.attrib, role_of(operation.attrib.get("role"))
+        repeats = attributes.get("name") in ("monitor", "status") and milliseconds(attributes.get("interval")) > 0
+        is_for_role = role != Role.STOPPED and (role == Role.PROMOTED) == instance.promoted
+        if repeats and is_for_role and boolean(attributes.get("enabled")) is not False:
+            return operation
+    return None
+
+
+def reaction_to(incident: Incident, moment: Moment, instance: Instance) -> Reaction:
+    """Return how the cluster reacts when an instance fails and does not start on its node again."""
+    resource, name, interval_ms = instance.resource, instance.name, monitor_interval_ms(instance)
+    if not resource.managed:
+        reasons = (*setting_reasons(moment, resource), *node_reasons(moment, instance.node))
+        for reason in reasons:
+            return _stays(
+                reason.kind, Phrase("{sentence}.", sentence=reason.text), reason.line, remedies(incident, reason)
+            )
+    if not interval_ms:
+        return Reaction(ending=Ending.NOT_NOTICED)  # a check reports that
+    on_fail = on_fail_of(moment, resource, "monitor", interval_ms)
+    if on_fail in _NO_RECOVERY:
+        sentence = Phrase("The monitor of {resource} has on-fail={value}.", resource=name, value=_NO_RECOVERY[on_fail])
+        fix = Phrase("Remove on-fail from the monitor unless it is intended:"), show_resource(incident, name)
+        return _stays("on-fail", sentence, (_monitor(instance) or resource.element).line, fix)
+    if on_fail <= OnFail.RESTART and not moves_after_failures(moment, resource):
+        could_move = resource.outermost.kind < Kind.CLONE or instance.promoted
+        return _without_threshold(incident, moment, instance) if could_move else Reaction(ending=Ending.NOT_RECOVERED)
+    return Reaction(on_fail, resource.critical)
+
+
+def _without_threshold(incident: Incident, moment: Moment, instance: Instance) -> Reaction:
+    own, advice = instance.resource.meta.get("migration-threshold"), Phrase("Let it move after some failures:")
+    if own is None:
+        sentence = Phrase(
+            "With start-failure-is-fatal=false and no migration-threshold, it is started on the same node again and again."
+        )
+        line = line_of(option(moment.options, "start-failure-is-fatal"))
+        return _stays("no-threshold", sentence, line, (advice, *set_default(incident, "migration-threshold", "3")))
+    sentence = Phrase(
+        "With migration-threshold={value}, {resource} is started on the same node again and again.",
+        value=str(own),
+        resource=instance.name,
+    )
+    fix = advice, *set_meta(incident, instance.name, "migration-threshold", "3")
+    return _stays("no-threshold", sentence, line_of(own), fix)
+
+
+def _stays(kind: str, sentence: str, line: int | None, fix: tuple[str, ...]) -> Reaction:
+    return Reaction(ending=Ending.NOT_RECOVERED, kind=kind, sentence=sentence, line=line, fix=fix)

@@ -1,0 +1,137 @@
+"""The command `audit`: says whether the next failover will work."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from datetime import tzinfo
+from pathlib import Path
+
+import click
+
+from collectors.archives.limits import Limits
+from ha_report.audit.accepted import read_deviations
+from ha_report.audit.audit import audit_of, names_of_checks
+from ha_report.commands import options, screen
+from ha_report.commands.knowledge_option import with_knowledge
+from ha_report.commands.problems import exit_with_problems, print_problems
+from ha_report.errors import CHECK_FAILED, DestinationInTheWay, UserError
+from ha_report.files.destination import refuse_links, temporary_folder, write_whole
+from ha_report.incident.audit_result import Audit
+from ha_report.incident.check_result import Level
+from ha_report.masking.mask import Mask
+from ha_report.reading import read_incident
+from reports.audit import json_audit, terminal, words
+from reports.language import language_of
+
+_NOT_REHEARSED = "no failover was rehearsed, as the files have no CIB with a service that runs"
+
+
+@click.command(context_settings={"help_option_names": ["-h", "--help"]})
+@click.argument("sources", nargs=-1, metavar="[SOURCE]...")
+@click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", show_default=True,
+              help="Format of the output.")  # fmt: skip
+@click.option("-o", "--output", "dest", type=click.Path(path_type=Path), metavar="PAGE",
+              help="Also write an HTML page; in a directory, it is audit.html.")  # fmt: skip
+@click.option("-Z", "--force", is_flag=True, help="Replace an existing page.")
+@click.option("-a", "--all", "everything", is_flag=True,
+              help="Also print the details of advice, the failure of each resource, and the checks that passed.")  # fmt: skip
+@click.option("--accept", type=click.Path(path_type=Path), metavar="FILE", envvar="HA_REPORT_ACCEPT", show_envvar=True,
+              help="Accept the deviations that this TOML file lists.")  # fmt: skip
+@click.option("--check", is_flag=True, help="Exit with status 4 if a failover will fail.")
+@click.option("-u", "--user", metavar="USER", help="Without SOURCE: log in to the other nodes as USER.")
+@click.option("-F", "--ssh-config", metavar="FILE", help="Without SOURCE: configuration file for ssh.")
+@click.option("--sudo", is_flag=True, help="Without SOURCE: become root on the nodes with sudo.")
+@options.timezone(options.FROM_FILES)
+@options.cluster
+@options.language
+@options.unpack_limit
+@options.redact
+@options.pager
+@with_knowledge
+def audit(
+    sources: tuple[str, ...],
+    form: str,
+    dest: Path | None,
+    force: bool,
+    everything: bool,
+    accept: Path | None,
+    check: bool,
+    user: str | None,
+    ssh_config: str | None,
+    sudo: bool,
+    zone: tzinfo | None,
+    cluster: str | None,
+    language: str,
+    limits: Limits | None,
+    redact: bool,
+    pager: bool,
+) -> None:
+    """Say whether the next failover will work.
+
+    Rehearses the loss of each node and the failure of each resource, and checks the set-up. Nothing in the
+    cluster is changed. A SOURCE is a bundle, a sosreport or a CIB. Without one, run it on a node: it first
+    gathers what it needs from all nodes, and keeps nothing.
+
+    \b
+    ha-report audit
+    ha-report audit cluster.tar.xz -o audit.html
+    cibadmin --query | ha-report audit -
+    ha-report audit --check --accept /etc/ha-report/accepted.toml
+    """  # noqa: D301 - click wants the backspace itself
+    access = [*(["--user", user] if user else []), *(["--ssh-config", ssh_config] if ssh_config else []), *["--sudo"] * sudo]  # fmt: skip
+    if sources and access:
+        raise click.UsageError("--user, --ssh-config and --sudo are for gathering: leave them out, or give no SOURCE.")
+    page = _free_page(dest, force=force) if dest else None
+    deviations = read_deviations(accept, names_of_checks()) if accept else []
+    with (
+        _given_or_gathered(sources, access) as (paths, missing),
+        read_incident(paths, zone, lambda _line: None, limits=limits, cluster=cluster) as (incident, unread),
+    ):
+        result = Mask(incident, secrets=redact)(audit_of(incident, deviations))
+    if page:
+        _write(page, result, language)
+    if form == "json":
+        click.echo(json_audit.render(result), nl=False)
+    else:
+        screen.print_paged("\n".join(terminal.lines(result, options.terminal(language), everything=everything)), pager=pager)  # fmt: skip
+    problems = [*missing, *unread, *[_NOT_REHEARSED] * (check and not result.scenarios)]
+    if check and result.of_level(Level.WILL_FAIL):
+        print_problems(problems)
+        sys.exit(CHECK_FAILED)
+    exit_with_problems(problems)
+
+
+@contextmanager
+def _given_or_gathered(sources: Sequence[str], access: list[str]) -> Iterator[tuple[Sequence[str], list[str]]]:
+    """Give the sources, or else a bundle of this cluster that lasts as long as the context, and what is missing in it."""
+    if sources:
+        yield sources, []
+        return
+    from ha_report.commands.collect import gather_quickly  # noqa: PLC0415 - only an audit on a node needs the collector
+
+    with temporary_folder() as folder:
+        manifest = gather_quickly(folder / "cluster", access)
+        yield [str(folder / "cluster")], [*manifest.missing()]
+
+
+def _free_page(dest: Path, *, force: bool) -> Path:
+    page = dest / "audit.html" if dest.is_dir() else dest
+    refuse_links(dest, page)
+    if page.exists() and not force:
+        raise DestinationInTheWay(
+            f"{page} already exists.\nChoose another name with -o, or replace it with -Z/--force."
+        )
+    return page
+
+
+def _write(page: Path, result: Audit, language: str) -> None:
+    from reports.audit.page import render  # noqa: PLC0415 - loads Jinja
+
+    try:
+        page.parent.mkdir(parents=True, exist_ok=True)
+        write_whole(page, render(result, language))
+    except OSError as error:
+        raise UserError(f"{page} could not be written: {error.strerror}.\nChoose another name with -o.") from error
+    click.echo(f"Wrote {page}: {language_of(language).text(words.headline(result))}", err=True)

@@ -1,0 +1,1 @@
+"""The outputs of an audit: terminal, page and JSON."""

@@ -1,0 +1,143 @@
+"""The sentences that all outputs of an audit share."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.incident.audit_result import Audit, Ending, Fate, Holds, Scenario, Service, Start, worst
+from ha_report.incident.check_result import CheckResult, Level
+from ha_report.incident.phrases import listed, some
+from ha_report.translation import Phrase
+
+LEVELS = {Level.WILL_FAIL: Phrase("Will fail"), Level.AT_RISK: Phrase("At risk"), Level.ADVICE: Phrase("Advice")}
+STYLES = {Level.WILL_FAIL: "error", Level.AT_RISK: "warning", Level.ADVICE: "notice"}
+_FEW = 3
+_ENDINGS = {
+    Ending.DOWN: Phrase("stays down"),
+    Ending.UNPROMOTED: Phrase("is promoted nowhere"),
+    Ending.WAITS: Phrase("waits for fencing"),
+    Ending.NOT_RECOVERED: Phrase("is not moved"),
+    Ending.NOT_NOTICED: Phrase("has no monitor to notice it"),
+}
+_STARTS = {
+    Start.FAILS: Phrase("after a failed start"),
+    Start.MAY_FAIL: Phrase("the start may fail"),
+    Start.NOT_KNOWN: Phrase("start not checked"),
+}
+START_NOT_CHECKED = Phrase(
+    "“Start not checked”: the files do not show what the new node has installed. A bundle of `ha-report collect` does."
+)
+
+
+def verdict(audit: Audit) -> Level | None:
+    """Return the level of the worst problem that is not accepted."""
+    return worst(problem.level for problem in audit.problems)
+
+
+def headline(audit: Audit) -> str:
+    """Return the answer to: will the next failover work?"""
+    level = verdict(audit)
+    if level is Level.WILL_FAIL:
+        return Phrase("A failover will fail")
+    if level is Level.AT_RISK:
+        return Phrase("A failover is at risk") if audit.scenarios else Phrase("The cluster is at risk")
+    if not audit.scenarios:
+        return Phrase("No failover could be rehearsed")
+    if any(problem.level is not Level.ADVICE for problem in audit.accepted):
+        return Phrase("Only accepted problems stand in the way of a failover")
+    return Phrase("Nothing was found that stands in the way of a failover")
+
+
+def tally(audit: Audit) -> str:
+    """Return how many problems there are of each level, and what was rehearsed."""
+    counts = [(LEVELS[level], len(audit.of_level(level))) for level in Level] + [
+        (Phrase("Accepted"), len(audit.accepted))
+    ]
+    parts = [Phrase("{label}: {count}.", label=label, count=f"{count:,}") for label, count in counts if count]
+    if audit.scenarios:
+        losses = sum(not scenario.resources for scenario in audit.scenarios)
+        failures = sum(len(scenario.resources) for scenario in audit.scenarios)
+        nodes = Phrase.counted("{count} node", "{count} nodes", losses)
+        resources = Phrase.counted("{count} resource", "{count} resources", failures)
+        parts.append(Phrase("Rehearsed: the loss of {nodes} and the failure of {resources}.", nodes=nodes, resources=resources))  # fmt: skip
+    return Phrase.joined(parts)
+
+
+def condition(scenario: Scenario) -> str:
+    """Return the failure of a scenario."""
+    if not scenario.resources:
+        return Phrase("If {node} is lost", node=scenario.node)
+    if len(scenario.resources) == 1:
+        return Phrase("If {resource} fails on {node}", resource=scenario.resources[0], node=scenario.node)
+    return Phrase("If one of {resources} fails on {node}", resources=some(scenario.resources), node=scenario.node)
+
+
+def ending(fate: Fate) -> str:
+    """Return what becomes of a service, without its name."""
+    nodes = some(fate.nodes)
+    if fate.ending is Ending.MOVES:
+        return Phrase("moves to {nodes} or an equal node", nodes=nodes) if fate.is_tie else Phrase("moves to {nodes}", nodes=nodes)  # fmt: skip
+    if fate.ending is Ending.PROMOTED:
+        return Phrase("is promoted on {nodes}", nodes=nodes)
+    if fate.ending is Ending.PARTLY_DOWN:
+        return Phrase("runs on {nodes} without {resources}", nodes=nodes, resources=some(fate.stopped))
+    if fate.ending is Ending.CONTINUES:
+        return Phrase("continues on {nodes}", nodes=_few(fate.nodes))
+    return _ENDINGS[fate.ending]
+
+
+def remark(fate: Fate) -> str | None:
+    """Return what is to be said of the start on the new node."""
+    return _STARTS.get(fate.start) if fate.start else None
+
+
+def fate_sentence(fate: Fate) -> str:
+    """Return what becomes of a service."""
+    if note := remark(fate):
+        return Phrase("{service} {ending} ({remark}).", service=fate.service, ending=ending(fate), remark=note)
+    return Phrase("{service} {ending}.", service=fate.service, ending=ending(fate))
+
+
+def sentences(scenario: Scenario, most: int | None = None) -> Iterator[str]:
+    """Yield what happens in a scenario, the worst first; quorum and fencing only where they are in doubt."""
+    for precondition in (scenario.quorum, scenario.fencing):
+        if precondition is not None and precondition.holds in (Holds.NO, Holds.NOT_KNOWN):
+            yield precondition.sentence
+    fates = sorted(scenario.fates, key=lambda fate: ([*Level, None].index(fate.level), list(Ending).index(fate.ending)))
+    yield from map(fate_sentence, fates[:most])
+    if most is not None and len(fates) > most:
+        yield Phrase.counted(
+            "{count} more service is affected.", "{count} more services are affected.", len(fates) - most
+        )
+    if not fates:
+        yield Phrase("No service is affected.")
+
+
+def has_unchecked_starts(audit: Audit) -> bool:
+    """Return whether the files lack the facts for any start."""
+    return any(fate.start is Start.NOT_KNOWN for scenario in audit.scenarios for fate in scenario.fates)
+
+
+def by_missing_files(results: Sequence[CheckResult]) -> list[tuple[str, list[CheckResult]]]:
+    """Return the checks that were not made, under a sentence on the files that they need."""
+    found: dict[tuple[str, ...], list[CheckResult]] = {}
+    for result in results:
+        found.setdefault(result.lacks, []).append(result)
+    return [(Phrase("Not checked for lack of {files}:", files=listed(files)), alike) for files, alike in found.items()]
+
+
+def passed(audit: Audit) -> str:
+    """Return how many checks passed."""
+    return Phrase.counted("{count} check passed.", "{count} checks passed.", len(audit.passed))
+
+
+def place(service: Service) -> str:
+    """Return where a service runs before any failure."""
+    if service.promoted:
+        return Phrase("promoted on {nodes}", nodes=some(service.promoted))
+    return Phrase("now on {nodes}", nodes=_few(service.nodes))
+
+
+def _few(nodes: Sequence[str]) -> str:
+    """Return the names of some nodes; of more than fit into a cell, their number."""
+    return listed(nodes) if len(nodes) <= _FEW else Phrase.counted("{count} node", "{count} nodes", len(nodes))

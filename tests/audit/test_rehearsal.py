@@ -1,0 +1,241 @@
+"""Where services go after the loss of a node or the failure of a resource, and why not."""
+
+import runpy
+from pathlib import Path
+
+import pytest
+
+from ha_report.audit import parts, rehearsal
+from ha_report.incident.audit_result import Holds
+from tests.audit.clusters import (
+    APP,
+    APP_RUNS,
+    ban,
+    cib,
+    corosync_conf,
+    device,
+    fates,
+    promoted,
+    rehearsed,
+    running,
+    service,
+    told,
+)
+from tests.placement.cibs import OFFLINE, ONLINE, settings, started, state
+
+BENCHMARKS = Path(__file__).resolve().parents[2] / "benchmarks"
+WITH_APP = '<rsc_colocation id="with" rsc="web" with-rsc="app" score="INFINITY"/>'
+WEB_AND_APP = {"resources": APP + service("web"), "states": [running("app", "web")]}
+GROUP = f'<group id="g">{service("ip")}{service("fs")}{service("db")}</group>'
+PROMOTABLE = '<clone id="c">{}{}</clone>'.format(settings({"promotable": "true"}), service(monitor=' role="Promoted"'))
+NOWHERE = "will fail: If node01 is lost, app runs nowhere. "
+UNFENCED = "will fail: If node01 is lost, it cannot be fenced, and the cluster does not recover app. "
+
+
+def level(devices, index=1):
+    return f'<fencing-level id="l{index}" index="{index}" target="node01" devices="{devices}"/>'
+
+
+def test_a_healthy_cluster_moves_its_service_and_has_no_problem(tmp_path):
+    found = rehearsed(tmp_path, cib(), {"node01/corosync.conf": corosync_conf()})
+    assert told(found) == []
+    assert (fates(found), fates(found, "node02")) == ({"app": "moves node02"}, {})
+    assert fates(found, resource="app") == {"app": "moves node02"}
+    assert {(row.quorum.holds, row.fencing.holds) for row in found.scenarios[:2]} == {(Holds.YES, Holds.YES)}
+
+
+CASES = {
+    "a ban that a move left": (
+        cib(constraints=ban("node02", name="cli-ban-app-on-node02")),
+        [NOWHERE + "The constraint cli-ban-app-on-node02 bans app from node02. A move or ban by hand left it behind."],
+    ),
+    "a ban with a third node": (cib(constraints=ban("node02"), count=3), []),
+    "a fail count on the spare": (
+        cib(states=[*APP_RUNS, state("node02", **{"fail-count-app#start_0": "INFINITY"})]),
+        [NOWHERE + "app failed on node02, and may not run there until a clean-up (fail count INFINITY)."],
+    ),
+    "a spare in standby": (cib(states=[*APP_RUNS, state("node02", standby="on")]), [NOWHERE + "node02 is in standby."]),
+    "a spare that is offline": (
+        cib(states=[*APP_RUNS, state("node02", OFFLINE)]),
+        [NOWHERE + "node02 is offline."],
+    ),
+    "maintenance mode": (
+        cib(maintenance_mode="true"),
+        [NOWHERE + "The whole cluster is in maintenance mode: it starts and stops nothing."],
+    ),
+    "a ban of what another needs": (
+        cib(constraints=WITH_APP + ban("node02"), **WEB_AND_APP),
+        ["will fail: If node01 is lost, app and web run nowhere. The constraint not-node02 bans app from node02."],
+    ),
+    "a ban of the last member": (
+        cib(GROUP, ban("node02", "db"), [running("ip", "fs", "db")]),
+        ["will fail: If node01 is lost, db runs nowhere. The constraint not-node02 bans db from node02."],
+    ),
+    "a clone that is meant for one node": (
+        cib(f'<clone id="c">{APP}</clone>', ban("node02", "c")),
+        ["at risk: If node01 is lost, c runs nowhere. The constraint not-node02 bans c from node02."],
+    ),
+    "no device for the node": (
+        cib(devices=device(pcmk_host_map="node02:2;node011:1")),
+        [UNFENCED + "No fence device is configured for node01."],
+    ),
+    "a device for each node": (
+        cib(devices=device(pcmk_host_list="NODE01") + device("st2", pcmk_host_map="node02:2")),
+        [],
+    ),
+    "a device that only its target may use": (
+        cib(constraints=ban("node02", "st")),
+        [UNFENCED + "No node other than node01 may use the fence device st."],
+    ),
+    "a level with a disabled device": (
+        cib(
+            devices=device() + device("off", {"target_role": "Stopped"}),
+            more=f"<fencing-topology>{level('st,off')}</fencing-topology>",
+        ),
+        [UNFENCED + "The fence device off is disabled (target-role=Stopped)."],
+    ),
+    "a second level that works": (
+        cib(
+            devices=device() + device("off", {"target_role": "Stopped"}),
+            more=f"<fencing-topology>{level('off')}{level('st', 2)}</fencing-topology>",
+        ),
+        [],
+    ),
+    "a device that failed on the spare": (
+        cib(states=[*APP_RUNS, state("node02", **{"fail-count-st#start_0": "INFINITY"})]),
+        [
+            (
+                "at risk: If node01 is lost, its fencing may fail, and the cluster then does not recover app. "
+                "The fence device st failed to start on node02."
+            )
+        ],
+    ),
+    "a watchdog": (cib(devices="", have_watchdog="true", stonith_watchdog_timeout="10", count=3), []),
+    "a monitor that blocks": (
+        cib(service(monitor=' on-fail="block"')),
+        ["at risk: If app fails on node01, the cluster does not move it. The monitor of app has on-fail=block."],
+    ),
+    "starts without end": (
+        cib(start_failure_is_fatal="false", **WEB_AND_APP),
+        [
+            (
+                "at risk: If one of app and web fails, the cluster does not move it. "
+                "With start-failure-is-fatal=false and no migration-threshold, it is started on the same node again and again."
+            )
+        ],
+    ),
+    "starts up to a threshold": (cib(service(meta={"migration_threshold": "3"}), start_failure_is_fatal="false"), []),
+}
+
+
+@pytest.mark.parametrize("name", CASES)
+def test_each_cause_is_one_problem(name, tmp_path):
+    text, expected = CASES[name]
+    assert told(rehearsed(tmp_path, text)) == expected
+
+
+def test_a_problem_has_the_line_of_its_cause_and_the_command_that_removes_it(tmp_path):
+    [problem] = rehearsed(tmp_path, CASES["a ban that a move left"][0]).problems
+    assert [line.text[:40] for line in problem.proof] == ['<rsc_location id="cli-ban-app-on-node02"']
+    assert problem.fix[1:] == ("$ crm_resource --resource app --clear",)
+    assert len(problem.scenarios) == 2  # the failure of app shows it, too
+
+
+@pytest.mark.parametrize(
+    ("quorum", "count", "expected"),
+    [
+        ("two_node: 1", 2, (Holds.YES, Holds.YES)),
+        ("", 2, (Holds.NO, Holds.NO)),
+        ("", 3, (Holds.YES, Holds.YES)),
+        ("auto_tie_breaker: 1", 2, (Holds.NO, Holds.YES)),
+        ("device {\nmodel: net\n}", 2, (Holds.NOT_KNOWN, Holds.NOT_KNOWN)),
+        (None, 2, (Holds.NOT_KNOWN, Holds.NOT_KNOWN)),
+        (None, 3, (Holds.YES, Holds.YES)),
+    ],
+)
+def test_quorum_follows_the_votes_and_is_not_known_without_them(quorum, count, expected, tmp_path):
+    files = {} if quorum is None else {"node01/corosync.conf": corosync_conf(quorum, count)}
+    assert tuple(row.quorum.holds for row in rehearsed(tmp_path, cib(count=count), files).scenarios[:2]) == expected
+
+
+@pytest.mark.parametrize(("votes", "expected"), [(1, Holds.YES), (0, Holds.NO)])
+def test_a_quorum_device_counts_with_the_votes_that_it_gives(votes, expected, tmp_path):
+    shown = (
+        "Quorum provider:  corosync_votequorum\nQuorate:          Yes\nVotequorum information\nExpected votes:   3\n"
+        f"Total votes:      {2 + votes}\nFlags:            Quorate Qdevice\n         0          {votes}            Qdevice\n"
+    )
+    assert rehearsed(tmp_path, cib(), {"node01/quorum.txt": shown}).scenarios[0].quorum.holds is expected
+
+
+@pytest.mark.parametrize(
+    ("policy", "lost"), [("stop", "one of node01 and node02"), ("freeze", "node01"), ("ignore", None)]
+)
+def test_without_quorum_the_policy_decides_what_stops(policy, lost, tmp_path):
+    found = rehearsed(tmp_path, cib(no_quorum_policy=policy), {"node01/corosync.conf": corosync_conf("")})
+    sentence = f"will fail: If {lost} is lost, the cluster loses quorum, and app runs nowhere. "
+    assert told(found) == ([sentence + "1 of 2 votes remain, and quorum needs 2."] if lost else [])
+
+
+def test_a_promotion_needs_a_score_which_the_agent_may_still_set(tmp_path):
+    primary = promoted("app", "node01", **{"master-app": "10"})
+    ready = rehearsed(
+        tmp_path / "a", cib(PROMOTABLE, states=[primary, running("app", node="node02", **{"master-app": "5"})])
+    )
+    assert (fates(ready), fates(ready, "node02")) == ({"c": "is promoted elsewhere node02"}, {"c": "continues node01"})
+    [problem] = told(rehearsed(tmp_path / "b", cib(PROMOTABLE, states=[primary, running("app", node="node02")])))
+    assert problem.startswith(
+        "at risk: If node01 is lost, c is promoted nowhere. The agent of app has not set a promotion"
+    )
+
+
+def test_the_failure_of_a_resource_takes_its_dependents_along(tmp_path):
+    found = rehearsed(tmp_path, cib(constraints=WITH_APP, **WEB_AND_APP))
+    assert fates(found, resource="app") == {"app": "moves node02", "web": "moves node02"}
+
+
+def test_a_resource_without_a_monitor_fails_unnoticed(tmp_path):
+    assert fates(rehearsed(tmp_path, cib(service(monitor=' enabled="false"'))), resource="app") == {
+        "app": "fails unnoticed"
+    }
+
+
+def test_a_service_leaves_a_lost_remote_node(tmp_path):
+    remote = '<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>'
+    there = state("far", ONLINE, started("app")).replace('id="r"', 'id="far" remote_node="true"', 1)
+    found = rehearsed(tmp_path, cib(APP + remote, ban("node01"), [running("far"), there]))
+    assert fates(found, "far") == {"app": "moves node02"}
+
+
+def test_a_cib_without_a_status_is_rehearsed_as_if_all_nodes_were_online(tmp_path):
+    found = rehearsed(tmp_path, cib(constraints=ban("node02"), states=None))
+    assert told(found) == [NOWHERE + "The constraint not-node02 bans app from node02."]
+    assert "has no status" in found.notes[0]
+
+
+def test_a_stopped_service_is_named_and_not_rehearsed(tmp_path):
+    found = rehearsed(tmp_path, cib(service(meta={"target_role": "Stopped"}), states=[]))
+    assert (found.scenarios, found.notes) == ((), ("Not rehearsed, as stopped already: app.",))
+
+
+@pytest.fixture
+def many_groups(monkeypatch):
+    monkeypatch.syspath_prepend(BENCHMARKS)
+    return runpy.run_path(str(BENCHMARKS / "audit.py"))["cib"](3, 16)
+
+
+def test_the_shortcuts_for_large_clusters_change_no_ending(many_groups, tmp_path, monkeypatch):
+    def endings(found):
+        return [
+            (row.node, row.resources, [(fate.service, fate.ending) for fate in row.fates]) for row in found.scenarios
+        ]
+
+    whole = rehearsed(tmp_path, many_groups)
+    monkeypatch.setattr(parts, "_SMALL", 0)
+    in_parts = rehearsed(tmp_path, many_groups)
+    assert endings(in_parts) == endings(whole)
+    assert told(in_parts) == told(whole) != []
+
+
+def test_failures_beyond_the_limit_of_work_are_counted(many_groups, tmp_path, monkeypatch):
+    monkeypatch.setattr(rehearsal, "_MOST_WORK", 1)
+    assert rehearsed(tmp_path, many_groups).notes[0].startswith("The failures of 17 resources were not rehearsed")
