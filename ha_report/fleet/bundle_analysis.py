@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ha_report import __version__
+from ha_report.audit.rehearsal import rehearsal_of
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.fleet import incident_rows
@@ -114,6 +115,7 @@ def _rows(task: Task, path: Path, contents: Contents) -> AnalysedBundle:
     # One process, as the other cores analyse other bundles.
     with read_incident([str(path)], zone, lambda _line: None, jobs=1) as (incident, problems):
         findings, mask = findings_of(incident), Mask(incident)
+        losses = mask(rehearsal_of(incident, with_resources=False))
         # Before signatures are made of them; the events can name a secret that a failure repeats.
         findings, incident.failed_operations, incident.inputs, _ = mask(
             (findings, incident.failed_operations, incident.inputs, incident.event_rows)
@@ -127,6 +129,7 @@ def _rows(task: Task, path: Path, contents: Contents) -> AnalysedBundle:
             analysed.cluster,
             contents.sha256,
         )
+        analysed.rows["node_losses"] = incident_rows.node_loss_rows(losses, contents.sha256)
         plain_problems = tuple(line.replace(str(path), task.name) for line in problems)
         analysed.rows["bundles"] = [
             incident_rows.bundle_row(incident, findings, contents)._replace(source=task.name, problems=plain_problems)

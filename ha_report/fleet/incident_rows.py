@@ -10,7 +10,15 @@ from urllib.parse import quote
 
 from ha_report import __version__
 from ha_report.fleet.failure_signature import features_of
-from ha_report.fleet.tables import BundleRow, EventRow, FailedOperationRow, FindingRow, InputRow, VersionRow
+from ha_report.fleet.tables import (
+    BundleRow,
+    EventRow,
+    FailedOperationRow,
+    FindingRow,
+    InputRow,
+    NodeLossRow,
+    VersionRow,
+)
 from ha_report.incident.configuration import StackFacts, VersionFacts
 from ha_report.incident.configuration_lookups import agent_of, known_nodes
 from ha_report.incident.history.downtime import downtime
@@ -18,6 +26,7 @@ from ha_report.times import utc
 
 if TYPE_CHECKING:
     from ha_report.fleet.bundle_sources import Contents
+    from ha_report.incident.audit_result import Rehearsal
     from ha_report.incident.finding import Finding
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import FailedOperation
@@ -39,6 +48,25 @@ def rows_of(incident: Incident, findings: Sequence[Finding], cluster: str, bundl
         "inputs": list(_inputs(incident, bundle)),
         "versions": list(_versions(incident, bundle)),
     }
+
+
+def node_loss_rows(rehearsal: Rehearsal, bundle: str) -> list[NamedTuple]:
+    """Return a row for each loss of a node that was rehearsed."""
+    rows: list[NamedTuple] = []
+    for number, loss in enumerate(rehearsal.scenarios):
+        problems = [found for found in rehearsal.problems if number in found.scenarios and found.level is loss.level]
+        rows.append(
+            NodeLossRow(
+                bundle=bundle,
+                node=loss.node,
+                result=loss.level.value if loss.level else "survives",
+                services=tuple(fate.service for fate in loss.fates if fate.level),
+                why=" ".join(str(problem.why) for problem in problems) or None,
+                quorum=loss.quorum.holds.value if loss.quorum else None,
+                fencing=loss.fencing.holds.value if loss.fencing else None,
+            )
+        )
+    return rows
 
 
 def cluster_label(incident: Incident) -> str:

@@ -114,6 +114,18 @@ class VersionRow(NamedTuple):
     told_by: Annotated[str, "package: a list of packages; program: the program itself, if there is no such list"]
 
 
+class NodeLossRow(NamedTuple):
+    """The rehearsed loss of one node, from the last state in the bundle."""
+
+    bundle: Bundle
+    node: Annotated[str, "that is lost"]
+    result: Annotated[str, "will fail, at risk, survives"]
+    services: Annotated[tuple[str, ...], "that are down afterwards, or at risk"]
+    why: Annotated[Text, "the causes of the worst problem"]
+    quorum: Annotated[Text, "whether it holds: yes, no, not known, not used; null for a remote node"]
+    fencing: Annotated[Text, "whether the node can be fenced: yes, no, not known, not used"]
+
+
 class SourceRow(NamedTuple):
     """A source that was read, so that unchanged ones are not read again."""
 
@@ -133,4 +145,5 @@ TABLES: dict[str, type[NamedTuple]] = {
     "events": EventRow,
     "inputs": InputRow,
     "versions": VersionRow,
+    "node_losses": NodeLossRow,
 }

@@ -2,6 +2,7 @@ import csv
 import io
 import json
 import runpy
+import shutil
 from datetime import date, datetime, timezone
 from pathlib import Path
 
@@ -268,3 +269,19 @@ def test_too_many_columns_become_a_block_for_each_row():
     answer = Answer(tuple(f"column{number}" for number in range(9)), [tuple(range(9))] * 2)
     block = "".join(f"column{number}  {number}\n" for number in range(9))
     assert format_answer(answer, "table", 50) == f"{block}\n{block}"
+
+
+def test_node_loss_names_the_clusters_that_would_not_survive_by_their_last_bundle(made):
+    rows = [row for row in ask(made / "index", "node-loss") if row["result"] == "will fail"]
+    assert [(row["cluster"], row["lost_node"], row["services"]) for row in rows] == [
+        ("bank", "bank1", "r_ip"),
+        ("shop", "shop1", "r_ip"),
+    ]
+    assert "fail count INFINITY" in rows[0]["why"]
+
+
+def test_an_index_of_an_earlier_version_answers_that_the_loss_of_a_node_is_not_known(made, tmp_path):
+    earlier = shutil.copytree(made / "index", tmp_path / "index", ignore=shutil.ignore_patterns("node_losses"))
+    assert {(row["cluster"], row["result"]) for row in ask(earlier, "node-loss")} == {
+        (name, "not known") for name in ("bank", "mail1+mail2", "shop")
+    }
