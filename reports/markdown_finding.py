@@ -114,7 +114,7 @@ def step_lines(step: RemedyStep, number: int, say: Language, printed: set[str]) 
 
 def command_lines(command: StepCommand, say: Language) -> Iterator[str]:
     """Yield a command below its machine and its effect."""
-    marks = [*([command.shell] if command.shell else []), *map(say.text, command.marks)]
+    marks = [*([command.shell] if command.shell else []), *map(say.text, command.marks_in_line)]
     if marks:
         yield f"{escaped(', '.join(marks))}:"
     yield from fenced([one_line(command.guarded)], "sh")

@@ -99,6 +99,14 @@ class StepCommand(NamedTuple):
         return tuple(mark for mark in (fill_in, self.machine, effect) if mark)
 
     @property
+    def marks_in_line(self) -> tuple[str, ...]:
+        """The marks for a line of text: machine and effect are one phrase, so that each language joins them its own way."""
+        marks = self.marks
+        if self.machine is None or marks[-1] == self.machine:
+            return marks
+        return (*marks[:-2], Phrase("{machine}, {effect}", machine=self.machine, effect=marks[-1]))
+
+    @property
     def pieces(self) -> list[str]:
         """The text in pieces, of which every second one is a placeholder."""
         cuts = [0, *(place for blank in self.blanks for place in blank), len(self.text)]
@@ -210,13 +218,13 @@ def _commands(
 def _machine(command: Advised, sentence: str, nodes: Collection[str], place: str | None) -> str | None:
     """Return where to run a command: by itself, its tool, or the nodes that the sentence before it names."""
     if command.node:
-        return Phrase("on {node}", node=command.node)
+        return Phrase("on {machine}", machine=command.node)
     if command.tool in CLUSTER_TOOLS:
         return Phrase("on any online node")
     words = [word.rstrip(".") for word in NAME.findall(sentence)]
     named = [word for word in dict.fromkeys(words) if word in nodes]
     if named:
-        return Phrase("on {node}", node=list_text(named))
+        return Phrase("on {machine}", machine=list_text(named))
     if EACH_NODE.search(sentence):
         return Phrase("on each node")
     program = str(command).removeprefix("$ ").partition(" ")[0]
@@ -225,5 +233,5 @@ def _machine(command: Advised, sentence: str, nodes: Collection[str], place: str
     if PLACE.search(sentence):
         return None
     if place:
-        return Phrase("on {node}", node=place)
+        return Phrase("on {machine}", machine=place)
     return Phrase("on any online node") if program in CLIENTS else None

@@ -127,7 +127,7 @@ def step_lines(number: int, step: RemedyStep, terminal: Terminal) -> Iterator[st
     shells = [command.shell for command in step.commands if command.shell]
     before = ""
     for command in step.commands:
-        label = ", ".join(map(terminal.say.text, (*_shell_mark(command, shells), *command.marks)))
+        label = ", ".join(map(terminal.say.text, (*_shell_mark(command, shells), *command.marks_in_line)))
         if label and label != before:
             style = "soft" if command.effect in (None, "reads") and not command.blanks else "warning"
             yield from terminal.wrapped(f"{label}:", COMMAND_INDENT, style=style)

@@ -8,6 +8,7 @@ from ha_report.diagnosis.advice.command_type import Command
 from ha_report.knowledge.base import commands
 from reports.build_report import build_report
 from reports.html.page import render
+from reports.language import language_of
 from reports.remedy_steps import PLACEHOLDERS, all_steps, remedy_steps
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, of_rule
 
@@ -58,6 +59,12 @@ def test_commands_run_where_it_failed_unless_their_sentence_says_where(rule, sen
     finding = of_rule(NO_ROUTE, rule, remedy=(sentence, Command(command)))
     [step], _ = all_steps(finding, NODES)
     assert step.commands[0].machine == machine
+
+
+@pytest.mark.parametrize(("code", "label"), [("en", "on node01, reads only"), ("ja", "実行ノード: node01（参照のみ）")])  # noqa: RUF001
+def test_each_language_joins_machine_and_effect_its_own_way(code, label):
+    [step] = remedy_steps(("On node01:", Command("ip address")), NODES)
+    assert [language_of(code).text(mark) for mark in step.commands[0].marks_in_line] == [label]
 
 
 def test_a_command_without_an_origin_promises_nothing():

@@ -45,7 +45,7 @@ def test_a_fence_device_that_may_be_right_is_not_to_be_changed(tmp_path, agent, 
 def test_a_setting_that_corosync_cannot_reload_does_not_reject_the_file(tmp_path):
     line = "Mar  3 08:15:40 red corosync[60]:   [CFG   ] Modified entry 'totem.netmtu' in corosync.conf cannot be changed at run-time\n"
     [found] = findings(tmp_path, messages=line)
-    assert found.title == "corosync on red left the change of totem.netmtu out of a reload"
+    assert found.title == "corosync on red ignored the change to totem.netmtu during a reload"
 
 
 @pytest.mark.parametrize(

@@ -149,7 +149,7 @@ def test_the_errors_below_an_operation_that_was_run_by_hand_are_the_reason(tmp_p
         "Jan 04 11:18:40 ERROR: something else",
     ]
     found = findings(tmp_path, *printed)[0]
-    assert found.title == "r_sql could not start: SQL Server has another name than the cluster expects"
+    assert found.title == "r_sql could not start: SQL Server's name is not the one that the cluster expects"
     assert [line.line for line in found.evidence] == [4, 1]
 
 
