@@ -162,3 +162,18 @@ def test_a_service_that_was_told_to_end_did_not_die_of_its_earlier_errors(tmp_pa
 def test_no_longer_timeout_is_advised_for_a_service_that_came_to_a_halt(tmp_path):
     finding = first_finding(tmp_path, start(TIMED_OUT, (1, "tallyd[7]: opening the ledger")))
     assert not any(MORE_TIME in step for step in finding.remedy)
+
+
+@pytest.mark.parametrize(("command", "is_stop"), [("systemctl stop tally", True), ("systemctl stop cups", False)])
+def test_a_command_that_stops_the_service_explains_its_end_and_a_bad_request_does_not(tmp_path, command, is_stop):
+    request = 32, 'tallyd[7]: ERROR: open() "/srv/x" failed (2: No such file or directory), client: 192.0.2.9'
+    sudo = 35, f"sudo: oncall : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/bin/{command}"
+    finding = first_finding(tmp_path, died(request, sudo))
+    assert finding.title.endswith("stopped from outside the cluster") is is_stop
+    assert "/srv/x" not in finding.cause
+
+
+def test_a_banner_is_quoted_with_the_lines_below_it(tmp_path):
+    said = ("*** FATAL ERROR IN SETTINGS ***", ">>> colr red")
+    printed = ((89, f"pacemaker-execd[9]:  notice: books_start_0[70] error output [ {text} ]") for text in said)
+    assert "colr red" in first_finding(tmp_path, start("error", *printed)).title

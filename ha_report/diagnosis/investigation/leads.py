@@ -22,6 +22,7 @@ from ha_report.diagnosis.investigation.statements import (
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.lines.message_clarity import clarity
+from ha_report.incident.model import OcfRc
 from ha_report.knowledge.base import is_harmless
 from ha_report.times import SECOND
 
@@ -34,6 +35,7 @@ _NOT_YET = when_used(
     r"(?i)refused|starting up|shutting down|not (?:yet|ready|running)|timed? ?out|\bbusy\b|\bloading|in progress|try again|retrying"
     r"|can(?:no|')t connect|(?:sock|pid).{0,200}(?:no such file|not found|not exist)|already (?:running|started)"
 )
+_OF_REQUEST = when_used(r"\bclient:? [\d\[]|\brequest: |(?i:authentication failed)")  # a server survives a bad request
 _LASTING, _BESIDE = 60 * SECOND, 10 * SECOND
 
 
@@ -66,6 +68,8 @@ def complaints(incident: Incident, failure: Failure) -> tuple[Statement, ...]:
     lines = (
         () if request_to_end(incident, failure) else statements_of(incident, failure)
     )  # else it had lived through all
+    if failure.operation == "monitor" and failure.rc == OcfRc.NOT_RUNNING:
+        lines = tuple(line for line in lines if not _OF_REQUEST.search(line.words))
     survived = _survived(lines)
     grave = [line for line in lines if _is_grave(line) and not (line in survived and line.level is Level.NONE)]
     usual = _usual(incident, failure) if any(line.origin is not Origin.AGENT for line in grave) else set()

@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
+import re
+from bisect import bisect_left
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.investigation.messages import Level, Weight, shape_of
 from ha_report.diagnosis.investigation.periods import period_of
-from ha_report.diagnosis.investigation.statements import Origin, Statement, statements_of
+from ha_report.diagnosis.investigation.statements import Origin, Statement, service_names, statements_of
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.changes.change import COMMAND, Change
+from ha_report.incident.changes.listing import changes_of
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -21,6 +25,7 @@ _TOLD_TO_END = when_used(
     r"(?i)\b(?:received|caught|got)\b.{0,30}(?:\bSIG(?:TERM|INT|QUIT|WINCH)\b|\bsignal 15\b|shutdown request)|\bsignal 15\b.{0,20}received"
     r"|requested shutdown|shutdown requested|normal shutdown|shutting down gracefully"
 )
+_ENDS = when_used(r"^p?kill(?:all)? |(?<!\S)(?:(?:graceful-)?stop|quit|shutdown)(?!\S)")
 _LAST_LINES = 2 * SECOND  # the cluster's reaction to the timeout can be in them
 
 
@@ -53,3 +58,18 @@ def request_to_end(incident: Incident, failure: Failure) -> Statement | None:
     return next(
         (line for line in own if line.time_us + SECOND <= failure.time_us and _TOLD_TO_END.search(line.words)), None
     )
+
+
+def command_to_end(incident: Incident, failure: Failure) -> Change | None:
+    """Return the command by which somebody ended the service, shortly before a monitor found it gone."""
+    if (period := period_of(incident, failure)) is None:
+        return None
+    changes = changes_of(incident)
+    first, last = (bisect_left(changes, time_us, key=lambda change: change.time_us) for time_us in period)
+    names = service_names(incident, failure)
+    for change in changes[first:last]:
+        command = change.command or ""
+        is_by_hand = change.kind == COMMAND and change.node == failure.node and not command.startswith(("crm", "pcs"))
+        if is_by_hand and _ENDS.search(command) and not names.isdisjoint(re.findall(r"[a-z]{3,}", command)):
+            return change
+    return None

@@ -122,11 +122,7 @@ def _joined(events: Iterable[Event]) -> list[Statement]:
     for event in events:
         text = agent_message(event)
         words = bare_message(clause_of(text)) if len(clause_of(text)) < _SHORT else clause_of(text)
-        if (
-            found
-            and found[-1].source.file == event.file
-            and (found[-1].words.endswith((":", ",")) or is_general(words))
-        ):
+        if found and found[-1].source.file == event.file and _continues(found[-1].words, words):
             gap = " " if found[-1].words.endswith((":", ",")) else ": "
             level = max(found[-1].level, Level.NONE) if is_general(words) else found[-1].level
             found[-1] = found[-1]._replace(words=f"{found[-1].words}{gap}{words}", level=level)
@@ -138,6 +134,12 @@ def _joined(events: Iterable[Event]) -> list[Statement]:
         time_us = (event.time_us or 0) // SECOND * SECOND
         found.append(Statement(Source(event.file, event.line), words, level, Origin.AGENT, time_us=time_us))
     return found
+
+
+def _continues(before: str, words: str) -> bool:
+    """Say whether a line belongs to the one before: that ends open or is a banner, or this one is only the error."""
+    is_banner = before.startswith(("***", "===")) and len(before) < _SHORT
+    return before.endswith((":", ",")) or is_banner or is_general(words)
 
 
 def _of_checks(incident: Incident, failure: Failure, logged: list[Statement]) -> Iterator[Statement]:

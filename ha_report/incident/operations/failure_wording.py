@@ -31,6 +31,7 @@ _REPORTED = {
     "monitor": Phrase("reported an error in a monitor"),
 }
 # Words that name a cause.  What an agent logs after that is mostly a consequence.
+_NEXT_LEVEL = when_used(r"; (?=\[(?:ALERT|NOTICE|WARNING|ERROR|EMERG)\])")  # the lines of a program, logged as one
 _CAUSE = when_used(
     r"timed? ?out|[Nn]o such|[Nn]ot found|refused|denied|[Pp]ermission|[Uu]nable to connect|[Cc]annot connect|unreachable|already|[Ii]nvalid"
     r"|[Nn]o space|[Rr]ead-only|[Kk]ey verification|not installed|does ?n[o']t exist|missing|expired|corrupt|too (?:old|many)"
@@ -73,7 +74,8 @@ def reported_reason(incident: Incident, failure: Failure) -> str | None:
 
 def _clearest(messages: list[str]) -> str | None:
     """Return the first message that names a cause, else the clearest that is not empty."""
-    useful = [without_traceback(message) for message in messages if message and not _is_empty(message)]
+    lines = (line for message in messages for line in _NEXT_LEVEL.split(message) if not line.startswith("[NOTICE]"))
+    useful = [without_traceback(line) for line in lines if line and not _is_empty(line)]
     return next((message for message in useful if names_cause(message)), clearest_message(useful))
 
 

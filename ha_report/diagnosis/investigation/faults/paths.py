@@ -29,6 +29,7 @@ if TYPE_CHECKING:
 _OF_KERNEL = ("/dev", "/proc", "/sys")  # agents create these by activating storage; their symptoms know more
 # An error in one of these is most often about what the program was given.
 _OF_PROGRAMS, _SCRIPTS = ("/usr/lib", "/usr/lib64", "/usr/share", "/etc/init.d"), (".py", ".sh", ".pl", ".rb")
+_OF_ONE_NODE = (".key", ".crt", ".pem", ".csr", ".keytab", "/debian.cnf")  # such files often differ on purpose
 _SHARED_FOLDERS = ("/", "/etc", "/etc/default", "/etc/sysconfig")
 
 
@@ -150,8 +151,8 @@ def _other_content(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | Non
     if None in (own.checksum, good.checksum) or own.checksum == good.checksum or inquiry.is_as_before(own):
         return None
     is_new = max(own.modified_us or 0, good.modified_us or 0) >= (inquiry.incident.window_us[0] or 0)
-    if bearing is Bearing.NEARBY and not is_new:
-        return None  # keys and the like differ on purpose
+    if bearing is Bearing.NEARBY and not is_new and path.endswith(_OF_ONE_NODE):
+        return None
     words = {"path": path, "peer": peer, "node": inquiry.node}
     differs = inquiry.difference(Phrase("{path} differs between {node} and {peer}.", **words), own.source, good.source)
     compare = (
@@ -183,7 +184,7 @@ def _full(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
     else:
         title = Phrase("the file system {mount} is full", **words)
         fact = Phrase("df shows that {mount} is full on {node}.", **words)
-        step = Phrase("Free up space in {mount} on {node}, or enlarge it. This lists the largest directories:", **words)
+        step = Phrase("Free up space in {mount} on {node}, or enlarge it. This lists what takes the most:", **words)
     search = repairs.MOST_FILES if disk.of_inodes else repairs.LARGEST_FOLDERS
     verify = (
         Phrase("{mount} must be below 100 %:", **words),

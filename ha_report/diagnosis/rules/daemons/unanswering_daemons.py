@@ -31,7 +31,7 @@ class Daemon(NamedTuple):
 
 
 _DAEMONS = (
-    Daemon("pacemaker-based", ("cib", "crm_mon", "crm_configure", "crm_verify", "crm_simulate", "verify", "pcs_")),
+    Daemon("pacemaker-based", ("cib", "crm_mon", "crm_configure", "crm_verify", "crm_simulate")),
     Daemon("pacemaker-fenced", ("fence_",)),
     Daemon("corosync", ("corosync", "quorum", "members", "qdevice")),
 )

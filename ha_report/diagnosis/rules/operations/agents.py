@@ -32,7 +32,7 @@ from ha_report.diagnosis.investigation.quotations import of_agent
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_search import findings_by_cause
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration_lookups import parameters_of, resource_of
+from ha_report.incident.configuration_lookups import agent_of, parameters_of, resource_of
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_network import ip_of
@@ -372,6 +372,8 @@ def _correct(incident: Incident, resource: str, name: str | None, reason: str) -
     elif name is not None and " " not in name:
         yield Phrase("Correct the parameter {name}:", name=name)
         yield from set_parameter(incident, resource, name, "VALUE")
+    elif reason and (agent_of(incident, resource) or "").startswith(_SERVICE_CLASSES):  # these have no parameters
+        yield Phrase("Fix the error that the agent reports{where}.", where="")
     else:
         yield Phrase("Check its configuration, and correct the parameter that the agent refuses:")
         yield show_resource(incident, resource)

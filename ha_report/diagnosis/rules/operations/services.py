@@ -17,7 +17,7 @@ from ha_report.diagnosis.evidence.machines.ipaddr2_starts import is_address, oth
 from ha_report.diagnosis.evidence.machines.lost_interfaces import is_gone, missing_nic, start_without_nic
 from ha_report.diagnosis.evidence.resources.promoted_instance import steps_for_data
 from ha_report.diagnosis.investigation.leads import lead_of
-from ha_report.diagnosis.investigation.progress import request_to_end
+from ha_report.diagnosis.investigation.progress import command_to_end, request_to_end
 from ha_report.diagnosis.investigation.quotations import of_agent, of_statement
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_search import findings_by_cause
@@ -199,7 +199,8 @@ def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
     of_service = [line for line in near if names_service(first, line.text)]
     lines = (of_service or [line for line in near if _OUT_OF_MEMORY.search(line.text)])[:3]
     request = request_to_end(incident, first)
-    how = _how(lines) or (_TOLD if request else None)
+    command = command_to_end(incident, first)
+    how = _how(lines) or (_TOLD if request or command else None)
     return Conclusion(
         rule="service-died",
         confidence="likely" if how is None or not of_service else OPEN_CAUSE if how == _CRASHED else "certain",
@@ -215,7 +216,7 @@ def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
                 Phrase("The log has at that time: {line}.", line=words_of(lines[0]))
                 if lines
                 else ""
-                if request or lead_of(incident, first)
+                if request or command or lead_of(incident, first)
                 else Phrase("The service's own log should show why it ended."),
                 *(_ended_by_itself(first) if not lines else ()),
             ]
@@ -226,7 +227,7 @@ def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
             *(Source(line.file, line.line) for line in lines),
         ),
         remedy=(
-            *(_who_stopped if how in (_STOPPED, _TOLD) else _why_ended)(incident, failures),
+            *(_by_hand if command else _who_stopped if how in (_STOPPED, _TOLD) else _why_ended)(incident, failures),
             *steps_for_data(incident, first),
             *_clear(incident, failures),
         ),
@@ -243,6 +244,13 @@ def _why_ended(incident: Incident, failures: list[Failure]) -> Iterator[str]:
         time=clock(first.time_us),
     )
     yield journal(incident, first.time_us, words=("oom", "segfault", first.resource))
+
+
+def _by_hand(_incident: Incident, failures: list[Failure]) -> Iterator[str]:
+    yield Phrase(
+        "Stop and start {resource} only through the cluster, or put it into maintenance first.",
+        resource=failures[0].resource,
+    )
 
 
 def _who_stopped(incident: Incident, failures: list[Failure]) -> Iterator[str]:
