@@ -64,9 +64,10 @@ FAULTS = {
         f"{ADDRESS} nic=eth1", "ip link set eth1 down; ip link set eth1 name eth2 up", 'no interface eth1.*"not configured"',
         r"svc.start.*node01.*'not configured'", "ip link set eth2 down; ip link set eth2 name eth1 up",
     ),
+    # Its stop fails, too.  Without on-fail=block, the cluster would fence the node that is to be asked.
     "agent-removed": Fault(
-        f"primitive svc ocf:halab:Shop {MONITOR}", f"rm {AGENT}", 'Shop is not installed on node01.*"not installed"',
-        r"(?i)svc.start.*node01.*not installed", INSTALL,
+        f"primitive svc ocf:halab:Shop {MONITOR} on-fail=block", f"rm {AGENT}", 'Shop is not installed on node01.*"not installed"',
+        r"(?i)svc.st(art|op).*node01.*not installed", INSTALL,
     ),
     "program-removed": Fault(PROGRAM, "rm /opt/shop/serve", "serve exists on node02, but not", r"svc.start.*node01", INSTALL),
     "program-not-executable": Fault(PROGRAM, "chmod 644 /opt/shop/serve", "serve is not executable", r"svc.start.*node01"),
@@ -155,11 +156,11 @@ def try_out(lab, fault):
     wait_for(lab, r"Online:.* node02")
     on_spare(lab, fault.by_hand)
     follow(lab, problems)
-    if left := predictions(lab):  # the failed start of the first failover
-        follow(lab, left)
-        if left := predictions(lab):
-            raise Missed(f"still predicted after the fix: {left}")
+    if "svc.st" in fault.seen:  # only the first failover left this failure behind
+        on_spare(lab, "crm_resource --cleanup -r svc")
     wait_for(lab, r"svc.*Started node02")
+    if left := predictions(lab):
+        raise Missed(f"still predicted after the fix: {left}")
     lab("power", "node02", "off")
     wait_for(lab, r"svc.*Started node01")
     return f"{problems[0]['title']}. {problems[0]['why']}"

@@ -99,7 +99,9 @@ def compare(paths, folder, show):
         for node in [] if stage.is_assumed else stage.members:
             expected = cached(folder, path, node.name)
             different = {} if expected is None else differences(stage, node, expected)
-            result = "refused by crm_simulate" if expected is None else "differ" if different else "agree"
+            is_named = different.keys() <= set(stage.unsettled)
+            result = "agree" if not different else "differ and are named as not known" if is_named else "differ"
+            result = "refused by crm_simulate" if expected is None else result
             counts[result] += 1
             if show and result != "agree":
                 print(result, path.stem, node.name, str(different)[:300], flush=True)

@@ -15,6 +15,10 @@ class NothingToRead(UserError):
     """No source contains anything that ha-report can read."""
 
 
+class NotANode(UserError):
+    """The machine that was asked for the nodes of its cluster is in none."""
+
+
 class DestinationInTheWay(UserError):
     """DEST exists, and ha-report did not write it or may not replace it."""
 

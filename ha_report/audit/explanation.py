@@ -32,9 +32,11 @@ _MINOR = (
     "stickiness",
     "clone-max",
     "clone-node-max",
+    "promoted-max",
     "unexplained",
 )
 _PLACED_BY_DESIGN = ("location", "opt-in", "discovery", "remote-node")
+_ONLY_NODE = Cause("only-node", Phrase("The cluster has no other node."))
 _OF_LOST_NODES = ("node-lost", "node-lost-for-good", "node-offline", "remote-offline", "guest-offline")
 
 
@@ -47,14 +49,19 @@ class Explanation:
 
     def causes(self, fate: Fate, first_stopped: str | None) -> list[Cause]:
         """Return one or more causes for each node that could have taken the service, without the failure itself."""
-        answers = self._explainer.answers(first_stopped or fate.service)
+        moment = self._played.after.moment
+        containers = {node.name for node in moment.nodes if node.is_in_bundle}
+        answers = [row for row in self._explainer.answers(first_stopped or fate.service) if row.node not in containers]
         if fate.ending is Ending.UNPROMOTED:
             answers = [answer for answer in answers if answer.verdict is Verdict.RUNS]
         found = [cause for answer in answers for cause in self._of_answer(answer)]
         found = [*self._played.failed.get(fate.service, ()), *found]
         distinct = list({str(cause.sentence): cause for cause in found}.values())
-        causes = [cause for cause in distinct if cause.kind not in _MINOR] or distinct
-        top = self._played.after.moment.resource(fate.service)
+        causes = [cause for cause in distinct if cause.kind not in _MINOR]
+        if not causes:
+            is_alone = all(answer.node == self._node for answer in answers) and fate.ending is not Ending.UNPROMOTED
+            return [_ONLY_NODE] if is_alone else [cause._replace(is_certain=False) for cause in distinct]
+        top = moment.resource(fate.service)
         serves_its_nodes = top is not None and top.kind == Kind.CLONE and not top.promotable
         if serves_its_nodes and all(cause.kind in _PLACED_BY_DESIGN for cause in causes):
             return [cause._replace(is_certain=False) for cause in causes]  # it may be needed on that node alone
@@ -83,7 +90,7 @@ def absent_nodes(incident: Incident, file: str, moment: Moment) -> list[Cause]:
     """Return why a cluster has only one node online."""
     absent = (node for node in moment.nodes if not node.is_remote and (node.unclean or not node.online))
     causes = [_cause(incident, file, next(node_reasons(moment, node))) for node in absent]
-    return causes or [Cause("only-node", Phrase("The cluster has no other node."))]
+    return causes or [_ONLY_NODE]
 
 
 def _cause(incident: Incident, file: str, reason: Reason) -> Cause:

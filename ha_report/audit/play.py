@@ -74,7 +74,8 @@ def _with_failed_starts(root: Element, moment: Moment, starts: Starts, tried: In
         obstacle = _certain(starts.obstacles(tried.name, node)) if node.is_available else None
         if obstacle is None or obstacle in barred or obstacle.rc is None:
             continue
-        rc = OcfRc.NOT_CONFIGURED if stays else obstacle.rc  # either keeps it from all nodes
+        is_blocked = obstacle.kind == "no-agent" and on_fail_of(moment, resource, "stop", 0) == OnFail.BLOCK
+        rc = OcfRc.NOT_CONFIGURED if stays or is_blocked else obstacle.rc  # each keeps it from all nodes
         if node is tried.node or (rc != OcfRc.NOT_CONFIGURED and node not in resource.top.nodes(current=True)):
             root = what_if.with_failure(root, what_if.Failure(resource, node, "start", int(rc)))
             barred.append(obstacle)

@@ -145,7 +145,8 @@ def _told(cause: Cause) -> str:
     else:
         result = Phrase("The start of {resource} there fails.", **words)
     fatal = Phrase("After that result, the cluster tries no other node.") if cause.rc == OcfRc.NOT_CONFIGURED else ""
-    return Phrase.joined((cause.sentence, result, fatal))
+    stuck = Phrase("So does its stop, after which the cluster fences {node} or blocks {resource}.", **words)
+    return Phrase.joined((cause.sentence, result, fatal, stuck if cause.kind == "no-agent" else ""))
 
 
 def _condition(draft: _Draft) -> str:

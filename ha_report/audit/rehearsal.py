@@ -70,8 +70,16 @@ def _notes(stage: Stage, state: Evaluated | StateFile, left_out: int) -> Iterato
         )  # fmt: skip
     elif state.time_us is not None:
         yield Phrase("The rehearsal starts from the scheduler's last input, {file}.", file=state.file)
+    if not stage.running:
+        yield Phrase("{file} has no resources other than fence devices.", file=state.file)
     if stopped := [name for name, instances in stage.running.items() if not instances]:
         yield Phrase("Not rehearsed, as stopped already: {resources}.", resources=listed(stopped))
+    if unsettled := stage.unsettled:
+        yield Phrase(
+            "The cluster was about to start, move or recover {resources}. It is not known how that ended, and so the results"
+            " for these are not certain.",
+            resources=listed(unsettled),
+        )
     if left_out:
         yield Phrase.counted(
             "The failure of {count} resource was not rehearsed, as too many resources depend on each other.",

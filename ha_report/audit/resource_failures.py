@@ -45,7 +45,8 @@ class Reaction(NamedTuple):
 def failing_instances(stage: Stage) -> Iterator[tuple[str, Instance]]:
     """Yield each primitive that runs, with its service; of a clone the instance on which most depends."""
     singles = [instances[0].host for instances in stage.running.values() if instances and instances[0].resource.unique]
-    for service, instances in stage.running.items():
+    for service, decided in stage.running.items():
+        instances = [instance for instance in decided if instance.node in instance.resource.active_on]
         if instances and instances[0].resource.is_bundled:
             promoted = [instance.host for instance in instances if instance.promoted]
             containers = [instance for instance in instances if instance.resource.is_container]

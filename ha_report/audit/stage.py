@@ -92,6 +92,12 @@ class Stage:
         """The cluster nodes that are online."""
         return [node for node in self.moment.nodes if node.online and not node.unclean and not node.is_remote]
 
+    @property
+    def unsettled(self) -> list[str]:
+        """The services that the cluster was about to change: where they end up depends on how that goes."""
+        tops = (top for top in self.moment.resources if self.running.get(top.id))
+        return [top.id for top in tops if not _is_settled(top, self.running[top.id])]
+
     def read(self, root: Element) -> Moment:
         """Read a changed copy of the CIB."""
         return read_moment(self.document.with_root(root), self.moment.now)
@@ -100,6 +106,12 @@ class Stage:
         """Return what the scheduler makes of a changed copy of the CIB."""
         moment = self.read(root)
         return Situation.of(moment, assign_all(moment, with_all_scores=False))
+
+
+def _is_settled(top: Resource, instances: list[Instance]) -> bool:
+    primitives = [part for part in top.walk() if part.kind == Kind.PRIMITIVE]
+    now = {(part, node, part.role == Role.PROMOTED) for part in primitives for node in part.active_on}
+    return now == set(instances) and not any(part.failed or part.pending_action for part in primitives)
 
 
 def _started(root: Element, now: datetime | None) -> Element:

@@ -16,7 +16,7 @@ from ha_report.audit.audit import audit_of, names_of_checks
 from ha_report.commands import options, screen
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.problems import exit_with_problems, print_problems
-from ha_report.errors import CHECK_FAILED, DestinationInTheWay, UserError
+from ha_report.errors import CHECK_FAILED, DestinationInTheWay, NotANode, UserError
 from ha_report.files.destination import refuse_links, temporary_folder, write_whole
 from ha_report.incident.audit_result import Audit
 from ha_report.incident.check_result import Level
@@ -112,7 +112,13 @@ def _given_or_gathered(sources: Sequence[str], access: list[str]) -> Iterator[tu
     from ha_report.commands.collect import gather_quickly  # noqa: PLC0415 - only an audit on a node needs the collector
 
     with temporary_folder() as folder:
-        manifest = gather_quickly(folder / "cluster", access)
+        try:
+            manifest = gather_quickly(folder / "cluster", access)
+        except NotANode as error:
+            raise NotANode(
+                "This machine is not a node of a cluster.\n"
+                "Run the audit on a node, or give a SOURCE: a bundle of `ha-report collect`, a sosreport or a CIB."
+            ) from error
         yield [str(folder / "cluster")], [*manifest.missing()]
 
 

@@ -19,7 +19,7 @@ from collectors.node.ssh import Access
 from ha_report import __version__
 from ha_report.commands.collect_options import Options
 from ha_report.commands.redact import map_of
-from ha_report.errors import DestinationInTheWay, UserError
+from ha_report.errors import DestinationInTheWay, NotANode, UserError
 from ha_report.files import bundle
 from ha_report.files.bundle import Manifest
 from ha_report.files.destination import refuse_links
@@ -123,7 +123,7 @@ def _nodes(options: Options, access: Access) -> tuple[tuple[str, ...], str | Non
         return named, here if here in named else None, None
     found = nodes.discover(access, options.from_node)
     if not found.is_member:
-        raise UserError(
+        raise NotANode(
             f"No cluster runs on {options.from_node or 'this machine'}, and it is not configured as a cluster node.\n"
             "Name the nodes with -n, ask one of them with --from-node, or gather from this machine only with -S."
         )

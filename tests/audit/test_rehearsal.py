@@ -28,6 +28,7 @@ WITH_APP = '<rsc_colocation id="with" rsc="web" with-rsc="app" score="INFINITY"/
 WEB_AND_APP = {"resources": APP + service("web"), "states": [running("app", "web")]}
 GROUP = f'<group id="g">{service("ip")}{service("fs")}{service("db")}</group>'
 PROMOTABLE = '<clone id="c">{}{}</clone>'.format(settings({"promotable": "true"}), service(monitor=' role="Promoted"'))
+UNIQUE = f'<clone id="c">{settings({"globally_unique": "true"})}{APP}</clone>'
 NOWHERE = "will fail: If node01 is lost, app runs nowhere. "
 UNFENCED = "will fail: If node01 is lost, it cannot be fenced, and the cluster does not recover app. "
 
@@ -74,6 +75,14 @@ CASES = {
     "a clone that is meant for one node": (
         cib(f'<clone id="c">{APP}</clone>', ban("node02", "c")),
         ["at risk: If node01 is lost, c runs nowhere. The constraint not-node02 bans c from node02."],
+    ),
+    "a single node": (cib(count=1), [NOWHERE + "The cluster has no other node."]),
+    "an instance that no node has room for": (
+        cib(UNIQUE, states=[running("app:0"), running("app:1", node="node02")]),
+        [
+            f"at risk: If {lost} is lost, app:{number} runs nowhere. {other} already has 1 instance of c, and may not have more."
+            for number, (lost, other) in enumerate((("node01", "node02"), ("node02", "node01")))
+        ],
     ),
     "no device for the node": (
         cib(devices=device(pcmk_host_map="node02:2;node011:1")),
@@ -210,6 +219,19 @@ def test_a_cib_without_a_status_is_rehearsed_as_if_all_nodes_were_online(tmp_pat
     found = rehearsed(tmp_path, cib(constraints=ban("node02"), states=None))
     assert told(found) == [NOWHERE + "The constraint not-node02 bans app from node02."]
     assert "has no status" in found.notes[0]
+
+
+def test_a_service_that_is_about_to_start_is_named_as_not_known(tmp_path):
+    starting = rehearsed(tmp_path, cib(states=[]))
+    assert starting.notes[0].startswith("The cluster was about to start, move or recover app. It is not known")
+    assert not any(scenario.resources for scenario in starting.scenarios)
+    assert rehearsed(tmp_path, cib()).notes == ()
+
+
+def test_a_cib_without_services_says_so(tmp_path):
+    assert rehearsed(tmp_path, cib("", states=[])).notes == (
+        "node01/cib.xml has no resources other than fence devices.",
+    )
 
 
 def test_a_stopped_service_is_named_and_not_rehearsed(tmp_path):

@@ -93,6 +93,14 @@ def test_the_spare_is_compared_with_the_node_where_the_service_runs(name, tmp_pa
     assert [bool(re.match(expected, problem)) for problem in found] == ([True] if expected else []), found
 
 
+@pytest.mark.parametrize(("fencing", "fate"), [("true", "moves node03"), ("false", "runs nowhere")])
+def test_without_its_agent_a_resource_does_not_stop_either_and_needs_fencing_to_go_on(fencing, fate, tmp_path):
+    text = cib(SHOP, '<rsc_location id="l" rsc="app" node="node02" score="10"/>', count=3, stonith_enabled=fencing)
+    found = rehearsed(tmp_path, text, systems={"node02": WORKING._replace(**SPARES["no agent"][0])})
+    assert fates(found) == {"app": fate}
+    assert "the cluster fences node02 or blocks app" in told(found)[0]
+
+
 def test_a_file_may_come_with_a_file_system_that_starts_first(tmp_path):
     group = f'<group id="g">{service("fs", "Filesystem", directory="/srv/data")}{SHOP}</group>'
     systems = {"node01": WORKING, "node02": WORKING._replace(paths=(absent(CONFIG.path),))}
