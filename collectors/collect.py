@@ -28,7 +28,7 @@ from ha_report.files.bundle import NodeRecord
 # Silence that no item explains: the longest limit, what killing it takes, and a slow line.
 SILENCE_S = max(item.limit_s for rows in collected_items.PHASES.values() for item in rows) + 15
 NO_ANSWER = "it does not answer"
-SILENT = "it fell silent, and was given up"
+SILENT = "it stopped responding"
 AT_ONCE = 64  # nodes; a cluster of Pacemaker has no more
 _Asked = TypeVar("_Asked")
 
@@ -149,7 +149,7 @@ class Gathering:
             record.items = receiver.records(_expected(self.window, only), settled=settled)
             record.left_out = receiver.left_out()
         if record.state == bundle.COMPLETE and any(item.problem == LOST for item in record.items):
-            record.state, record.problem = bundle.PARTIAL, "the connection ended before all had come"
+            record.state, record.problem = bundle.PARTIAL, "the connection closed before the transfer was complete"
 
     def receive(self, receiver: NodeReceiver, session: ssh.Session) -> str | None:
         """Receive the files of a node; return what went wrong, None if nothing did."""

@@ -69,7 +69,7 @@ def discover(access: ssh.Access, node: str | None) -> Cluster:
             else ssh.meaning(errors, status, node or "", access if node else None)
         )
         raise UserError(
-            f"{node or 'This machine'} could not be asked which nodes there are: {harmless(why)}.\nOr name them with -n."
+            f"{node or 'This machine'} could not list the cluster's nodes: {harmless(why)}.\nOr name them with -n."
         )
     return _cluster(texts, greeting.node)
 

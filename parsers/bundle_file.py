@@ -119,7 +119,7 @@ def _read_head(file: BundleFile, scratch: Path | None) -> str | None:
     if scratch and head and reason in (None, BINARY) and (restored := restore(path, head, scratch)):
         file.restored, file.found = restored, file.found._replace(path=restored.path)
         head, reason = read_head(restored.path)
-        reason = reason if head else "nothing but NULs in it"
+        reason = reason if head else "contains only NUL bytes"
     file.head = head.decode("utf-8", "replace") if reason is None else ""
     return reason
 

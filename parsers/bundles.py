@@ -89,14 +89,14 @@ def _found(path: Path, name: str, root: Path | None, seen: dict[tuple[int, int],
     try:
         real = path.resolve(strict=True)
         if root and path.is_symlink() and root not in real.parents:
-            return FoundFile(path, name, unreadable="a link that leads out of the bundle")
+            return FoundFile(path, name, unreadable="a link that points outside the bundle")
         if not real.is_file():
-            return FoundFile(path, name, unreadable="not an ordinary file")
+            return FoundFile(path, name, unreadable="not a regular file")
         status = real.stat()
         if not os.access(real, os.R_OK):
             return FoundFile(path, name, unreadable="permission denied")
     except (OSError, RuntimeError) as problem:  # RuntimeError: a link that leads to itself, before Python 3.13
-        return FoundFile(path, name, unreadable=getattr(problem, "strerror", None) or "a link that leads nowhere")
+        return FoundFile(path, name, unreadable=getattr(problem, "strerror", None) or "a broken link")
     first = seen.setdefault((status.st_dev, status.st_ino), name)
     return FoundFile(path, name, same_as=None if first == name else first)
 

@@ -127,8 +127,8 @@ class BundleDates:
             self._date_log(dated)
         return [
             Phrase(
-                "The logs jump by an hour when the clocks change in {zone}, so they are read in that zone. "
-                "If the nodes are in another one, give it with --timezone.",
+                "The logs jump by an hour when the clocks change in {zone}, so they are read in that zone. If the"
+                " nodes are in another one, specify it with --timezone.",
                 zone=change.name,
             )
         ]
@@ -251,8 +251,8 @@ def _changes_at(dated: DatedFile, before_us: int, after_us: int) -> list[ClockCh
 def _aligned(moved: Alignment) -> str:
     minutes = abs(moved.shift_s) // 60
     return Phrase(
-        "The logs of {node} are in another time zone than those of {peer}, or its clock is wrong: its times are moved by "
-        "{shift}, so that {count} events that both logged coincide.",
+        "The logs of {node} are in a different time zone from those of {peer}, or its clock is wrong: its times are"
+        " shifted by {shift}, so that {count} events that both logged coincide.",
         node=moved.node,
         peer=moved.peer,
         shift=f"{'+' if moved.shift_s > 0 else '-'}{minutes // 60}:{minutes % 60:02} h",

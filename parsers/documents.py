@@ -140,7 +140,7 @@ def _sections(text: str, document: Document) -> Iterator[tuple[str, str]]:
         lines += text.count("\n", counted, begin)
         counted, empty = begin, empty + lines
         if empty > _MOST_EMPTY:
-            document.damage = f"it has more sections than are read; the rest begins on line {lines + 1}"
+            document.damage = f"it has too many sections; the unread part begins on line {lines + 1}"
             return
         yield "\n" * lines + text[begin:end], kind
 

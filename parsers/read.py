@@ -79,7 +79,7 @@ def read(
     event_limit.keep_most(logs, event_limit.MOST_EVENTS)
     notes += event_limit.notes_of(logs, event_limit.MOST_EVENTS)
     notes += [
-        f"{file.found.name}: its lines look broken, so parts of messages may be missing. Give the file from which they were copied."
+        f"{file.found.name}: its lines look broken, so parts of messages may be missing. Provide the file they were copied from."
         for file in files
         if file.looks_wrapped and file.log is not None and file.log.first is not None
     ]

@@ -108,21 +108,21 @@ OWN_FILES = ("index.html", "report.json", "report.md", "postmortem.md", "events.
 
 
 # First bytes of files that people attach instead of text, what they are, and what to do.  Source: file(1), magic/Magdir.
-_UNPACK = "unpack it, and give the folder"
-_TYPE = "give the text itself, copied from where it was taken"
+_UNPACK = "unpack it, and pass the folder"
+_TYPE = "provide the text itself, copied from its source"
 _FOREIGN = (
     (b"7z\xbc\xaf\x27\x1c", f"a 7z archive: {_UNPACK}"),
     (b"Rar!\x1a\x07", f"a RAR archive: {_UNPACK}"),
     (b"MSCF\0\0\0\0", f"a CAB archive: {_UNPACK}"),
-    (b"%PDF-", "a PDF document: save its text as a file, and give that (pdftotext -layout)"),
+    (b"%PDF-", "a PDF document: save its text as a file, and pass that (pdftotext -layout)"),
     (b"\x89PNG\r\n", f"an image (PNG): {_TYPE}"),
     (b"\xff\xd8\xff", f"an image (JPEG): {_TYPE}"),
     (b"GIF8", f"an image (GIF): {_TYPE}"),
     (b"BM", f"an image (BMP): {_TYPE}"),
     (b"II*\0", f"an image (TIFF): {_TYPE}"),
     (b"MM\0*", f"an image (TIFF): {_TYPE}"),
-    (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", "a document of Word, Excel or Outlook: save it as plain text, and give that"),
-    (b"SQLite format 3\0", "an SQLite database: it contains no log of the cluster"),
+    (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", "a Word, Excel or Outlook document: save it as plain text, and pass that"),
+    (b"SQLite format 3\0", "an SQLite database: it contains no cluster log"),
 )
 _OFFICE_MEMBERS = (
     b"[Content_Types].xml",
@@ -133,7 +133,7 @@ _OFFICE_MEMBERS = (
 def foreign_kind(head: bytes) -> str | None:
     """Return what a file is that contains no text but is known, and what to do; None for any other file."""
     if head.startswith(b"PK\x03\x04") and head[30:].startswith(_OFFICE_MEMBERS):
-        return "a document of an office program (such as Word): save it as plain text, and give that"
+        return "an office document (such as Word): save it as plain text, and pass that"
     if head[8:12] == b"WEBP" or head[4:12] in (b"ftypheic", b"ftypavif"):
         return f"an image: {_TYPE}"
     known = next((kind for magic, kind in _FOREIGN if head.startswith(magic)), None)

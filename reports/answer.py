@@ -18,8 +18,8 @@ if TYPE_CHECKING:
 
 LABELS = {
     "down": Phrase("Down now"),
-    "runs twice": Phrase("Runs on two nodes at once"),
-    "not promoted": Phrase("Promoted on no node"),
+    "runs twice": Phrase("Running on two nodes at once"),
+    "not promoted": Phrase("Not promoted anywhere"),
     "not monitored": Phrase("May be down, not monitored"),
     "unsure": Phrase("May be down"),
 }
@@ -28,7 +28,7 @@ TOGETHER_US = 60 * SECOND  # services that stopped within this time have one tim
 FEW_NODES = 3
 
 NOTHING_FAILED = Phrase("nothing failed in this period")
-NONE_LISTED = Phrase("no failure is listed, but no log of this period was read")
+NONE_LISTED = Phrase("no failure is listed, but no log for this period was read")
 
 
 class Clock(NamedTuple):
@@ -140,7 +140,7 @@ def calm_parts(state: ServiceState, *, is_sure: bool) -> Iterator[AnswerPart]:
     """Yield that nothing is down, or that the files do not show it."""
     if state.members.is_split:
         sides = Phrase.joined([list_text(side) for side in state.members.sides], " / ")
-        yield AnswerPart("bad", Phrase("The nodes do not see each other"), sides)
+        yield AnswerPart("bad", Phrase("The nodes cannot see each other"), sides)
     if state.has_trouble:
         return
     if not (state.has_status and (state.members.total or state.resources)):
@@ -164,7 +164,7 @@ def count_parts(state: ServiceState) -> Iterator[AnswerPart]:
     if state.resources > state.resources_unknown or state.outages:
         resources = {"count": f"{state.resources_running:,}", "all": f"{state.resources:,}"}
         text = (
-            Phrase("{count} of {all} resources known to run", **resources)
+            Phrase("{count} of {all} resources known to be running", **resources)
             if state.resources_unknown or any(outage.trouble not in CERTAIN for outage in state.outages)
             else Phrase("{count} of {all} resources running", **resources)
         )
@@ -226,5 +226,7 @@ def source_parts(state: ServiceState, clock: Clock) -> Iterator[AnswerPart]:
         yield AnswerPart(
             "source",
             None,
-            Phrase("by logs until {time} {zone}; no crm_mon output was read", time=time, zone=clock.zone.tzname(None)),
+            Phrase(
+                "from logs up to {time} {zone}; no crm_mon output was read", time=time, zone=clock.zone.tzname(None)
+            ),
         )

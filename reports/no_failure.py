@@ -40,7 +40,7 @@ def no_failure_verdict(
     about_cluster = event_rows or any(snapshot.nodes or snapshot.resources for snapshot in incident.snapshots)
     sentence = Phrase.counted(*(NO_FAILURE if about_cluster else NO_CLUSTER), len(read))
     if not read:
-        sentence = Phrase("Nothing could be read, so nothing is known of failures")
+        sentence = Phrase("Nothing could be read, so it is not known whether anything failed")
     severities = Counter(row.severity for row in event_rows)
     if not problems and is_healthy(state, findings):
         return healthy_verdict(incident, findings, read, state)
@@ -88,7 +88,7 @@ def healthy_verdict(
     sentence = (
         Phrase("{counts}; nothing failed in this period", counts=counts)
         if has_logs(incident)
-        else Phrase("{counts}; no failure is listed, but no log of this period was read", counts=counts)
+        else Phrase("{counts}; no failure is listed, but no log for this period was read", counts=counts)
     )
     reminder = next(
         (
@@ -148,7 +148,7 @@ def snapshot_problems(incident: Incident) -> Iterator[str]:
     missing, _ = not_running(incident)
     nowhere = [Phrase("{resource} ran nowhere", resource=name) for name in missing]
     if down or stuck or nowhere:
-        yield Phrase("At the snapshot {states}.", states=list_text([*down, *stuck, *nowhere]))
+        yield Phrase("In the snapshot, {states}.", states=list_text([*down, *stuck, *nowhere]))
 
 
 def counted_failures(incident: Incident, explained: Collection[tuple[str | None, str | None]]) -> Iterator[str]:
@@ -166,7 +166,7 @@ def disabled_resources(incident: Incident) -> Iterator[str]:
     """Yield the resources that are stopped on purpose."""
     _, disabled = not_running(incident)
     if disabled:
-        yield Phrase("Disabled by target-role, which is no failure: {resources}.", resources=list_text(disabled))
+        yield Phrase("Disabled by target-role, which is not a failure: {resources}.", resources=list_text(disabled))
 
 
 def log_problems(severities: Counter[str]) -> Iterator[str]:

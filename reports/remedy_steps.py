@@ -26,7 +26,7 @@ SHELLS = ("crm", "pcs")
 OVERVIEW = "$ crm_mon -1"
 # What a command of a verification must show, by its beginning, for those that come without a sentence.
 EXPECTED = {
-    "crm_verify ": Phrase("The configuration must be valid; then this reports no error:"),
+    "crm_verify ": Phrase("The configuration must be valid, so this must report no errors:"),
     "corosync-quorumtool ": Phrase("The cluster must be quorate, with all nodes as members:"),
     "corosync-cfgtool ": Phrase("All links must be connected:"),
     "cl_status nodestatus ": Phrase("Each node must be active:"),
@@ -234,4 +234,6 @@ def _machine(command: Advised, sentence: str, nodes: Collection[str], place: str
         return None
     if place:
         return Phrase("on {machine}", machine=place)
+    if program == "corosync-cfgtool":  # it shows only the links of the node on which it runs
+        return Phrase("on each node")
     return Phrase("on any online node") if program in CLIENTS else None

@@ -129,7 +129,7 @@ def other_findings(report: Report, terminal: Terminal) -> Iterator[str]:
         yield from explanation(finding, terminal, "    ")
     yield from more_entries(len(findings), MORE_FINDINGS, terminal)
     if report.advice:
-        yield from terminal.heading(say("Advice on the configuration, and known bugs"))
+        yield from terminal.heading(say("Configuration advice and known bugs"))
     for finding in report.advice[:MOST_ROWS]:
         yield from terminal.wrapped(say.text(finding.title), "  ", "    ")
     yield from more_entries(len(report.advice), MORE_FINDINGS, terminal)

@@ -163,10 +163,10 @@ def _deciding_line(report: Report, terminal: Terminal) -> list[str]:
 
 def _footer(steps_left: int, terminal: Terminal) -> list[str]:
     if not steps_left:
-        return terminal.wrapped(Phrase("For the full report, leave out --brief."), style="soft")
+        return terminal.wrapped(Phrase("For the full report, omit --brief."), style="soft")
     text = Phrase.counted(
-        "For {count} more step and the full report, leave out --brief.",
-        "For {count} more steps and the full report, leave out --brief.",
+        "For {count} more step and the full report, omit --brief.",
+        "For {count} more steps and the full report, omit --brief.",
         steps_left,
     )
     return terminal.wrapped(text, style="soft")

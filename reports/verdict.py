@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import FailedOperation
 
-UNKNOWN = Phrase("No rule of ha-report knows the cause yet. The log lines about the failure are the best lead.")
+UNKNOWN = Phrase("No rule in ha-report explains this yet. The log lines about the failure are the best lead.")
 
 COULD_NOT_START = "could not start"  # in the titles of findings on failed starts
 MOST_LINES = 4  # of evidence where no rule knows the cause

@@ -37,7 +37,7 @@ def check_name(dest: Path) -> None:
     """Raise DestinationInTheWay unless a new folder can have the name of `dest`."""
     if dest.name in ("", ".", "..") or not dest.name.isprintable():
         raise DestinationInTheWay(
-            f"{str(dest)!r} is no name for a bundle, which is a new folder.\nGive a name, such as {dest / 'incident'}."
+            f"{str(dest)!r} cannot be the name of a bundle, which needs a new folder.\nGive a name, such as {dest / 'incident'}."
         )
 
 
@@ -45,20 +45,20 @@ def check(dest: Path, archive: Path | None, *, force: bool) -> None:
     """Raise DestinationInTheWay unless a bundle may be written to `dest`, and its archive to `archive`."""
     refuse_links(dest, archive)
     if dest.exists() and not dest.is_dir():
-        raise DestinationInTheWay(f"{dest} is there, and is no folder.\nChoose another name for the bundle.")
+        raise DestinationInTheWay(f"{dest} exists and is not a folder.\nChoose another name for the bundle.")
     found = strangers(dest)
     if found:
         raise DestinationInTheWay(
-            f"{dest} holds what ha-report did not make ({found}), so it is not replaced, not even by -Z/--force.\n"
+            f"{dest} contains files that ha-report did not create ({found}), so it is not replaced, not even by -Z/--force.\n"
             "Choose another name for the bundle."
         )
     if not force and (dest.exists() and any(dest.iterdir())):
         raise DestinationInTheWay(
-            f"{dest} holds a bundle already.\nChoose another name, or replace it with -Z/--force."
+            f"{dest} already contains a bundle.\nChoose another name, or replace it with -Z/--force."
         )
     if archive and archive.exists() and not (force and is_ours(archive, dest.name)):
         raise DestinationInTheWay(
-            f"{archive} is there already.\nRemove it, choose another name for the bundle"
+            f"{archive} already exists.\nRemove it, choose another name for the bundle"
             + (", or replace it with -Z/--force." if is_ours(archive, dest.name) else ".")
         )
 

@@ -58,10 +58,10 @@ class Packing:
         try:
             self._packed.result()
         except OSError as error:
-            earlier = f"; {self._archive} is still that of the bundle before" if self._archive.exists() else ""
+            earlier = f"; {self._archive} still holds the previous bundle" if self._archive.exists() else ""
             raise UserError(
                 f"{self._archive} could not be written: {error.strerror or error}.\n"
-                f"{self._dest} is there and whole{earlier}. Make room, and pack that folder."
+                f"{self._dest} is complete{earlier}. Free some space, and archive that folder yourself."
             ) from error
 
     def drop(self) -> None:

@@ -155,9 +155,9 @@ class Unpacking(ABC):
         spelled = name.encode("utf-8", "surrogateescape").decode("utf-8", "backslashreplace")
         parts = PurePosixPath(spelled).parts
         if ".." in parts:
-            raise Refused("its name leads out of the archive")
+            raise Refused("its path points outside the archive")
         if len(parts) > self.limits.depth:
-            raise Refused(f"it lies deeper than {self.limits.depth} folders")
+            raise Refused(f"it is nested deeper than {self.limits.depth} folders")
         return parts
 
     def folder(self, parts: tuple[str, ...]) -> Path:
@@ -171,32 +171,32 @@ class Unpacking(ABC):
                 here.mkdir(mode=0o700)
             except FileExistsError:
                 if here.is_symlink() or not here.is_dir():
-                    raise Refused("a file stands where its folder belongs") from None
+                    raise Refused("a file is in the place of its parent folder") from None
         self.folders[parts] = here
         return here
 
     def make_room(self, place: Path) -> None:
         """Remove an earlier member at `place`: in a tar the last one counts."""
         if place.is_dir():
-            raise Refused("a folder of that name is there already")
+            raise Refused("a folder of that name already exists")
         place.unlink(missing_ok=True)
         earlier = self.members.pop(place, None) or self.links.pop(place, ("", ""))[0]
         if earlier:
-            self.refuse(earlier, "a later member has the same name, and counts")
+            self.refuse(earlier, "a later member of the same name replaces it")
 
     def link_hard(self, place: Path, name: str, target: str) -> None:
         """Make a hard link to an earlier member."""
         there = self.into.joinpath(*self.parts_of(target))
         if there not in self.members:
             self.dangling[normpath(name)] = normpath(target)
-            raise Refused(f"it is a link to {_shown(target)}, which did not come before it")
+            raise Refused(f"it is a link to {_shown(target)}, which is not an earlier member")
         os.link(there, place)
         self.members[place] = name
 
     def write(self, archive: Any, member: tarfile.TarInfo, place: Path) -> None:
         """Write the contents of `member`, up to damage."""
         if not member.isfile():
-            raise Refused(f"it is no file, folder or link (type {member.type!r})")
+            raise Refused(f"it is not a file, folder or link (type {member.type!r})")
         if member.issparse():
             if why := self.source.excess(member.size):
                 raise Refused(f"it is sparse, and with it {why}")
@@ -252,10 +252,10 @@ class Unpacking(ABC):
         while steps:
             step = steps.pop()
             if step == "/":
-                return "leads out of the archive"
+                return "points outside the archive"
             here = os.path.dirname(here) if step == ".." else f"{here}/{step}"  # noqa: PTH120 - many times as fast
             if here != root and not here.startswith(f"{root}/"):
-                return "leads out of the archive"
+                return "points outside the archive"
             more = _steps(here)
             if more and (links := links + 1) > MOST_LINKS:
                 return "leads nowhere"
@@ -264,7 +264,7 @@ class Unpacking(ABC):
         end = Path(here)
         if not end.exists():
             return "leads nowhere"
-        return "leads to a folder that holds it" if link.is_relative_to(end) else None
+        return "points to one of its own parent folders" if link.is_relative_to(end) else None
 
 
 def _steps(link: str) -> list[str]:

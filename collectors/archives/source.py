@@ -10,7 +10,7 @@ from ha_report.files.compression import DAMAGE, Contents, decompressed
 HEADER_BYTES = 1 << 20  # a member's headers, long names and attributes included; tarfile keeps them in memory
 
 
-CUT_OFF = "the archive has no end mark, so it was cut off"
+CUT_OFF = "the archive has no end marker, so it is truncated"
 
 
 class Stop(Exception):  # no error: the limits end the reading here

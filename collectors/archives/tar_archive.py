@@ -82,7 +82,7 @@ class TarUnpacking(Unpacking):
         if self.source.defect == CUT_OFF:
             self.source.defect = None  # nothing can be cut off there
         if any(behind):
-            raise Stop("it goes on behind its end mark, and that is not read")
+            raise Stop("the data after its end marker is ignored")
 
     def contents(self, archive: tarfile.TarFile, member: tarfile.TarInfo) -> Iterator[bytes]:
         """Yield the contents of `member`, the header of which was the last thing read from `archive`."""

@@ -57,7 +57,7 @@ def unpack(path: Path, into: Path, limits: Limits = LIMITS, wants: Callable[[str
         except OSError as error:
             if error.errno in NO_ROOM:
                 raise UserError(
-                    f"No room to unpack {path}: {source.position} bytes of it fill what {into} lies on.\n"
+                    f"No room to unpack {path}: {source.position} bytes of it filled the file system of {into}.\n"
                     "Set TMPDIR to a folder with more room."
                 ) from error
             raise UserError(

@@ -26,7 +26,7 @@ _CHUNK_BYTES = 1 << 20
 _LONGEST_LINK = 4096  # bytes of a link's target; Linux allows no more
 _END_BYTES = 1 << 17  # in which the record at the end of the directory lies: a comment of up to 64 KiB follows it
 _ZIP64_END_BYTES = 76  # of the record for more than 65,535 members and its locator, which stand before that
-_CUT_OFF = "the zip archive is damaged or cut off"
+_CUT_OFF = "the zip archive is damaged or truncated"
 _ENCRYPTED = 0x1  # flag
 _MS_DOS = 0  # the system that made a member: its names may contain backslashes
 _OFFICE = (b"[Content_Types].xml", b"mimetype")  # first members of documents, which are zip archives, too
@@ -86,7 +86,7 @@ class ZipUnpacking(Unpacking):
     def write(self, archive: Any, member: tarfile.TarInfo, place: Path) -> None:
         """Write the contents of a member; refuse it if only a password opens it."""
         if archive[1].flag_bits & _ENCRYPTED:
-            raise Refused("it is encrypted; unpack it with its password, and give the folder")
+            raise Refused("it is encrypted; unpack it with its password, and pass the folder")
         super().write(archive, member, place)
 
     def contents(self, archive: Any, member: tarfile.TarInfo) -> Iterator[bytes]:

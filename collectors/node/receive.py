@@ -15,7 +15,7 @@ from ha_report.files import bundle
 from ha_report.files.bundle import ItemRecord, NodeRecord
 
 ERROR_CHARACTERS = 2000  # of standard error that the manifest keeps
-LOST = "the node was lost before it came"
+LOST = "the connection was lost before it was sent"
 STATUS_WORDS = (bundle.TIMED_OUT, bundle.TRUNCATED, bundle.SKIPPED)  # node.sh sends these in place of an exit status
 COMMANDS = {item.file: item.command for rows in collected_items.PHASES.values() for item in rows}
 # Always collected: it names passwords that may also be in other files.
@@ -102,7 +102,7 @@ class NodeReceiver:
 
     def cut_off_record(self, name: str, *, settled: bool) -> ItemRecord:
         """Return the record of a file whose status was never received."""
-        record = ItemRecord(name, bundle.FAILED, problem="the node was lost while it came")
+        record = ItemRecord(name, bundle.FAILED, problem="the connection was lost during the transfer")
         self.measure(record, [name], settled=settled)
         return record
 

@@ -131,7 +131,7 @@ def check_name(node: str) -> str:
     """Return `node` if it can be given to ssh; raises UserError."""
     if not NODE_NAME.fullmatch(node):
         raise UserError(
-            f"{node!r} is no name of a node: only letters, digits and _ . : % - are, and no - in front.\nSee -n."
+            f"{node!r} is not a valid node name: use only letters, digits and _ . : % -, with no leading -.\nSee -n."
         )
     return node
 
@@ -194,19 +194,19 @@ def with_password(password: str, folder: str) -> dict[str, str]:
 # What ssh and sudo say, what it means, and what to do; the first that fits counts.  {ssh} and {options} have the options
 # that the user chose.
 MEANINGS = (
-    (r"REMOTE HOST IDENTIFICATION HAS CHANGED", "its host key is not the one that is known",
+    (r"REMOTE HOST IDENTIFICATION HAS CHANGED", "its host key has changed",
      "make sure that it is the same machine, then: {keygen}"),
-    (r"Host key verification failed", "its host key is not known here", "connect once by hand and compare the key: {ssh}"),
+    (r"Host key verification failed", "its host key is unknown", "connect once by hand and compare the key: {ssh}"),
     (r"a (?:terminal|password) is required|sudo: sorry|not in the sudoers|not allowed to execute|may not run sudo",
-     "sudo wants a password, or does not allow it", "allow the user `sudo -n /bin/sh` there, or {root}"),
-    (r"sudo: (?:command )?not found", "there is no sudo", "{root}, and leave out --sudo"),
-    (r"Permission denied|Too many authentication failures", "ssh may not log in without a password",
+     "sudo requires a password, or denies the command", "allow the user `sudo -n /bin/sh` there, or {root}"),
+    (r"sudo: (?:command )?not found", "sudo is not installed", "{root}, and leave out --sudo"),
+    (r"Permission denied|Too many authentication failures", "ssh cannot log in without a password",
      "set up a key with ssh-copy-id {options}, or give the password with --ask-password"),
-    (r"Could not resolve hostname|Name or service not known", "its name is not known here", "add it to /etc/hosts or ~/.ssh/config"),
-    (r"Connection refused", "no sshd answers (connection refused)", "start sshd there, or name its port in ~/.ssh/config"),
+    (r"Could not resolve hostname|Name or service not known", "cannot resolve the host name", "add it to /etc/hosts or ~/.ssh/config"),
+    (r"Connection refused", "sshd is not listening (connection refused)", "start sshd there, or name its port in ~/.ssh/config"),
     (r"timed out|No route to host|Network is unreachable|not responding", "it does not answer", "is it up? try: {ssh}"),
     (r"Bad configuration option|unknown option|Bad owner or permissions", "ssh does not accept its options", "see -X and -F"),
-    (r"no room for a temporary folder", "it has no room left", "free some space there"),
+    (r"no room for a temporary folder", "it has no disk space left", "free some space there"),
     (r"Connection (?:closed|reset)|Broken pipe|lost connection|kex_exchange_identification", "the connection was lost", "is it rebooting?"),
 )  # fmt: skip
 

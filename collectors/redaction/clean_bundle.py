@@ -185,7 +185,7 @@ class Cleaning:
             file, target = above + name, into / self.renamed(name)
             if not above and name in self.not_copied:
                 if name in destination.REPORT:
-                    self.left_out[file] = "an earlier report: make it anew"
+                    self.left_out[file] = "an earlier report: generate it again"
             elif path.is_symlink():
                 self.link(path, source, target, file)
             elif path in self._nested:
@@ -210,7 +210,7 @@ class Cleaning:
         link_target = str(path.readlink())
         end = Path(os.path.realpath(path))
         if not end.is_relative_to(source.resolve()) or not end.exists() or Path(link_target).is_absolute():
-            self.left_out[file] = "a link that leads out"
+            self.left_out[file] = "a link that points outside the bundle"
             return
         target.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         target.symlink_to(self.renamed(link_target))
@@ -231,7 +231,7 @@ class Cleaning:
             head = read(HEAD)
             raw.seek(0)
             if head.startswith(CLOSED):
-                raise Unreadable("an archive of a kind that is not looked into")
+                raise Unreadable("an archive in an unsupported format")
             if compression_of(head) is None:
                 compressed_files.write(target, self._cleaned(read, path, file, counts), mtime)
             else:

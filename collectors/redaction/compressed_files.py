@@ -98,7 +98,7 @@ def _unpacked(packed: HeldFile, received: ReceivedFile) -> Iterator[bytes]:
                 received.problem = f"it unpacks to more than {limits.ratio} times its size, and is cut off"
                 return
     except DAMAGE as error:
-        received.problem = f"it is damaged, and goes no further ({error})"
+        received.problem = f"it is damaged, and the rest is unreadable ({error})"
 
 
 class _HeldStream(io.RawIOBase):

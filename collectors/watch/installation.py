@@ -70,5 +70,5 @@ def _tell_cluster(command: str) -> None:
     if status:
         raise UserError(
             f"The configuration of the cluster could not be changed: {harmless(errors.strip()) or status}.\n"
-            "It has to run on this node, with Pacemaker 1.1.15 or later."
+            "The cluster must be running on this node, with Pacemaker 1.1.15 or later."
         )

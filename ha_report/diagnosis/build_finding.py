@@ -108,7 +108,7 @@ def _steps(incident: Incident, failures: list[Failure], why: Conclusion) -> tupl
     """Return the remedy of a conclusion, as far as it is still needed."""
     if history_of(incident).unwanted_now(failures[0].resource) == REMOVED:
         return (
-            Phrase("There is nothing to do, unless {resource} is to be added again.", resource=failures[0].resource),
+            Phrase("There is nothing to do, unless you want to add {resource} again.", resource=failures[0].resource),
         )
     return why.remedy if cleanups(incident, failures) else tuple(step for step in why.remedy if step != CLEAN_UP)
 

@@ -32,20 +32,22 @@ def of_one_cluster(readings: Readings, window: Window, wanted: str | None) -> Re
     if not clusters:
         if wanted is not None and not _only_cluster(readings).is_called(wanted):
             raise UserError(
-                f"The files have no cluster or node {wanted!r}.\nThey are of one cluster: leave out --cluster."
+                f"The files contain no cluster or node {wanted!r}.\nThey cover a single cluster: omit --cluster."
             )
         return readings
     candidates = [cluster for cluster in clusters if wanted is None or cluster.is_called(wanted)]
     if not candidates:
         choices = ", ".join(cluster.name or cluster.nodes[0] for cluster in clusters)
-        raise UserError(f"The files have no cluster or node {wanted!r}.\nGive --cluster one of these: {choices}.")
+        raise UserError(
+            f"The files contain no cluster or node {wanted!r}.\nUse --cluster with one of these: {choices}."
+        )
     parts = readings_by_cluster(readings, clusters)
     troubles = {cluster: _trouble(part, window) for cluster, part in zip(clusters, parts, strict=True)}
     chosen = max(candidates, key=troubles.__getitem__)
     others = sorted((cluster for cluster in clusters if cluster is not chosen), key=troubles.__getitem__, reverse=True)
     own = without_others(readings, clusters, chosen)
     caveat = Phrase(
-        "only the cluster of {nodes}, one of {count} in these files (--cluster chooses)",
+        "only the cluster of {nodes}, one of {count} in these files (select with --cluster)",
         nodes=listed(chosen.nodes),
         count=len(clusters),
     )
@@ -81,6 +83,6 @@ def _note(cluster: Cluster, trouble: _Trouble) -> str:
     words = {"nodes": listed(cluster.nodes), "name": cluster.name or cluster.nodes[0]}
     if trouble.has_lasting_trouble or trouble.has_error or trouble.has_failure:
         return Phrase(
-            "The cluster of {nodes} had trouble, too. It is left out; --cluster {name} reports on it.", **words
+            "The cluster of {nodes} also had problems. It is not covered here; --cluster {name} reports on it.", **words
         )
-    return Phrase("The cluster of {nodes} is left out; --cluster {name} reports on it.", **words)
+    return Phrase("The cluster of {nodes} is not covered here; --cluster {name} reports on it.", **words)

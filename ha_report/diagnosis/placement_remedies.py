@@ -68,7 +68,7 @@ def _after_failure(incident: Incident, reason: Reason) -> Iterable[str]:
 def _constraint(incident: Incident, reason: Reason) -> Iterable[str]:
     return (
         Phrase(
-            "Change the constraint unless it is intended. See all constraints of {resource}:",
+            "Change the constraint unless it is intended. List all constraints of {resource}:",
             resource=_resource(reason),
         ),
         constraints_of(incident, _resource(reason)),
@@ -80,13 +80,13 @@ def _without_quorum(incident: Incident, _reason: Reason) -> Iterable[str]:
     if any(stack.wait_for_all and stack.quorate is False for stack in facts):
         missing = [node.name for node in incident.nodes if "online" not in (node.state or "").lower()]
         yield Phrase(
-            "After a start, corosync waits until it has seen all nodes once (wait_for_all). Start the cluster on {nodes}:",
+            "At startup, corosync waits until it has seen all nodes once (wait_for_all). Start the cluster on {nodes}:",
             nodes=listed(missing) if missing else Phrase("the other nodes"),
         )
         yield start_cluster(incident)
     else:
         yield Phrase(
-            "Bring the other nodes back, or repair the network to them. This must then show that there is quorum:"
+            "Bring the other nodes back, or repair the network to them. This must then show that the cluster has quorum:"
         )
         yield QUORUM
 
@@ -102,19 +102,19 @@ def _start_node(incident: Incident, reason: Reason) -> Iterable[str]:
 
 
 def _end_standby(incident: Incident, reason: Reason) -> Iterable[str]:
-    yield Phrase("When {node} may run resources again:", node=_node(reason))
+    yield Phrase("Take {node} out of standby when it is ready:", node=_node(reason))
     yield from node_command(incident, "unstandby", _node(reason))
 
 
 def _health(incident: Incident, reason: Reason) -> Iterable[str]:
-    yield Phrase("Fix the problem that the attribute reports. Its agent then updates it. Or delete the attribute:")
+    yield Phrase("Fix the problem that the attribute reports, and its agent will update it. Or delete the attribute:")
     yield delete_attribute(incident, _node(reason), reason.name or "#health")
 
 
 def _capacity(incident: Incident, reason: Reason) -> Iterable[str]:
     yield Phrase(
-        "Move other resources away from {node}, lower what {resource} asks for, or raise the node's {name} if it has more."
-        " See what is used:",
+        "Move other resources away from {node}, lower the requirements of {resource}, or raise the node's {name} if it"
+        " has more. Check the current utilization:",
         node=_node(reason),
         resource=_resource(reason),
         name=reason.name or "",
@@ -130,8 +130,8 @@ def _more_instances(incident: Incident, reason: Reason) -> Iterable[str]:
 
 def _opt_in(incident: Incident, _reason: Reason) -> Iterable[str]:
     yield Phrase(
-        "Add a location constraint for each node that may run it. Or, if all resources may run on all nodes, allow that."
-        " Resources can then move:"
+        "Add a location constraint for each node that may run it. Or allow all resources on all nodes, if that is what"
+        " you want. Resources may then move:"
     )
     yield from set_property(incident, "symmetric-cluster", "true")
 
@@ -153,7 +153,7 @@ def _promotion_ban(incident: Incident, reason: Reason) -> Iterable[str]:
     """Yield what to do about a ban of the promoted role; crm-fence-peer.sh of drbd-utils sets one to protect data."""
     if (reason.element or "").startswith(BY_DRBD):
         yield Phrase(
-            "Do not remove this constraint: the data on {node} may be old. Connect DRBD again, and it removes the"
+            "Do not remove this constraint: the data on {node} may be outdated. Reconnect DRBD, which removes the"
             " constraint when the data is in sync.",
             node=_node(reason),
         )
@@ -162,7 +162,7 @@ def _promotion_ban(incident: Incident, reason: Reason) -> Iterable[str]:
 
 
 def _order_loop(incident: Incident, _reason: Reason) -> Iterable[str]:
-    yield Phrase("Remove or reverse the order constraint that is wrong. See all of them:")
+    yield Phrase("Remove or reverse the wrong order constraint. List them all:")
     yield from show_configuration(incident)
 
 
@@ -170,7 +170,7 @@ _REMEDIES: dict[str, _Remedy] = {
     "node-offline": _start_node,
     "node-standby": _end_standby,
     "node-maintenance": lambda incident, reason: node_command(incident, "unmaintenance", _node(reason)),
-    "node-lost": lambda incident, _reason: (Phrase("See how its fencing went:"), fencing_history(incident)),
+    "node-lost": lambda incident, _reason: (Phrase("Check the result of its fencing:"), fencing_history(incident)),
     "node-lost-for-good": _lost_for_good,
     "waits-for-fencing": _lost_for_good,
     "disabled": lambda incident, reason: start(incident, _resource(reason)),

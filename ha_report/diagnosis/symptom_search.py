@@ -243,7 +243,7 @@ def _waited_in_vain(incident: Incident, failure: Failure) -> Iterator[Phrase]:
         )
         at = Phrase(" at {time}", time=clock(failure.time_us)) if logged and failure.time_us is not None else ""
         yield Phrase(
-            "{resource} waited in vain, until its {operation} timed out{at}.",
+            "{resource} waited in vain until its {operation} timed out{at}.",
             resource=failure.resource,
             operation=failure.operation,
             at=at,
@@ -259,7 +259,7 @@ def cause_of(
     if with_message and not found_symptom.symptom.restates:
         yield from original_words(found_symptom.message, verdict.title, verdict.cause, *(line.text for line in proof))
     for line in proof:
-        yield Phrase("The log has at that time: {line}.", line=words_of(line))
+        yield Phrase("At that time the log says: {line}.", line=words_of(line))
 
 
 def references_of(row: Symptom) -> tuple[str, ...]:

@@ -87,8 +87,8 @@ def _can_concern(incident: Incident, line: PastedLine, finding: Finding) -> bool
 def _with_line(finding: Finding, line: PastedLine) -> Finding:
     words = bare_message(line.message)
     sentence = (
-        Phrase("This message of {writer} may matter, too: {words}.", writer=line.writer, words=words)
+        Phrase("This message from {writer} may also be relevant: {words}.", writer=line.writer, words=words)
         if line.writer
-        else Phrase("This message may matter, too: {words}.", words=words)
+        else Phrase("This message may also be relevant: {words}.", words=words)
     )
     return finding._replace(parts=(*finding.parts, Part(Aspect.OPEN, sentence, (line.line,))))

@@ -85,7 +85,7 @@ def _counted(first: Finding, later: Sequence[Finding]) -> Finding:
     if not later:
         return first
     last = later[-1].time
-    until = Phrase(", the last time at {time}", time=clock(microseconds(last))) if last else ""
+    until = Phrase(", most recently at {time}", time=clock(microseconds(last))) if last else ""
     often = Phrase("It happened {count} times{until}.", count=len(later) + 1, until=until)
     return first._replace(cause=Phrase.joined([first.cause, often]))
 
@@ -140,7 +140,7 @@ def _with_planned_fencing(incident: Incident, finding: Finding) -> Finding | Non
         Phrase("{writer|The cluster} decided to fence {node}.", writer=writer, node=node) for writer, node in planned
     ]
     if any((node, writer) in planned for writer, node in planned if node != writer):
-        sentences.append(Phrase("This is a fence race: without a delay on one side, both nodes can be switched off."))
+        sentences.append(Phrase("This is a fence race: without a delay on one side, both nodes can be powered off."))
     part = Part(Aspect.IMPACT, Phrase.joined(sentences), quotes(incident, planned.values()))
     return finding._replace(parts=(*finding.parts, part))
 
@@ -151,5 +151,5 @@ def _with_lost_quorum(incident: Incident, finding: Finding) -> Finding | None:
         return finding
     if finding.claim.topic not in _OF_NETWORK or not needs_quorum(incident):
         return None
-    sentence = Phrase("Quorum is lost, too. Without it, nodes by default run no resources.")
+    sentence = Phrase("Quorum is also lost. Without it, nodes run no resources by default.")
     return finding._replace(parts=(*finding.parts, Part(Aspect.IMPACT, sentence)))

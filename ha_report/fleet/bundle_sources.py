@@ -159,7 +159,7 @@ def _content_of(path: Path, status: os.stat_result) -> str:
         if stat.S_ISLNK(status.st_mode):
             return f"link {path.readlink()}"
         if not stat.S_ISREG(status.st_mode):
-            return "not an ordinary file"
+            return "not a regular file"
         with path.open("rb") as file:
             return _sha256(file)
     except OSError as problem:

@@ -29,7 +29,7 @@ _ENDS = ("lost", "cut-off", "shutdown", "left", "fenced", "fenced-alive", "stand
 _FAILURES = ("failed", "failed-often", "timed-out")
 _MOST = 200  # inputs that are evaluated where no log tells in which of them something changed
 _CHANGES = ("Start", "Stop", "Move", "Migrate", "Recover")
-_NO_DECISION = Phrase("The DC's log and the scheduler's input of this time are missing")
+_NO_DECISION = Phrase("The DC's log and the scheduler's input for this time are missing")
 _ROLES = re.compile(r"\b(?:Started|Stopped|Master|Slave|Promoted|Unpromoted|FAILED|blocked)\b|->")
 
 
@@ -125,7 +125,7 @@ def _no_longer(incident: Incident, name: str, node: Node | None, time_us: int) -
         return ()
     answers = Explainer(evaluated(incident, state).situation).answers(name)
     if not answers:
-        text = Phrase("It was not configured yet when the scheduler decided before")
+        text = Phrase("The resource had just been added")
         return (Reason("new", text),)
     before = next(
         (answer for answer in answers if answer.node == node.name and answer.verdict == Verdict.MAY_NOT_RUN), None
@@ -152,7 +152,7 @@ def _from_log(story: Sequence[Step], name: str, event: Event) -> Move | None:
     text = (
         Phrase('The scheduler\'s log gives the reason "{reason}"', reason=event.reason)
         if event.reason
-        else Phrase("The scheduler's log gives no reason, and its input of this time is missing")
+        else Phrase("The scheduler's log gives no reason, and its input for this time is missing")
     )
     source = Source(event.file, event.line)
     return Move(event.time_us, before, after, (Reason("log", text),), source)

@@ -74,6 +74,6 @@ def notes_of(logs: Sequence[ParsedLog], most: int) -> list[str]:
     more = f" and {len(left_out) - 5} other kinds" if len(left_out) > 5 else ""  # noqa: PLR2004 - as many as fit a line
     note = (
         f"{left_out.total():,} events are left out, as no more than {most:,} are kept: {kinds}{more}. "
-        "Failures and rare kinds stay; of the others the latest. Give --from and --to to see all of a shorter time."
+        "Failures, rare kinds and the latest of the rest are kept. Use --from and --to to see everything in a shorter period."
     )
     return [note]

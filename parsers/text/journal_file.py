@@ -11,7 +11,7 @@ from ha_report.errors import UserError
 from ha_report.files.compression import is_compressed
 
 SIGNATURE = b"LPKSHHRH"
-NOT_CONVERTED = "a journal file of systemd"
+NOT_CONVERTED = "a systemd journal file"
 _COMMAND = "journalctl --file=FILE -o short-iso"
 _OPTIONS = ("--output=short-iso-precise", "--utc", "--all", "--no-pager")
 _MOST_S = 600

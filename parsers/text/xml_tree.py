@@ -96,7 +96,7 @@ def _parse_damaged(data: bytes, lines_before: int, first: Document) -> Document:
     repaired = _parse(data.decode(errors="replace").encode(), lines_before, "UTF-8")
     if repaired.root is None:
         return first
-    return Document(repaired.root, repaired.error or "bytes that are no UTF-8 were replaced")
+    return Document(repaired.root, repaired.error or "bytes that are not UTF-8 were replaced")
 
 
 def _parse(data: bytes, lines_before: int, encoding: str | None) -> Document:

@@ -48,7 +48,7 @@ def test_a_healthy_cluster_moves_its_service_and_has_no_problem(tmp_path):
 CASES = {
     "a ban that a move left": (
         cib(constraints=ban("node02", name="cli-ban-app-on-node02")),
-        [NOWHERE + "The constraint cli-ban-app-on-node02 bans app from node02. A move or ban by hand left it behind."],
+        [NOWHERE + "The constraint cli-ban-app-on-node02 bans app from node02. A manual move or ban left it behind."],
     ),
     "a ban with a third node": (cib(constraints=ban("node02"), count=3), []),
     "a fail count on the spare": (

@@ -69,7 +69,7 @@ def test_a_link_that_stood_in_the_folder_before_is_not_followed(unpacked, tmp_pa
     (tmp_path / "into").mkdir()
     (tmp_path / "into/node01").symlink_to("..")
     done = unpacked(tar_of(member("node01/evil", b"x")))
-    assert [refusal.why for refusal in done.refused] == ["a file stands where its folder belongs"]
+    assert [refusal.why for refusal in done.refused] == ["a file is in the place of its parent folder"]
 
 
 def test_of_two_members_with_one_name_the_last_counts_and_the_first_is_named(unpacked):

@@ -18,7 +18,9 @@ from tests.collectors.conftest import files_below
 def test_a_member_may_lie_as_deep_as_the_limit_and_no_deeper(unpacked, tmp_path):
     done = unpacked(tar_of(member("a/b/log"), member("a/b/c/log")), Limits(depth=3))
     assert files_below(tmp_path / "into") == ["a/b/log"]
-    assert [(refusal.name, refusal.why) for refusal in done.refused] == [("a/b/c/log", "it lies deeper than 3 folders")]
+    assert [(refusal.name, refusal.why) for refusal in done.refused] == [
+        ("a/b/c/log", "it is nested deeper than 3 folders")
+    ]
 
 
 @pytest.mark.parametrize(("names", "is_whole"), [("ab", True), ("abc", False)])

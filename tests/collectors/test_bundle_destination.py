@@ -42,7 +42,7 @@ def test_a_new_or_empty_folder_takes_a_bundle(tmp_path, name, force):
 
 def test_a_folder_of_other_things_is_not_replaced_even_by_force(tmp_path):
     (tmp_path / "notes").touch()
-    with pytest.raises(DestinationInTheWay, match=r"holds what ha-report did not make \(notes\)"):
+    with pytest.raises(DestinationInTheWay, match="contains files that ha-report did not create \\(notes\\)"):
         destination.check(tmp_path, None, force=True)
 
 
@@ -51,10 +51,10 @@ def test_a_bundle_and_its_archive_are_replaced_by_force_alone(bundle, ending):
     archive = destination.archive_of(bundle, ending)
     pack(bundle, archive)
     destination.check(bundle, archive, force=True)
-    with pytest.raises(DestinationInTheWay, match="holds a bundle already"):
+    with pytest.raises(DestinationInTheWay, match="already contains a bundle"):
         destination.check(bundle, archive, force=False)
     bundle.rename(bundle.with_name("moved"))
-    with pytest.raises(DestinationInTheWay, match=r"is there already\.\n.*-Z/--force"):
+    with pytest.raises(DestinationInTheWay, match="already exists\\.\\n.*-Z/--force"):
         destination.check(bundle, archive, force=False)
 
 

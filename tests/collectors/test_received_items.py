@@ -119,7 +119,7 @@ def test_a_node_that_sent_all_is_complete_and_its_items_are_in_order(receive):
 
 def test_a_node_that_left_something_out_came_in_part(receive):
     record = receive(status("time.txt 0"), only={"dmesg.txt", "time.txt"})
-    assert (record.state, record.problem) == ("partial", "the connection ended before all had come")
+    assert (record.state, record.problem) == ("partial", "the connection closed before the transfer was complete")
     assert [(item.name, item.problem) for item in record.items] == [("dmesg.txt", LOST), ("time.txt", None)]
 
 

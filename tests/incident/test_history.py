@@ -295,7 +295,7 @@ def test_a_failure_that_was_recovered_from_ranks_below_the_loss_that_keeps_the_r
     findings = findings_of(read(*recovered, lost(30, "blue"), fenced(32, "blue"), files={"s.txt": shown}))
     errors = [found for found in findings if found.severity == "error"]
     assert (errors[0].rule, errors[-1].rule) == ("node-lost", "service-died")
-    assert "ran again on blue" in errors[-1].cause
+    assert "running again on blue" in errors[-1].cause
 
 
 def test_an_error_of_an_agent_is_no_failure_without_a_result_or_with_a_good_one(read):

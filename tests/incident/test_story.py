@@ -37,13 +37,13 @@ def test_what_never_ran_on_a_node_did_not_move_from_there():
 
 def test_a_node_that_could_not_be_fenced_is_told_once_with_its_tries():
     story = sentences("fencing-failed/positive")
-    assert in_order(["node02 was lost without a shutdown", "node02 could not be fenced (3 tries)"], story)
+    assert in_order(["node02 was lost without a shutdown", "node02 could not be fenced (3 attempts)"], story)
 
 
 def test_a_split_is_told_with_what_ran_twice():
     story = sentences("split-brain/positive")
-    assert "The cluster is in two parts: node01 / node02" in story
-    assert "r_ip runs on node02 and node01 at once" in story
+    assert "The cluster split in two: node01 / node02" in story
+    assert "r_ip was running on node02 and node01 at once" in story
 
 
 def test_the_same_is_told_in_japanese():
@@ -83,8 +83,8 @@ def test_what_leads_to_what_goes_before_it_where_a_log_has_no_fractions():
     failed = FAILED_START._replace(time=BEGIN.replace(second=35))
     assert story_of([plan, barred], failed_operations=[failed]) == [
         "node02: start of r_ip failed ([findif] failed)",
-        "node02: r_ip may not run here until a clean-up",
-        "node01 decides to recover r_ip (node02 → node01)",
+        "node02: r_ip is banned from this node until a clean-up",
+        "node01 decided to recover r_ip (node02 → node01)",
     ]
 
 
@@ -94,7 +94,7 @@ def test_a_node_that_was_fenced_once_and_then_could_not_be_is_told_as_not_fenced
         event(second, "x", kind="fencing-result", node="node02", status=status, value=by, line=1 + second)
         for second, status, by in tries
     ]
-    assert story_of(events) == ["node02 could not be fenced (2 tries)"]
+    assert story_of(events) == ["node02 could not be fenced (2 attempts)"]
 
 
 def test_what_one_file_tells_within_a_second_stays_in_its_order():
@@ -108,14 +108,14 @@ def test_what_one_file_tells_within_a_second_stays_in_its_order():
     assert story_of(events, failed_operations=[failed])[:4] == [
         "r_fs started on node02",
         "node02: start of r_ip failed ([findif] failed)",
-        "node01 decides to move r_fs (node02 → node01)",
+        "node01 decided to move r_fs (node02 → node01)",
         "r_fs stopped on node02",
     ]
 
 
 def test_a_dc_that_is_elected_again_is_told_once():
     dcs = [event(number, "x", kind="dc-takeover", writer=node) for number, node in enumerate(("a", "a", "b", "a"))]
-    assert story_of(dcs) == ["a is the DC now", "b is the DC now", "a is the DC now"]
+    assert story_of(dcs) == ["a became the DC", "b became the DC", "a became the DC"]
 
 
 def test_only_the_smaller_part_was_cut_off():
@@ -155,7 +155,7 @@ def test_a_stop_long_before_a_start_keeps_its_line():
     assert story_of(events) == [
         "r_ip started on node01",
         "r_ip stopped on node01",
-        "r_ip started on node01 after 80 s down",
+        "r_ip started on node01 after 80 s of downtime",
     ]
 
 
@@ -165,7 +165,7 @@ def test_a_decision_that_comes_to_nothing_keeps_its_line():
         plan(5, "node01 -> node02", line=3),
         result(6, "node01", "stop", 0, 4),
     ]
-    assert story_of(events)[1] == "node01 decides to move r_ip (node01 → node02)"
+    assert story_of(events)[1] == "node01 decided to move r_ip (node01 → node02)"
 
 
 def test_a_failure_goes_before_the_decision_even_if_a_clock_is_some_milliseconds_off():

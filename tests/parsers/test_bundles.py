@@ -25,7 +25,7 @@ def test_a_link_out_of_the_bundle_is_named_and_not_followed(tmp_path):
     (tmp_path / "secret").write_text("x")
     (tmp_path / "in" / "link").symlink_to("../secret")
     [file] = files_of(tmp_path / "in", "")
-    assert file.unreadable == "a link that leads out of the bundle"
+    assert file.unreadable == "a link that points outside the bundle"
 
 
 def test_a_link_that_is_named_itself_is_followed(tmp_path):
@@ -47,7 +47,7 @@ def test_a_pipe_is_not_opened(tmp_path):
     """crm report hung on a named pipe in /var/log once (bsc#1121912)."""
     os.mkfifo(tmp_path / "pipe")
     [file] = files_of(tmp_path, "")
-    assert file.unreadable == "not an ordinary file"
+    assert file.unreadable == "not a regular file"
 
 
 def test_folders_are_read_in_the_order_of_their_names(tmp_path):

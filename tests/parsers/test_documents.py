@@ -38,7 +38,7 @@ def test_of_too_many_sections_it_is_said_where_the_rest_begins(monkeypatch):
     monkeypatch.setattr(documents, "_MOST_EMPTY", 30)
     document = document_of(SECTION * 10)
     assert len(document.snapshots) == 2
-    assert document.damage == "it has more sections than are read; the rest begins on line 29"
+    assert document.damage == "it has too many sections; the unread part begins on line 29"
 
 
 def test_of_a_file_of_nothing_but_sections_no_more_is_read_than_can_be_afforded():

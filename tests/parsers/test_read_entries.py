@@ -90,7 +90,7 @@ def test_the_note_on_the_collector_names_the_source(readings_of, name, shown):
 def test_a_log_whose_lines_look_broken_is_named_in_a_note(readings_of):
     broken = "".join(f"{ERROR.strip()} and {'very ' * count}round\ntonight\n" for count in range(7, 12))
     assert readings_of({"ha-log": broken}).notes[:1] == [
-        "ha-log: its lines look broken, so parts of messages may be missing. Give the file from which they were copied."
+        "ha-log: its lines look broken, so parts of messages may be missing. Provide the file they were copied from."
     ]
 
 

@@ -77,7 +77,7 @@ def test_utf_16_is_text_though_every_second_byte_is_nul():
 @pytest.mark.parametrize(
     ("head", "kind"),
     [
-        (b"PK\x03\x04" + bytes(26) + b"[Content_Types].xml", "a document of an office program (such as Word)"),
+        (b"PK\x03\x04" + bytes(26) + b"[Content_Types].xml", "an office document (such as Word)"),
         (b"RIFF\x24\x10\0\0WEBPVP8 ", "an image"),
         (b"\0\0\0\x18ftypheic", "an image"),
     ],

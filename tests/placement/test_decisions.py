@@ -86,7 +86,7 @@ ORDERS = {
     "clone-min only counts for a clone": (
         cib(APP + primitive("db", clone_min="2"), order("db", "app")), "app node01, db node02",
     ),
-    "nothing waits for an empty group": (cib(APP + group(), order("g", "app")), "app node01"),
+    "nothing is waiting for an empty group": (cib(APP + group(), order("g", "app")), "app node01"),
 }  # fmt: skip
 
 

@@ -38,7 +38,7 @@ AT_ONE_SITE = colocate("app", "db", node_attribute="site")
 HARD_ERROR = ran("node02", "app", operation("app", "start", rc=5), operation("app", "stop", call=2))
 HARD_ERROR_TEXT = "app failed on node02 with an error that the cluster does not retry there (not installed)"
 NO_SCORE = "The agent of app has not set a promotion score for {} (attribute master-app), so the cluster does not promote it there"
-HIGHER_SCORE = "{} may have 1 promoted instance, and {} has the higher promotion score"
+HIGHER_SCORE = "{} is limited to 1 promoted instance, and {} has the higher promotion score"
 NO_TICKET = "c needs the ticket east, which this site does not have"
 SCORES = [promoted("node01", "0"), promoted("node02", "10", PROMOTED)]
 PROMOTED_BUNDLE = cib(
@@ -55,26 +55,26 @@ def ticket(**more):
 CASES = {
     "a loop of constraints": (
         cib(TWO, order("db", "app") + order("app", "db")), "app", "node01",
-        ["app and db wait for each other, as their order is a loop (app-then-db and db-then-app)"],
+        ["app and db wait for each other, because their order constraints form a loop (app-then-db and db-then-app)"],
     ),
     "a loop with a set": (
         cib(TWO, element("rsc_order", members("db", "app"), id="set") + order("app", "db")), "app", "node01",
-        ["app and db wait for each other, as their order is a loop (app-then-db and set)"],
+        ["app and db wait for each other, because their order constraints form a loop (app-then-db and set)"],
     ),
     "a loop with the order of a group": (
         cib(group(IP, APP), order("app", "ip")), "ip", "node01",
-        ["ip and app wait for each other, as their order is a loop (app-then-ip)"],
+        ["ip and app wait for each other, because their order constraints form a loop (app-then-ip)"],
     ),
     "standby also keeps away what the resource needs": (
         cib(TWO, colocate("app", "db"), standby="node02"), "app", "node02", ["node02 is in standby"],
     ),
     "the other resource has a reason of its own": (
         cib(TWO, colocate("app", "db") + ban("node02", "db")), "app", "node02",
-        ["app has to run with db, which goes to node01"],
+        ["app has to run with db, which is assigned to node01"],
     ),
     "the other resource is on a guest node": (
         cib(primitive("vm", remote_node="guest1") + TWO, colocate("app", "db") + location("guest1", 100, "db")), "app", "node02",
-        ["app has to run with db, which goes to guest1"],
+        ["app has to run with db, which is assigned to guest1"],
     ),
     "the other resource is at the same site": (
         cib(TWO, AT_ONE_SITE + ban("node02"), SITES), "app", "node02", ["The constraint no-app-on-node02 bans app from node02"],
@@ -108,7 +108,7 @@ CASES = {
     ),
     "the capacity just suffices": (
         with_capacities(cib(needs("app", 4), placement_strategy="utilization"), 4, 4), "app", "node02",
-        ["Both nodes suit app equally well. The cluster took node01, the first by name"],
+        ["Both nodes have the same score for app. The cluster chose node01, the first by name"],
     ),
     "a guest node is stopped": (
         cib(APP + primitive("vm", remote_node="guest1", target_role="Stopped")), "app", "guest1",

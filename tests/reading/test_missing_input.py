@@ -90,8 +90,8 @@ def test_a_file_that_people_remove_for_privacy_is_named_and_no_problem(tmp_path)
 @pytest.mark.parametrize(
     ("log", "words"),
     [
-        ("", "no failure is listed, but no log of this period was read"),
-        ("Nov 23 02:01:35 node02 cron[7]: tick\n", "no failure is listed, but no log of this period was read"),
+        ("", "no failure is listed, but no log for this period was read"),
+        ("Nov 23 02:01:35 node02 cron[7]: tick\n", "no failure is listed, but no log for this period was read"),
         (RESULT.replace("error ([findif] failed)", "ok").replace("rc=1", "rc=0"), "nothing failed in this period"),
     ],
 )
@@ -150,13 +150,13 @@ def test_without_journalctl_a_binary_journal_is_named_with_the_command_that_conv
     (tmp_path / "system.journal").write_bytes(JOURNAL)
     status, text = shown(tmp_path)
     assert status == 3
-    assert "ha-report: system.journal: a journal file of systemd: give the output of journalctl --file=FILE" in text
+    assert "ha-report: system.journal: a systemd journal file: give the output of journalctl --file=FILE" in text
 
 
 @pytest.mark.parametrize(
     ("prints", "resources", "problem"),
     [
-        ("", [], "system.journal: a journal file of systemd that journalctl cannot read here (Bad message)"),
+        ("", [], "system.journal: a systemd journal file that journalctl cannot read here (Bad message)"),
         (RESULT, ["r_ip"], "system.journal: not read to its end: journalctl: Bad message"),
     ],
 )
@@ -238,7 +238,7 @@ def test_a_cut_zip_archive_is_read_up_to_the_damage(tmp_path, how):
     (tmp_path / "cut.zip").write_bytes(data[:-1000])
     incident, [problem] = read(tmp_path / "cut.zip")
     assert failed(incident) == ["r_ip"]
-    assert problem.endswith("damaged or cut off; 2 files could be read, the last is ha-log")
+    assert problem.endswith("damaged or truncated; 2 files could be read, the last is ha-log")
 
 
 def test_a_zip_archive_just_before_the_cut_is_not_taken_for_the_whole(tmp_path):

@@ -48,13 +48,13 @@ def test_the_report_is_on_the_cluster_with_the_trouble(tmp_path, lines):
 def test_the_answer_says_that_there_is_another_cluster_and_a_note_names_it(central):
     text = " ".join(run("show", central).output.split())
     assert "only the cluster of shop1 and shop2, one of 2 in these files" in text
-    assert "The cluster of mail1 and mail2 is left out; --cluster mail1 reports on it." in text
+    assert "The cluster of mail1 and mail2 is not covered here; --cluster mail1 reports on it." in text
     assert "to mail" not in text
 
 
 def test_an_option_chooses_the_cluster_by_a_node_and_the_trouble_of_the_other_is_named(central):
     assert nodes(central, cluster="mail2") == ["mail1", "mail2"]
-    assert "shop1 and shop2 had trouble, too" in " ".join(run("show", "--cluster", "mail2", central).output.split())
+    assert "shop1 and shop2 also had problems" in " ".join(run("show", "--cluster", "mail2", central).output.split())
 
 
 def test_a_cluster_that_the_files_lack_is_refused_with_those_that_they_have(central, tmp_path):

@@ -89,7 +89,7 @@ NO_ROUTE = Finding(
     ),
     verify=(
         "$ ip -o -f inet route list match 192.168.200.50 scope link",
-        "On node02 this must name an interface; today it prints nothing.",
+        "On node02 this must show an interface; today it prints nothing.",
     ),
     references=("https://github.com/ClusterLabs/resource-agents/blob/main/heartbeat/findif.sh",),
 )

@@ -93,8 +93,8 @@ def test_a_cluster_with_a_fail_count_is_not_called_healthy():
 def test_nodes_that_do_not_see_each_other_are_not_called_online():
     parts = shown(members=SPLIT, outages=(outage("web", trouble="runs twice"),), has_failures=True)
     assert parts[:3] == [
-        "Runs on two nodes at once: web, since 02:01:00",
-        "The nodes do not see each other: node01 / node02",
+        "Running on two nodes at once: web, since 02:01:00",
+        "The nodes cannot see each other: node01 / node02",
         "2 of 2 nodes up",
     ]
     assert "Nothing is down" not in shown(members=SPLIT)
@@ -118,7 +118,7 @@ def test_services_that_stopped_one_after_the_other_have_the_first_time():
 def test_without_a_status_output_the_state_is_not_known():
     parts = shown(has_status=False)
     assert parts[0] == "Current state not known"
-    assert parts[-1] == "by logs until 2026-11-23 02:11:00 UTC; no crm_mon output was read"
+    assert parts[-1] == "from logs up to 2026-11-23 02:11:00 UTC; no crm_mon output was read"
 
 
 def test_a_lost_node_is_named_and_one_in_standby_is_not_online():

@@ -69,7 +69,9 @@ def test_a_long_title_loses_its_quotation_or_the_end_of_its_message_and_can_stil
         return Phrase("{resource} {attempted}{where}: {why}", **words)
 
     short, message = title("no disk"), "the pool cannot be imported " * 9
-    assert short_title(with_clue(short, "no such device")) == "db could not start: no disk; the log has: no such device"
+    assert (
+        short_title(with_clue(short, "no such device")) == "db could not start: no disk; the log says: no such device"
+    )
     assert short_title(with_clue(short, message) + "") == short
     cut = short_title(title(message))
     assert len(cut) <= LONGEST_TITLE

@@ -34,6 +34,7 @@ def test_a_sentence_has_the_commands_that_follow_it():
         ("Look:", Command("df -h", node="node01"), ("on node01", "reads only")),
         ("See on node02 what has the port:", Command("fuser -n tcp 80"), ("on node02", "reads only")),
         ("Start the cluster on each node:", Command("systemctl start x", "changes"), ("on each node", "makes changes")),
+        ("See which links are up:", Command("corosync-cfgtool -s"), ("on each node", "reads only")),
         ("From another machine:", Command("ping node"), ("reads only",)),
         ("End the standby of node02:", Command("crm node online node02", "changes"), ("on any online node", "makes changes")),
         ("This powers node02 off:", Command("stonith_admin --reboot node02", "powers off"),

@@ -41,9 +41,7 @@ def test_the_terminal_lists_advice_apart_from_what_happened():
     lost = of_rule(NO_ROUTE, "node-lost", title="node02 was lost", cause="It hung.")
     advice = of_rule(NO_ROUTE, "known-issue", severity="notice", title="A known bug")
     assert section("Also found", nic_none(), NO_ROUTE, lost, advice) == ["  node02 was lost (certain)", "    It hung."]
-    assert section("Advice on the configuration, and known bugs", nic_none(), NO_ROUTE, lost, advice) == [
-        "  A known bug"
-    ]
+    assert section("Configuration advice and known bugs", nic_none(), NO_ROUTE, lost, advice) == ["  A known bug"]
 
 
 def test_a_failure_on_an_unknown_node_says_so():

@@ -77,7 +77,7 @@ def test_a_node_that_is_down_at_the_snapshot_is_told_even_where_no_operation_fai
     stuck = ResourceState("r_app", node="node02", failed=True, blocked=True)
     headline = verdict(incident([event(1, "x")], inputs=[log("a", "n")], nodes=nodes, resources=[stuck]))
     assert headline.severity == "warning"
-    assert headline.cause.startswith("At the snapshot node02 was UNCLEAN (offline) and r_app was blocked. ")
+    assert headline.cause.startswith("In the snapshot, node02 was UNCLEAN (offline) and r_app was blocked. ")
 
 
 def test_fail_counts_tell_of_failures_that_nothing_else_does():
@@ -124,7 +124,7 @@ def test_files_without_a_word_of_a_cluster_are_no_good_news():
 def test_nothing_read_is_no_good_news_either():
     skipped = dataclasses.replace(log("core", None), skipped="binary")
     headline = verdict(incident(inputs=[skipped]))
-    assert headline.sentence == "Nothing could be read, so nothing is known of failures"
+    assert headline.sentence == "Nothing could be read, so it is not known whether anything failed"
     assert "Not read: 1 file." in headline.cause
 
 
@@ -161,34 +161,34 @@ GROUP = ("g_svc", "group", ("r_ip", "r_web"))
 def test_a_resource_that_somebody_disabled_is_no_reason_to_take_care():
     headline = verdict(with_target_roles(IP, stopped=["r_ip"], r_ip="Stopped"))
     assert (headline.sentence, headline.severity) == ("No failed operation found in 1 file", "notice")
-    assert headline.cause.startswith("Disabled by target-role, which is no failure: r_ip. ")
+    assert headline.cause.startswith("Disabled by target-role, which is not a failure: r_ip. ")
     assert "ran nowhere" not in headline.cause
 
 
 def test_what_is_disabled_with_its_group_is_disabled_too():
     headline = verdict(with_target_roles(IP, WEB, GROUP, stopped=["r_ip", "r_web"], g_svc="stopped"))
     assert headline.severity == "notice"
-    assert headline.cause.startswith("Disabled by target-role, which is no failure: r_ip and r_web. ")
+    assert headline.cause.startswith("Disabled by target-role, which is not a failure: r_ip and r_web. ")
 
 
 def test_what_is_wanted_though_its_group_is_not_is_a_reason_to_take_care():
     headline = verdict(with_target_roles(IP, WEB, GROUP, stopped=["r_ip", "r_web"], g_svc="Stopped", r_ip="Started"))
     assert headline.severity == "warning"
-    assert headline.cause.startswith("At the snapshot r_ip ran nowhere. ")
+    assert headline.cause.startswith("In the snapshot, r_ip ran nowhere. ")
 
 
 @pytest.mark.parametrize("role", ["Started", "Slave", "Unpromoted", "Stop"])
 def test_what_is_stopped_and_was_not_told_to_be_is_a_reason_to_take_care(role):
     headline = verdict(with_target_roles(IP, stopped=["r_ip"], r_ip=role))
     assert headline.severity == "warning"
-    assert headline.cause.startswith("At the snapshot r_ip ran nowhere. ")
+    assert headline.cause.startswith("In the snapshot, r_ip ran nowhere. ")
 
 
 def test_of_two_that_are_stopped_only_the_one_nobody_disabled_is_amiss():
     headline = verdict(with_target_roles(IP, WEB, stopped=["r_ip", "r_web"], r_ip="Stopped"))
     assert headline.severity == "warning"
     assert headline.cause.startswith(
-        "At the snapshot r_web ran nowhere. Disabled by target-role, which is no failure: r_ip. "
+        "In the snapshot, r_web ran nowhere. Disabled by target-role, which is not a failure: r_ip. "
     )
 
 

@@ -22,7 +22,7 @@ Failed Resource Actions:
     last-rc-change='Mon May  4 09:59:40 2026', queued=0ms, exec=252ms
 """
 ORDER = "node 1: red\nnode 2: blue\nprimitive disk anything\nprimitive web apache\norder first Mandatory: disk web\n"
-BLOCKED = "blocked on red: the cluster does nothing more with it there until a clean-up"
+BLOCKED = "blocked on red: the cluster takes no further action on it there until a clean-up"
 
 
 def first(folder, status, configuration=""):
@@ -43,8 +43,8 @@ def test_only_a_blocked_resource_is_said_to_wait_for_a_clean_up(tmp_path, action
 @pytest.mark.parametrize(
     ("configuration", "words"),
     [
-        (ORDER, "web waits for it and is stopped, too."),
-        ("", "web runs nowhere, perhaps because it needs disk."),
+        (ORDER, "web depends on it and is also stopped."),
+        ("", "web is not running, perhaps because it needs disk."),
     ],
     ids=["order known", "order unknown"],
 )

@@ -119,7 +119,7 @@ def test_corosync_that_was_killed_is_known_by_the_connection_that_pacemaker_lost
     stop = "Jun 18 10:11:02 node01 pacemakerd[2790]:  notice: Shutting down Pacemaker"
     assert "daemon-died" not in [finding.rule for finding in findings(tmp_path, stop, lost)]
     killed = "Jun 18 10:11:12 node01 kernel: Out of memory: Killed process 2743 (corosync) total-vm:1024kB"
-    assert "no memory left" in findings(tmp_path, killed, lost)[0].cause
+    assert "ran out of memory" in findings(tmp_path, killed, lost)[0].cause
 
 
 @pytest.mark.parametrize(
@@ -154,7 +154,7 @@ def test_a_script_that_fails_to_stop_what_is_stopped_already_is_said_to_be_wrong
         manager.format("ERROR: Resource script for mysql probably not LSB-compliant."),
     ]
     [found] = findings(tmp_path, *lines)
-    assert "though mysql was stopped already" in found.title
+    assert "though mysql was already stopped" in found.title
     [found] = findings(tmp_path, *lines[:2])
     assert found.title == "The resource mysql failed on node01 at 02:01:35: its script returned code 1 at its stop"
 

@@ -1,5 +1,7 @@
 """A setting or a fact that decides is quoted, and leads."""
 
+from itertools import pairwise
+
 import pytest
 
 from tests.rules.incidents import DATA, copied, diagnosed, incident_of
@@ -76,7 +78,7 @@ def test_a_bare_not_installed_is_not_cured_by_installing_something(first):
     status = STATUS.format(nodes=ONLINE, place="red") + " api\t(ocf::shop:app):\t Started blue\n"
     log = "May  4 09:59:00 red crmd[7]:  notice: Result of probe operation for api on red: 5 (not installed)\n"
     finding = first({"crm_mon.txt": status, "messages": log})
-    assert "The agent itself is there: it runs web on red" in finding.cause
+    assert "The agent itself is installed: it runs web on red" in finding.cause
     assert "Install" not in " ".join(finding.remedy)
 
 
@@ -105,7 +107,9 @@ def test_a_wrong_plug_is_the_cause_of_the_loss_of_its_node(plugs, step):
         path.write_text(path.read_text().replace("red:red;blue:green;green:blue", plugs))
         findings = {(finding.rule, finding.node): finding for finding in diagnosed(folder)}
     assert step in " ".join(findings["wrong-node-fenced", "blue"].remedy)
-    assert "The fencing of green hit blue" in findings["node-lost", "blue"].cause
+    for line, following in pairwise(findings["wrong-node-fenced", "blue"].verify):
+        assert following.startswith("$ ") or not line.endswith(":")
+    assert "Fencing green hit blue" in findings["node-lost", "blue"].cause
     assert "hit blue" not in findings["node-lost", "green"].cause
 
 

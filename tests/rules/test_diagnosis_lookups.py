@@ -61,7 +61,7 @@ def test_no_release_is_the_best_if_none_of_the_same_major_version_fixes_a_bug():
 def test_a_flaw_that_only_a_later_major_version_fixes_asks_for_a_package_of_the_distribution(tmp_path):
     (tmp_path / "versions.txt").write_text("corosync\t2.4.6\n")
     (finding,) = diagnosed(tmp_path)
-    assert finding.remedy[0].startswith("Look for a package of your distribution with the fix")
+    assert finding.remedy[0].startswith("Look for a distribution package that has the fix")
 
 
 def test_known_bugs_are_in_the_order_of_their_programs_whatever_the_list_of_packages_has(tmp_path):

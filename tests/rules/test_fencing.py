@@ -98,7 +98,7 @@ WORKED = "Nov 23 02:05:33 beta pacemaker-fenced[95]:  notice: Operation 'reboot'
 def test_a_later_success_leaves_no_error(first):
     finding = first(f"{FAILED.format('pacemaker-controld.97', 'Done')}\n{WORKED}")
     assert errors([finding]) == []
-    assert "alpha was fenced only after 1 failed try" in finding.title
+    assert "alpha was fenced only after 1 failed attempt" in finding.title
 
 
 def test_fencing_by_hand_proves_nothing_about_the_node(first):
@@ -124,7 +124,7 @@ TOLD = "Nov 23 02:05:05 alpha pacemaker-controld[99]:  crit: We were allegedly j
 def test_a_success_that_left_the_node_running_is_told(first, device, reason):
     finding = first("\n".join([ELIGIBLE.format(device), SUCCEEDED, TOLD]))
     assert finding.rule == "fenced-alive"
-    assert "not switched off: it kept running" in finding.title
+    assert "not powered off: it kept running" in finding.title
     assert reason in finding.cause
 
 
@@ -133,7 +133,7 @@ def test_a_node_that_was_not_switched_on_again_was_fenced_all_the_same(first):
     said = f"{AT} pacemaker-fenced[95]:  warning: fence_vbox[266] stderr: [ 2026-11-23 02:05:03,168 ERROR: Timed out waiting to power ON ]"
     finding = first(f"{said}\n{WORKED}")
     assert finding.severity == "warning"
-    assert finding.title == "alpha was fenced and not switched on again: it may still be off"
+    assert finding.title == "alpha was fenced but not powered back on: it may still be off"
 
 
 def test_a_device_that_could_not_answer_is_named_where_no_other_can_fence(first):
@@ -180,7 +180,7 @@ def test_a_fencing_test_without_a_device_holds_nothing_up(first):
     """Nobody lost the node: an administrator only tried whether fencing works."""
     asked = f"{AT} pacemaker-fenced[95]:  error: Operation 'reboot' targeting alpha by unknown node for {{}}: Error occurred (No fence device) | id=f84a"
     tried = first(asked.format("stonith_admin.1940@beta"))
-    assert "An administrator asked for it with stonith_admin" in tried.cause
+    assert "An administrator requested it with stonith_admin" in tried.cause
     assert "Until alpha is fenced" not in tried.cause
     assert "Until alpha is fenced" in first(asked.format("pacemaker-controld.97@beta")).cause
 
@@ -211,5 +211,5 @@ def test_a_name_that_no_node_has_cannot_be_fenced_and_no_device_is_to_blame(firs
         "  * reboot of st_apc failed: delegate=, client=stonith_admin.40341, origin=beta, last-failed='2026-11-23 02:05:00Z'\n"
     )
     finding = first(status=shown)
-    assert finding.title == "st_apc could not be fenced by hand: the cluster has no node of this name"
+    assert finding.title == "st_apc could not be fenced by hand: the cluster has no node with that name"
     assert finding.severity == "warning"

@@ -41,7 +41,7 @@ def test_the_first_grave_line_of_an_unknown_program_is_quoted_as_a_lead(result, 
     said = ("WARNING: the cache must be larger", "0 keys expired", REASON, "FATAL: cannot serve: the ledger is closed")
     finding = first_finding(tmp_path, start(result, *((1, f"tallyd[7]: {text}") for text in said)))
     assert finding.title.endswith("tallyd logged: seal of ledger.7 is from epoch 3, wanted 5")
-    assert "not a proved cause" in finding.cause
+    assert "not a proven cause" in finding.cause
     assert finding.confidence != "certain"
     assert any(REASON in line.text for line in finding.evidence)
 

@@ -137,8 +137,8 @@ def test_one_bug_is_named_with_the_release_that_fixes_it():
 
 def test_a_package_of_a_distribution_is_said_to_contain_fixes_that_its_version_does_not_tell():
     [plain], [package] = known_in("pacemaker", "3.0.2"), known_in("pacemaker", "3.0.2-4.el10")
-    assert "3.0.2-4.el10 is the package of a distribution" in package.cause
-    assert "If it is the package of a distribution" in plain.cause
+    assert "3.0.2-4.el10 is a distribution package" in package.cause
+    assert "If it is a distribution package" in plain.cause
 
 
 def test_nodes_with_different_versions_are_each_judged_by_their_own():

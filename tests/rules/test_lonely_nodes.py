@@ -20,7 +20,10 @@ def findings(folder, *lines):
 
 @pytest.mark.parametrize(
     ("fault", "why", "confidence"),
-    [([], "most likely it was cut off itself", "likely"), ([HUNG], "its network interface nic0 failed", "certain")],
+    [
+        ([], "most likely it is the one that was cut off", "likely"),
+        ([HUNG], "its network interface nic0 failed", "certain"),
+    ],
 )
 def test_a_node_without_any_other_and_without_quorum_is_the_one_to_look_at(tmp_path, fault, why, confidence):
     [finding] = findings(tmp_path, *fault, LEFT, FAILED, NO_QUORUM)

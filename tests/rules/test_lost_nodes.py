@@ -76,7 +76,7 @@ def test_a_node_that_is_merely_shown_offline_is_not_said_to_be_shut_down(tmp_pat
 
 def test_the_last_link_to_a_node_is_enough_to_name_it(tmp_path):
     [first] = findings(tmp_path, NO_LINK)
-    assert (first.severity, first.title) == ("error", "red has no link to node 2 since 10:00:02")
+    assert (first.severity, first.title) == ("error", "red has had no link to node 2 since 10:00:02")
 
 
 PACEMAKER = "May  4 10:00:{second} red {text}\n"
@@ -92,7 +92,7 @@ NOT_FENCED = (49, FENCED[1].replace("OK (complete)", "Error occurred (complete)"
     ("lines", "said", "may_run"),
     [
         ((LOST,), "These files do not show whether it was fenced.", True),
-        ((LOST, NOT_FENCED), "Its fencing failed at 10:00:49.", True),
+        ((LOST, NOT_FENCED), "Fencing it failed at 10:00:49.", True),
         ((LOST, FENCED), "red fenced it at 10:00:49.", False),
     ],
 )
@@ -102,5 +102,5 @@ def test_a_lost_node_may_still_run_its_resources_unless_it_was_fenced(tmp_path, 
     )
     [lost] = [finding for finding in findings(tmp_path, UNCLEAN, LEFT) if finding.rule == "node-lost"]
     assert said in lost.cause
-    assert ("it may still run its resources" in lost.cause) == may_run
-    assert any("stop the cluster there at once" in step for step in lost.remedy) == may_run
+    assert ("it may still be running its resources" in lost.cause) == may_run
+    assert any("stop the cluster there immediately" in step for step in lost.remedy) == may_run

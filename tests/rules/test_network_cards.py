@@ -49,7 +49,7 @@ def findings(folder, kernel, at="02:04:51"):
     ("kernel", "fault"),
     [
         (HANG, "its network card eth0 hung"),
-        (WATCHDOG, "its network card eth0 sent nothing any more"),
+        (WATCHDOG, "its network card eth0 stopped transmitting"),
         (DOWN, "its network card eth0 lost its link"),
     ],
 )
@@ -73,4 +73,4 @@ def test_a_token_that_was_lost_with_the_card_has_its_reason(tmp_path):
             ("02:04:55", "corosync[17]:   [TOTEM ] A processor failed, forming new configuration."),
         )
     )
-    assert diagnosed(tmp_path)[0].title.endswith("its network card eth0 sent nothing any more")
+    assert diagnosed(tmp_path)[0].title.endswith("its network card eth0 stopped transmitting")

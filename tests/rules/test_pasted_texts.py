@@ -114,7 +114,7 @@ def test_a_stop_waits_for_a_running_resource_that_is_not_managed(tmp_path):
     [calm] = findings(tmp_path, *UNMANAGED.splitlines())
     [blocked] = findings(tmp_path, *UNMANAGED.splitlines(), waits)
     assert (calm.severity, blocked.severity) == ("warning", "error")
-    assert blocked.title == "node01 cannot finish its stop: vip runs there and is not managed"
+    assert blocked.title == "node01 cannot finish shutting down: vip is running there and is not managed"
     assert "such as fs" in blocked.cause
 
 
@@ -135,7 +135,7 @@ def test_after_a_primary_failed_it_is_clear_whether_a_replica_took_over(tmp_path
     assert "No other instance of db is promoted: node02 runs it unpromoted" in lost.cause
     assert any(step.startswith("Keep the data of the crashed server") for step in lost.remedy)
     [replaced, *_] = findings(tmp_path, *PRIMARY.format("Slave", "Masters").splitlines())
-    assert "db is promoted on node02, and serves from there" in replaced.cause
+    assert "db is promoted on node02 and is serving from there" in replaced.cause
     assert any(step.startswith("Leave node02 promoted") for step in replaced.remedy)
 
 
@@ -266,7 +266,7 @@ def test_an_agent_that_no_release_has_is_said_not_to_exist_with_the_name_that_is
     )
     found = findings(tmp_path, *(line.format("apache2") for line in status))[0]
     assert found.title == "web could not be probed on node01: resource-agents has no agent ocf:heartbeat:apache2"
-    assert "ocf:heartbeat:apache," in found.cause
+    assert "ocf:heartbeat:apache." in found.cause
     found = findings(tmp_path, *(line.format("apache") for line in status))[0]
     assert found.title.endswith("what the agent needs is not installed, most likely httpd or apache2")
 
@@ -311,7 +311,7 @@ def test_a_failure_without_a_time_is_older_than_the_status_that_lists_it(tmp_pat
         "Failed actions:",
         "    fs_a_start_0 (node=node01, call=14, rc=1, status=complete): unknown error",
     )[0]
-    assert "fs_a runs nowhere. node02 is in standby and may not run it." in found.cause
+    assert "fs_a runs nowhere. node02 is in standby and cannot run it." in found.cause
     assert any("online node02" in line for line in found.remedy)
 
 

@@ -98,7 +98,7 @@ def test_a_snapshot_alone_tells_that_a_node_could_not_be_fenced(tmp_path):
     shutil.copy(DATA / "fencing-failed" / "positive" / "node01" / "crm_mon.txt", tmp_path)
     [first] = errors(diagnosed_copy(tmp_path))
     assert (first.rule, first.node) == ("fencing-failed", "node02")
-    assert "Fencing was tried 3 times" in first.cause
+    assert "Fencing was attempted 3 times" in first.cause
 
 
 def test_fencing_that_failed_before_the_node_came_back_is_no_error(tmp_path):

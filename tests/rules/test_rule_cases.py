@@ -91,8 +91,8 @@ def test_an_address_that_went_when_the_cluster_stopped_another_one_need_not_have
 @pytest.mark.parametrize(
     ("case", "said"),
     [
-        ("positive-rule", "r_app is not started: the cluster finds no node that may run it"),
-        ("positive-utilization", "r_big is not started: the cluster finds no node that may run it"),
+        ("positive-rule", "r_app is not started: no node is eligible to run it"),
+        ("positive-utilization", "r_big is not started: no node is eligible to run it"),
         ("positive-ban", "r_ip and r_app are not started: banned from node01, and node02 is in standby"),
     ],
 )
@@ -116,6 +116,8 @@ def test_an_interface_that_is_down_is_told_before_an_address_without_nic_has_to_
         [warned] = [finding for finding in diagnosed(folder) if finding.rule == "ipaddr2-no-route"]
     assert (warned.severity, warned.node) == ("warning", "node02")
     assert "eth1 in 192.168.200.0/24 is down there, and nic is not set" in warned.title
+    assert "would fail to start" in warned.title
+    assert "Nothing has failed" not in warned.cause  # without the logs, that is not known
     assert "$ ip link set eth1 up" in warned.remedy
 
 
@@ -167,9 +169,13 @@ def test_a_failure_that_only_the_status_tells_of_and_that_is_over_is_no_riddle()
         ("daemon-died/positive-node-lost", "daemon-died", "The other nodes considered node02 lost at 14:08:49"),
         ("agent-missing/positive-no-permission", "agent-missing", "cannot be executed"),
         ("status-disagrees/positive-down", "status-disagrees", "the agent's monitor checks only that"),
-        ("split-brain/positive-keys", "split-brain", "corosync cannot decrypt the packets of the other node"),
+        (
+            "split-brain/positive-keys",
+            "split-brain",
+            "corosync has been unable to decrypt the packets from the other node",
+        ),
         ("fencing-failed/positive-hung", "fencing-failed", "node02 stays UNCLEAN"),
-        ("fencing-failed/positive-glue", "fencing-failed", "Fencing was tried at 06:26:47."),
+        ("fencing-failed/positive-glue", "fencing-failed", "Fencing was attempted at 06:26:47."),
     ],
 )
 def test_one_cause_is_one_error_and_says_what_it_is(case, rule, said):
@@ -186,7 +192,7 @@ def test_one_cause_is_one_error_and_says_what_it_is(case, rule, said):
         (
             "positive-unpromoted",
             "error",
-            "No instance of c_st (p_st) is promoted, though it runs on node01 and node02; r_app waits for one",
+            "No instance of c_st (p_st) is promoted, though it runs on node01 and node02; r_app is waiting for one",
         ),
     ],
 )

@@ -17,7 +17,7 @@ FORMS = {
     "corosync-objctl": lambda ids: "".join(f"runtime.totem.pg.mrp.srp.members.{n}.status=joined\n" for n in ids),
 }
 PROMPTS = ["[root@{node} ~]# {command}\n", "{node}:~ # {command}\n", "root@{node}:/etc# {command}\n"]
-SEPARATE = "red and blue run as separate clusters: they do not see each other"
+SEPARATE = "red and blue are running as separate clusters: they cannot see each other"
 ONLINE = """\
 Stack: corosync
 Current DC: red (version 2.1.5) - partition with quorum

@@ -45,7 +45,7 @@ def test_a_resource_that_was_stopped_by_hand_and_that_nothing_waits_for_is_no_er
     shown = status(resources=WEB.format("Started red") + DB.format("Stopped"))
     found = [finding for finding in findings(tmp_path, crm=configuration, status=shown) if finding.resource == "db"]
     assert [(finding.severity, finding.title) for finding in found] == [
-        ("notice", "db is stopped, because target-role of db is Stopped")
+        ("notice", "db is stopped because target-role of db is Stopped")
     ]
 
 
@@ -53,7 +53,7 @@ def test_a_resource_that_was_stopped_by_hand_and_that_nothing_waits_for_is_no_er
     ("nodes", "web", "severity", "words"),
     [
         (ONE, "Stopped", "error", "web is not started: banned from red, and blue is offline"),
-        (BOTH, "Started blue", "notice", "web may not run on red"),
+        (BOTH, "Started blue", "notice", "web is banned from red"),
     ],
 )
 def test_a_ban_that_a_move_left_behind_is_an_error_while_it_keeps_the_resource_down(
@@ -76,7 +76,7 @@ def test_a_rule_on_a_ping_attribute_keeps_a_resource_down_when_no_node_reaches_t
     attributes = "\nNode Attributes:\n* Node red:\n    + pingd\t: 0\n* Node blue:\n    + pingd\t: {}\n"
     shown = status(resources=WEB.format("Stopped") + DB.format("Started red"))
     first = findings(tmp_path, crm=configuration, status=shown + attributes.format(0))[0]
-    assert first.title == "web is not started: no node reaches the ping target 192.0.2.1"
+    assert first.title == "web is not started: no node can reach the ping target 192.0.2.1"
     other = findings(tmp_path, status=shown + attributes.format(100))
     assert not any("no node reaches" in finding.title for finding in other)
 
@@ -100,7 +100,7 @@ def test_a_cluster_that_was_stopped_on_every_node_runs_nothing(tmp_path):
         )
     first = diagnosed(tmp_path)[0]
     assert first.severity == "error"
-    assert first.title.startswith("Nothing runs: the cluster is stopped on all nodes")
+    assert first.title.startswith("Nothing is running: the cluster is stopped on all nodes")
 
 
 def test_a_node_that_started_alone_waits_for_the_others(tmp_path):
@@ -110,7 +110,7 @@ def test_a_node_that_started_alone_waits_for_the_others(tmp_path):
     )
     shown = status(ONE, WEB.format("Stopped"), quorum="WITHOUT")
     first = findings(tmp_path, corosync=log, status=shown)[0]
-    assert first.title == "web is not started: the cluster waits until it has seen blue"
+    assert first.title == "web is not started: the cluster is waiting until it has seen blue"
 
 
 def test_a_clone_that_runs_everywhere_and_is_promoted_nowhere_has_no_primary(tmp_path):
@@ -137,7 +137,7 @@ def test_a_service_that_died_in_maintenance_is_dead_whatever_the_status_shows(tm
 @pytest.mark.parametrize(
     ("web", "severity", "title"),
     [
-        ("Stopped (disabled)", "notice", "web is stopped, because target-role of web is Stopped"),
+        ("Stopped (disabled)", "notice", "web is stopped because target-role of web is Stopped"),
         ("Stopped (unmanaged)", "error", "web is not started: web is not managed (is-managed=false, or maintenance)"),
         ("Stopped", "warning", "web is stopped, though no operation is listed as failed"),
     ],
@@ -155,7 +155,7 @@ def test_what_waits_for_a_resource_that_failed_is_named_with_it(tmp_path):
     shown = status(resources=WEB.format("Stopped") + DB.format("Stopped"))
     first = findings(tmp_path, crm=configuration, status=shown + failed)[0]
     assert first.resource == "db"
-    assert "web waits for it and is stopped, too." in first.cause
+    assert "web depends on it and is also stopped." in first.cause
 
 
 NOT_RUNNING = {
@@ -175,7 +175,7 @@ NOT_RUNNING = {
 def test_a_status_command_without_an_answer_shows_that_the_cluster_does_not_run_there(tmp_path, answer):
     found = findings(tmp_path, status=answer)
     assert [(finding.severity, finding.title) for finding in found] == [
-        ("error", "The cluster does not run on the node that was asked")
+        ("error", "The cluster is not running on the node that was queried")
     ]
     assert found[0].evidence[0].text == answer.partition("\n")[0]
 

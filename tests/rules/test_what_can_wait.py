@@ -47,7 +47,7 @@ def steps_of(finding):
 def test_the_process_that_has_the_port_is_named_as_the_one_to_stop():
     with copied(HELD) as folder:
         [finding] = [finding for finding in diagnosed(folder) if finding.symptom == "httpd-port-taken"]
-    assert finding.cause.startswith("python3 (pid 582) still used the port")
+    assert finding.cause.startswith("python3 (pid 582) was still using the port")
     assert "Another process" not in finding.cause
     assert steps_of(finding)[0].startswith("Stop python3 (pid 582) on node02")
 
@@ -70,7 +70,7 @@ def test_the_end_of_a_standby_has_a_warning_if_damaged_data_would_go_with_the_re
 def test_a_failure_beside_a_running_service_says_where_it_runs_and_that_no_other_node_can_take_over(tmp_path):
     verdict = report_on(status(tmp_path / "in", ONLINE, "Started node01")).verdict
     assert verdict.sentence.startswith("r_web runs on node01, but could not start on node02: ")
-    assert "this can wait, but no other node can take it over" in verdict.cause
+    assert "This is not urgent, but no other node can take it over" in verdict.cause
 
 
 def test_a_third_node_can_take_over(tmp_path):
@@ -86,8 +86,8 @@ def test_a_third_node_can_take_over(tmp_path):
 @pytest.mark.parametrize(
     ("nodes", "reminder"),
     [
-        (STANDBY, "There is no spare node until the standby of node01 ends."),
-        ("Node node01: standby\nOnline: [ node02 node03 ]", "End the standby when the node may run resources again:"),
+        (STANDBY, "There is no spare node while node01 is in standby."),
+        ("Node node01: standby\nOnline: [ node02 node03 ]", "Take the node out of standby when it is ready:"),
         (ONLINE, None),
     ],
 )

@@ -134,6 +134,6 @@ def test_what_is_outside_is_not_even_looked_at(tmp_path):
     (tmp_path / "archive").write_bytes(tar_of(link("a", "../outside/x/y")))
     done = unpack(tmp_path / "archive", tmp_path / "into", Limits())
     assert [refusal.why for refusal in done.refused] == [
-        "it is a link to ../outside/x/y, which leads out of the archive"
+        "it is a link to ../outside/x/y, which points outside the archive"
     ]
     assert outside.stat().st_atime_ns == before

@@ -100,7 +100,7 @@ HOSTILE = {
     "XML 100,000 deep": ([member("cib.xml", b"<cib>" + b"<a>" * 100_000)], None),
     "line of 30 MB": ([member("messages", b"Nov 23 02:01:35 n crmd: [1]: " + b"x" * (30 << 20))], None),
     "all bytes": ([member("ha-log.1", bytes(range(256)) * 4096)], "binary"),
-    "lines that are no UTF-8": ([member("ha-log.1", LOG.replace(b"r_ip", b"r\xff\xfe") * 10)], None),
+    "lines that are not UTF-8": ([member("ha-log.1", LOG.replace(b"r_ip", b"r\xff\xfe") * 10)], None),
     "escapes in a log": ([member("ha-log.1", LOG.replace(b"[findif]", b"\x1b[31m\x1b]0;owned\x07") * 3)], None),
     "formulas in a log": ([member("ha-log.1", LOG.replace(b"[findif]", b"=cmd|' /C calc'!A0"))], None),
     "time of NaN": ([member("ha-log.1", LOG, pax_headers={"mtime": "nan"})], None),

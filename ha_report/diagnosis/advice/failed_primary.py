@@ -33,8 +33,9 @@ def keep_newest_data(incident: Incident, resource: str) -> Iterator[str]:
         )
         yield look
         yield Phrase(
-            "If the old primary wrote more than the new one received, save its data first. It can then only follow after"
-            " pg_rewind, or with a new copy (pg_basebackup), made while the cluster has it stopped there."
+            "If the old primary wrote more than the new one received, save its data first. It can only become a"
+            " replica after pg_rewind or a new base backup (pg_basebackup), made while the cluster keeps it stopped"
+            " there."
         )
         return
     yield Phrase(

@@ -117,7 +117,7 @@ def turn_on_fencing(incident: Incident) -> Iterator[str]:
     """Yield how to turn fencing on, after adding a device: without one, the cluster then starts nothing."""
     if not has_fence_device(incident):
         yield from add_fence_devices(incident)
-    yield Phrase("When each node has a device that works, turn fencing on:")
+    yield Phrase("When each node has a working device, turn fencing on:")
     yield from set_property(incident, fencing_property(incident), "true")
 
 
@@ -149,21 +149,21 @@ def _ask_device(incident: Incident, device: str, action: str, target: str | None
     program = (agent_of(incident, device) or "").partition(":")[2]
     parameters = parameters_of(incident, device) or {}
     if program in _WITH_SHORT_OPTIONS:
-        yield Phrase("Ask the device which machines it knows. Nothing is switched:")
+        yield Phrase("Ask the device which machines it knows. This powers nothing off:")
         yield Command(f"{program} -o list")
     elif program.startswith("fence_") and parameters:
         yield (
-            Phrase("Ask the device for the power state. Nothing is switched, and it must answer ON or OFF:")
+            Phrase("Ask the device for the power state. This powers nothing off, and must report ON or OFF:")
             if action == "status"
-            else Phrase("Ask the device which machines it knows. Nothing is switched:")
+            else Phrase("Ask the device which machines it knows. This powers nothing off:")
         )
         yield Command(
             " ".join([quote(program), f"--action={action}", *_arguments(program, parameters, target), "--verbose"])
         )
         if any(name in parameters for name in _PASSWORDS):
-            yield Phrase("SCRIPT stands for a program of yours that prints the password.")
+            yield Phrase("SCRIPT stands for your own script that prints the password.")
     else:
-        yield Phrase("Read how the device is configured, and compare that with the device itself:")
+        yield Phrase("Compare the device's configuration in the cluster with the device itself:")
         yield show_resource(incident, device)
 
 
@@ -203,17 +203,15 @@ def reset_hung_node(incident: Incident, node: str) -> Iterator[str]:
     There is no command for a node that a status output shows online: it may have recovered.
     """
     yield Phrase(
-        "See from another node whether {node} still hangs. Commands on {node} itself may never end:",
+        "Check from another node whether {node} is still hung. Commands on {node} itself may never return:",
         node=node,
     )
     yield watch(incident)
     if is_online(incident, node) or not has_pacemaker(incident, 1, 1, 6):
-        yield Phrase(
-            "If it does, reset the machine with its management board or hypervisor. Its resources then start elsewhere."
-        )
+        yield Phrase("If it is, reset the machine through its BMC or hypervisor. Its resources then start elsewhere.")
         return
     yield Phrase(
-        "If it does, have the cluster fence it from another node. This powers {node} off, and its resources start elsewhere:",
+        "If it is, have the cluster fence it from another node. This powers {node} off, and its resources start elsewhere:",
         node=node,
     )
     yield Command(f"stonith_admin --reboot {quote(node)}", "powers off")
@@ -224,8 +222,9 @@ def confirm_off(incident: Incident, node: str) -> Iterator[str]:
     if is_online(incident, node):
         return
     yield Phrase(
-        "If the device cannot be repaired soon, switch {node} off yourself and make sure that the node is really off."
-        " If it still runs, its data will be destroyed. Only then have the cluster start its resources elsewhere:",
+        "If the device cannot be repaired soon, power {node} off yourself and make sure that the node is really off."
+        " If it is still running, its data will be destroyed. Only then have the cluster start its resources"
+        " elsewhere:",
         node=node,
     )
     text = f"crm node clearstate {quote(node)}" if is_1_0(incident) else f"stonith_admin --confirm {quote(node)}"

@@ -70,7 +70,7 @@ def look_closer(incident: Incident, resource: str, node: str | None, time_us: in
         yield Phrase("Run the agent's own checks on {node}:", node=node or Phrase("the node"))
         yield from (command.on(node) for command in checks)
     yield Phrase(
-        "Read what the log of {node} has about {resource}{at}:",
+        "Search the log of {node} for {resource}{at}:",
         node=node or Phrase("the node"),
         resource=resource,
         at=Phrase(" at {time}", time=clock(time_us)) if time_us is not None else "",

@@ -72,7 +72,7 @@ def show_utilization(incident: Incident) -> Command:
 
 def copy_corosync_files(_incident: Incident, source: str, target: str) -> Iterator[str]:
     """Yield how to copy corosync's key and configuration to another node."""
-    yield Phrase("This interrupts all that runs on {target}. Stop the cluster there:", target=target)
+    yield Phrase("This interrupts everything that runs on {target}. Stop the cluster there:", target=target)
     yield Command("systemctl stop pacemaker corosync", "interrupts", target)
     yield Phrase("On {target}, copy both files from {source}:", source=source, target=target)
     host = quote(source)
@@ -84,10 +84,10 @@ def copy_corosync_files(_incident: Incident, source: str, target: str) -> Iterat
 
 def grant_ticket(_incident: Incident, ticket: str) -> Iterator[str]:
     """Yield how to grant a ticket to a site, with a warning: with the ticket on two sites, services would run twice."""
-    yield Phrase("See which tickets this site has:")
+    yield Phrase("Check which tickets this site has:")
     yield SHOW_TICKETS
     if ticket:
-        yield Phrase("If booth manages the tickets, have booth grant it:")
+        yield Phrase("If booth manages the tickets, grant it with booth, on a node of this site:")
         yield Command(f"booth grant {quote(ticket)}", "changes")
         yield Phrase(
             "Without booth, make sure that no other site runs these resources. If one does, data is destroyed. Only then grant"
@@ -134,31 +134,32 @@ def look_for_node(incident: Incident, node: str, reporter: str | None, *, fenced
     """Yield how to see from the node `reporter` whether a lost node answers, and what to do if not."""
     name = name_of(node)
     if name is None:
-        yield Phrase("See which name {node} has:", node=node)
+        yield Phrase("Check the host name of {node}:", node=node)
         yield cluster_daemons.CLUSTER_NODES
     else:
-        yield Phrase("See whether {node} answers:", node=name)
+        yield Phrase("Check whether {node} responds:", node=name)
         other = reporter if reporter and reporter != name else Phrase("another node")
         yield networking.REACHABLE.given(ip=name).on(other)
         yield from _join_again(incident, name) if fenced else _end_second_run(incident, name)
     yield Phrase(
-        "If it does not answer, look at its power and its console (management board or hypervisor), and start it. Its own"
-        " logs can be read when it is up again."
+        "If it does not respond, check its power and console (BMC or hypervisor), and start it. Its logs will be"
+        " available once it is back up."
     )
 
 
 def _join_again(incident: Incident, node: str) -> Iterator[str]:
     """Yield what to do with a fenced node that answers."""
-    yield Phrase("If it answers, it has started again. Start the cluster there when the cause is known:")
+    yield Phrase("If it responds, it has rebooted. Start the cluster there once you know the cause:")
     yield start_cluster(incident).on(node)
 
 
 def _end_second_run(incident: Incident, node: str) -> Iterator[str]:
     """Yield what to do with a node that answers and was perhaps never down: it may run what others run, too."""
-    yield Phrase("If it answers, it was cut off or has started again. See what it runs:")
+    yield Phrase("If it responds, it was cut off or has rebooted. Check what it is running:")
     yield watch(incident).on(node)
     yield Phrase(
-        "If it runs resources that other nodes run, too, stop the cluster there at once. This interrupts what runs there:"
+        "If it is running resources that also run on other nodes, stop the cluster there immediately. This interrupts"
+        " what runs there:"
     )
     yield stop_cluster(incident, node)
 
@@ -186,7 +187,7 @@ def require_quorum(incident: Incident) -> Iterator[str]:
     Heartbeat and corosync 1 have neither.
     """
     if len(known_nodes(incident)) > _TWO:
-        yield Phrase("Have a partition without quorum stop its resources:")
+        yield Phrase("Make a partition without quorum stop its resources:")
         yield from set_property(incident, "no-quorum-policy", "stop")
     elif _has_votequorum(incident):
         yield Phrase(
@@ -194,7 +195,7 @@ def require_quorum(incident: Incident) -> Iterator[str]:
             " restart corosync. This must then show the flag 2Node or Qdevice:"
         )
         yield QUORUM
-        yield Phrase("Only then have a partition without quorum stop its resources:")
+        yield Phrase("Only then make a partition without quorum stop its resources:")
         yield from set_property(incident, "no-quorum-policy", "stop")
 
 

@@ -43,7 +43,7 @@ def set_timeout(
         yield Phrase("pcs replaces the whole operation. Read which other options it has, and repeat them:")
         yield show_resource(incident, resource)
     yield Phrase(
-        "If the {operation} of {resource} is only slow, give it a timeout of at least {seconds} s:",
+        "If the {operation} of {resource} is merely slow, give it a timeout of at least {seconds} s:",
         operation=operation,
         resource=resource,
         seconds=seconds,
@@ -53,7 +53,7 @@ def set_timeout(
     if pcs:
         yield Command(pcs, "changes")
     elif "pcs" in shells(incident):
-        yield Phrase("With pcs, remove this operation by its id, and add it again with all its options. Read them:")
+        yield Phrase("With pcs, remove this operation by its id, and add it again with all its options. List them:")
         yield show_resource(incident, resource)
 
 
@@ -91,13 +91,13 @@ def move_monitor(incident: Incident, resource: str, monitor: ConfiguredOperation
     """Yield how to make the interval of a monitor one second longer."""
     r = quote(resource)
     if "crm" in shells(incident):
-        yield Phrase("Give one of the monitors another interval:")
+        yield Phrase("Give one of the monitors a different interval:")
         yield Command(f"crm configure edit {r}", "changes")
     if "pcs" in shells(incident):
         # pcs finds an operation by its id, or by all its options as in the CIB.
-        yield Phrase("Read the id of that monitor:")
+        yield Phrase("Look up the id of that monitor:")
         yield show_resource(incident, resource)
-        yield Phrase("Replace it by one with another interval:")
+        yield Phrase("Replace it with one that has a different interval:")
         yield Command(pcs_for(incident, "op remove", resource, "ID"), "changes")
         later = _options(monitor) | {"interval": f"{(monitor.interval_ms or 0) // 1000 + 1}s"}
         yield Command(f"{pcs_for(incident, 'op add', resource)} monitor {settings(later)}", "changes")

@@ -37,12 +37,12 @@ def _while_stopped(incident: Incident, resource: str, node: str | None, why: str
     )
     yield why
     yield Phrase(
-        "This interrupts {resource} and all that depends on it. Have the cluster stop it on all nodes:",
+        "This interrupts {resource} and everything that depends on it. Have the cluster stop it on all nodes:",
         resource=resource,
     )
     yield from stop(incident, whole)
     yield Phrase(
-        "Go on only when this says that {resource} is NOT running, and every other node is online or known to be off:",
+        "Continue only when this shows that {resource} is NOT running, and every other node is online or known to be off:",
         resource=resource,
     )
     yield locate(incident, whole)
@@ -50,7 +50,7 @@ def _while_stopped(incident: Incident, resource: str, node: str | None, why: str
     for step in steps:
         yield step.sentence
         yield from (Command(text, step.effect, node) for text in step.texts)
-    yield Phrase("Have the cluster run {resource} again:", resource=resource)
+    yield Phrase("Let the cluster run {resource} again:", resource=resource)
     yield from start(incident, whole)
 
 
@@ -60,7 +60,7 @@ def repair_file_system(incident: Incident, resource: str, node: str, device: str
         incident,
         resource,
         node,
-        Phrase("Make a backup of the device. Then repair the file system while nothing uses it."),
+        Phrase("Back up the device. Then repair the file system while nothing is using it."),
         Step(Phrase("Repair the file system on {node}, and on no other node:", node=node), (f"fsck {quote(device)}",)),
     )
 
@@ -77,7 +77,7 @@ def force_drbd_primary(incident: Incident, resource: str, node: str, drbd_resour
             node=node,
         ),
         Step(
-            Phrase("Declare the data of {node} good. What only the other node had is lost:", node=node),
+            Phrase("Declare the data of {node} good. Changes that only the other node had are lost:", node=node),
             (f"drbdadm up {name}", f"drbdadm primary --force {name}"),
         ),
         Step(Phrase("Leave it stopped on {node}:", node=node), (f"drbdadm down {name}",), "interrupts"),
@@ -98,16 +98,16 @@ def recover_crashed_primary(incident: Incident, resource: str, node: str) -> Ite
         "Only if no other node was promoted since the crash, let PostgreSQL recover once on {node}.", node=node
     )
     yield Phrase(
-        "This interrupts {resource} and all that depends on it. Have the cluster stop it on all nodes:",
+        "This interrupts {resource} and everything that depends on it. Have the cluster stop it on all nodes:",
         resource=resource,
     )
     yield from stop(incident, whole)
     yield Phrase(
-        "The status may still show it, as its stop fails. Go on only when this lists no server, on each node:",
+        "The status may still show it, because its stop fails. Continue only when this lists no server on each node:",
     )
     yield databases.POSTGRESQL_PROCESSES.filled(configured) or databases.POSTGRESQL_PROCESSES
-    yield Phrase("On {node}, start it for its recovery alone. It ends by itself:", node=node)
+    yield Phrase("On {node}, start it only to run recovery. It exits when done:", node=node)
     yield Command(f"runuser -u postgres -- postgres --single -D {quote(pgdata)} postgres </dev/null", "destroys", node)
-    yield Phrase("Clean up, and have the cluster run {resource} again:", resource=resource)
+    yield Phrase("Clean up, and let the cluster run {resource} again:", resource=resource)
     yield cleanup(incident, resource, node)
     yield from start(incident, whole)

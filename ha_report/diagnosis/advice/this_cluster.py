@@ -64,7 +64,7 @@ def _without_pacemaker(incident: Incident, command: Command) -> Command | None:
     if _PACEMAKERS_UNIT.fullmatch(command.text):
         if is_absent:
             return command.reworded(" ".join([*command.text.split()[:2], "corosync"]))
-        return command.warned(Phrase("Without Pacemaker, name only corosync in the next command."))
+        return command.warned(Phrase("Without Pacemaker, specify only corosync in the next command."))
     if command.tool in ("pacemaker", "crm", "pcs") or command.text.startswith(_PACEMAKERS_PROGRAMS):
         return None if is_absent else command.warned(Phrase("Without Pacemaker, skip its tools in this step."))
     return command

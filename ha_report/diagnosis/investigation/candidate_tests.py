@@ -80,7 +80,7 @@ def _provider_not_first(incident: Incident, scene: Scene) -> Outcome:
     at = scene.time_us or 0
     there = [stay for stay in stays if stay.node == scene.node and stay.begin_us < at - _AT_ONCE < (stay.end_us or at)]
     if there:
-        fact = Phrase("{provider} ran on {node} at that time.", provider=provider.id, node=scene.node)
+        fact = Phrase("{provider} was running on {node} at that time.", provider=provider.id, node=scene.node)
         return Outcome(holds=False, fact=fact, sources=(there[0].source,))
     if scene.names.get("operation") != "start":
         return Outcome(None)  # a probe runs on every node, and before anything starts
@@ -173,7 +173,7 @@ def _denied_by_policy(incident: Incident, scene: Scene) -> Outcome:
     lines = system_lines(incident, scene.node, scene.time_us, pattern) if name else []
     if not lines:
         return Outcome(None)  # most denials are only in the audit log
-    fact = Phrase("The log has at that time: {line}.", line=words_of(lines[0]))
+    fact = Phrase("At that time the log says: {line}.", line=words_of(lines[0]))
     return Outcome(holds=True, fact=fact, sources=(Source(lines[0].file, lines[0].line),))
 
 

@@ -120,14 +120,14 @@ def _with_headline(why: Conclusion, failure: Failure, lead: Statement) -> Conclu
         return why._replace(title=with_clue(why.title, lead.words))
     title = Phrase("{title}; {quotation}", title=why.title, quotation=in_passing(lead))
     node = failure.node or Phrase("the node")
-    caveat = Phrase("The quoted error was logged on {node} at that time. It is a lead, not a proved cause.", node=node)
+    caveat = Phrase("The quoted error was logged on {node} at that time. It is a lead, not a proven cause.", node=node)
     if lead.origin is Origin.BYSTANDER:
         caveat = Phrase(
             "That message is from the same time, but it may have nothing to do with {resource}.",
             resource=failure.resource,
         )
     elif failure.operation != "stop":  # the steps after a failed stop protect the data, and stay first
-        why = why._replace(remedy=(Phrase("Begin with the quoted error on {node}.", node=node), *why.remedy))
+        why = why._replace(remedy=(Phrase("Start with the quoted error on {node}.", node=node), *why.remedy))
     return why._replace(title=title, cause=Phrase.joined([caveat, why.cause]))
 
 

@@ -31,8 +31,8 @@ def with_misspelt_node(incident: Incident, finding: Finding) -> Finding:
         if len(similar := similar_names(constraint.node, known_nodes(incident))) == 1:
             words = {"constraint": constraint.id or constraint.text, "name": constraint.node, "node": similar[0]}
             sentence = Phrase(
-                "The constraint {constraint} names {name}, which is not a node of this cluster: most likely a typing error"
-                " for {node}.",
+                "The constraint {constraint} names {name}, which is not a node of this cluster: most likely a typo for"
+                " {node}.",
                 **words,
             )
             part = Part(Aspect.CAUSE, sentence, quotes(incident, [constraint.source]))

@@ -32,7 +32,7 @@ def in_passing(line: Statement) -> Phrase:
         return Phrase("{log} has: {words}", log=PurePosixPath(line.speaker).name, words=line.words)
     if line.speaker:
         return Phrase("{program} logged: {words}", program=line.speaker, words=line.words)
-    return Phrase("the log has: {words}", words=line.words)
+    return Phrase("the log says: {words}", words=line.words)
 
 
 def of_statement(incident: Incident, failure: Failure, line: Statement) -> Part:

@@ -22,13 +22,13 @@ _ATTEMPTED = {
     "promote": Phrase("could not be promoted"),
     "demote": Phrase("could not be demoted"),
     "migrate_to": Phrase("could not migrate away"),
-    "migrate_from": Phrase("could not be taken over in a migration"),
+    "migrate_from": Phrase("could not be migrated to its target"),
     "reload": Phrase("could not reload"),
 }
 _REPORTED = {
     "start": Phrase("reported an error while starting"),
     "stop": Phrase("reported an error while stopping"),
-    "monitor": Phrase("reported an error in a monitor"),
+    "monitor": Phrase("reported an error during a monitor"),
 }
 # Words that name a cause.  What an agent logs after that is mostly a consequence.
 _NEXT_LEVEL = when_used(r"; (?=\[(?:ALERT|NOTICE|WARNING|ERROR|EMERG)\])")  # the lines of a program, logged as one

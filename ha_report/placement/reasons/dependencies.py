@@ -69,9 +69,9 @@ def _needs(colocation: Colocation, resource: Resource, node: Node, explain: Expl
     because = explain(colocation.primary, node)
     if colocation.primary_role == Role.PROMOTED:
         text = (
-            Phrase("{resource} needs {other} promoted on its node, which is promoted on {nodes}", resource=name, other=other, nodes=listed(place.name for place in places))
+            Phrase("{resource} needs {other} promoted on its node, but that is promoted on {nodes}", resource=name, other=other, nodes=listed(place.name for place in places))
             if places
-            else Phrase("{resource} needs {other} promoted on its node, which is promoted nowhere", resource=name, other=other)
+            else Phrase("{resource} needs {other} promoted on its node, but that is not promoted anywhere", resource=name, other=other)
         )  # fmt: skip
     elif places and all(place in colocation.primary.nodes(current=True) for place in places):
         text = Phrase(
@@ -82,13 +82,13 @@ def _needs(colocation: Colocation, resource: Resource, node: Node, explain: Expl
         )
     elif places:
         text = Phrase(
-            "{resource} has to run with {other}, which goes to {nodes}",
+            "{resource} has to run with {other}, which is assigned to {nodes}",
             resource=name,
             other=other,
             nodes=listed(place.name for place in places),
         )
     else:
-        text = Phrase("{resource} has to run with {other}, which runs nowhere", resource=name, other=other)
+        text = Phrase("{resource} has to run with {other}, which is not running", resource=name, other=other)
     element = colocation.id if colocation.explicit else None
     yield Reason("colocation", text, colocation.line, element, other, node.name, because=because)
 
@@ -102,7 +102,7 @@ def _avoids(colocation: Colocation, other: Resource, resource: Resource, node: N
         elif node in other.nodes(current=True):
             text = Phrase("{resource} must not run on the same node as {other}, which runs on {node}", **words)
         else:
-            text = Phrase("{resource} must not run on the same node as {other}, which goes to {node}", **words)
+            text = Phrase("{resource} must not run on the same node as {other}, which is assigned to {node}", **words)
         yield Reason("anti-colocation", text, colocation.line, colocation.id, shown_name(other), node.name)
 
 
@@ -142,8 +142,8 @@ def instance_limits(resource: Resource, node: Node) -> Iterator[Reason]:
     here = sum(instance.assigned_to is node for instance in alike)
     if here >= clone.node_max:
         text = Phrase.counted(
-            "{node} already has {count} instance of {clone}, and may not have more",
-            "{node} already has {count} instances of {clone}, and may not have more",
+            "{node} already has {count} instance of {clone}, and is not allowed more",
+            "{node} already has {count} instances of {clone}, and is not allowed more",
             here,
             node=node.name,
             clone=clone.id,
@@ -154,8 +154,8 @@ def instance_limits(resource: Resource, node: Node) -> Iterator[Reason]:
     elif len(alike) >= clone.instance_max and alike:
         setting = "replicas" if clone.kind == Kind.BUNDLE else "clone-max"
         text = Phrase.counted(
-            "{clone} may have {count} instance ({setting}={count}), which goes to {nodes}",
-            "{clone} may have {count} instances ({setting}={count}), which go to {nodes}",
+            "{clone} is limited to {count} instance ({setting}={count}), assigned to {nodes}",
+            "{clone} is limited to {count} instances ({setting}={count}), assigned to {nodes}",
             clone.instance_max,
             setting=setting,
             clone=clone.id,
@@ -176,7 +176,7 @@ def waiting_reason(block: Block, resource: Resource, explain_all: Callable[[Reso
     """Return what a resource waits for, though it has a node."""
     if block.loop is not None:
         text = Phrase(
-            "{resources} wait for each other, as their order is a loop ({constraints})",
+            "{resources} wait for each other, because their order constraints form a loop ({constraints})",
             resources=listed(map(shown_name, block.loop.resources)),
             constraints=listed(order.id for order in block.loop.orders),
         )
@@ -196,21 +196,21 @@ def _waits_for_other(block: Block, resource: Resource, explain_all: Callable[[Re
     if block.why == "order" and isinstance(block.constraint, Order) and block.constraint.first_action == "promote":
         text = Phrase("{resource} starts only after {other} is promoted", resource=name, other=other)
     elif block.why == "order" and isinstance(block.constraint, Order) and block.constraint.needed > 1:
-        text = Phrase("{resource} starts only after {count} instances of {other} run (clone-min)", resource=name, count=block.constraint.needed, other=other)  # fmt: skip
+        text = Phrase("{resource} starts only after {count} instances of {other} are running (clone-min)", resource=name, count=block.constraint.needed, other=other)  # fmt: skip
     elif block.why == "order" and block.node is not None:
-        text = Phrase("{resource} starts only after {other}, which does not run on {node}", resource=name, other=other, node=block.node.name)  # fmt: skip
+        text = Phrase("{resource} starts only after {other}, which is not running on {node}", resource=name, other=other, node=block.node.name)  # fmt: skip
         because = tuple(cause for cause in because if cause.node == block.node.name) or because
     elif block.why == "order":
-        text = Phrase("{resource} starts only after {other}, which does not run", resource=name, other=other)
+        text = Phrase("{resource} starts only after {other}, which is not running", resource=name, other=other)
     elif block.why == "group":
-        text = Phrase("{resource} starts only after {other}, which is before it in the group and does not run", resource=name, other=other)  # fmt: skip
+        text = Phrase("{resource} starts only after {other}, which precedes it in the group and is not running", resource=name, other=other)  # fmt: skip
     elif block.why == "stop":
-        text = Phrase("{resource} starts only after {other} has stopped, which the cluster leaves alone", resource=name, other=other)  # fmt: skip
+        text = Phrase("{resource} starts only after {other} has stopped, but the cluster is not managing that", resource=name, other=other)  # fmt: skip
     elif block.why == "fencing" and block.node is not None:
-        text = Phrase("{resource} may still run on {node}, which is lost and cannot be fenced", resource=name, node=block.node.name)  # fmt: skip
+        text = Phrase("{resource} may still be running on {node}, which is lost and cannot be fenced", resource=name, node=block.node.name)  # fmt: skip
         return Reason("waits-for-fencing", text, block.line, resource=name, node=block.node.name)
     elif block.why == "joining" and block.node is not None:
-        text = Phrase("{resource} may run on {node}, which is joining: the cluster first has to look there", resource=name, node=block.node.name)  # fmt: skip
+        text = Phrase("{resource} may be running on {node}, which is joining: the cluster has to probe it there first", resource=name, node=block.node.name)  # fmt: skip
         return Reason("waits-for-node", text, block.line, resource=name, node=block.node.name)
     else:
         text = Phrase("{resource} has to run with {other}, which cannot start", resource=name, other=other)

@@ -111,7 +111,7 @@ class Explainer:
         if len(first.active_on) < 2 or target is None or not is_moved:  # noqa: PLR2004
             return self.why_not(unit, node)
         text = Phrase(
-            "{resource} runs on {nodes} at once, and may only run on one node. The cluster leaves it on {node}",
+            "{resource} runs on {nodes} at once, but is allowed on only one node. The cluster leaves it on {node}",
             resource=shown_name(first),
             nodes=listed(host.name for host in first.active_on),
             node=target.name,
@@ -214,7 +214,7 @@ class Explainer:
             yield waiting_reason(Block("group", down, line=down.element.line), resource, self._explain_all)
         elif group.colocated and first.assigned_to is not None and first.assigned_to is not node:
             text = Phrase(
-                "{resource} runs with the rest of {group}, which goes to {node}",
+                "{resource} runs with the rest of {group}, which is assigned to {node}",
                 resource=shown_name(resource),
                 group=shown_name(group),
                 node=first.assigned_to.name,

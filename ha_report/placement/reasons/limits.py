@@ -59,7 +59,7 @@ def _locations(resource: Resource, node: Node) -> Iterator[Reason]:
             yield health_reason(node, name)
         elif location.id.startswith(_LEFT_BY_MOVES):
             text = Phrase(
-                "The constraint {id} bans {resource} from {node}. A move or ban by hand left it behind",
+                "The constraint {id} bans {resource} from {node}. A manual move or ban left it behind",
                 id=location.id,
                 resource=name,
                 node=node.name,
@@ -114,12 +114,12 @@ def _kinds_of_nodes(resource: Resource, node: Node) -> Iterator[Reason]:
     launches = any(inner.is_connection for inner in resource.launched)
     if resource.is_fence_device or resource.is_connection or launches:
         text = Phrase(
-            "{node} is a remote or guest node: fence devices, and what connects to such nodes, only run on cluster nodes",
+            "{node} is a remote or guest node: fence devices, and connections to such nodes, only run on cluster nodes",
             node=node.name,
         )
         yield Reason("remote-node", text, node.line, node=node.name)
     elif node.is_in_bundle and not any(replica.node is node for replica in resource.outermost.replicas):
-        text = Phrase("{node} is the inside of a container, where only its bundle's resource runs", node=node.name)
+        text = Phrase("{node} is a container, where only its bundle's resource runs", node=node.name)
         yield Reason("bundle-node", text, node.line, node=node.name)
 
 
@@ -128,7 +128,7 @@ _HERE = {
     "stop-failed": Phrase("{resource} could not be stopped on {node}"),
     "hard-error": Phrase("{resource} failed on {node} with an error that the cluster does not retry there ({result})"),
     "probe-failed": Phrase("The agent of {resource}, or something that it needs, is missing on {node}"),
-    "banned-after-failure": Phrase("{resource} failed on {node}, and its configuration then moves it away"),
+    "banned-after-failure": Phrase("{resource} failed on {node}, and is configured to move away after a failure"),
 }
 
 
@@ -146,7 +146,8 @@ def _failures(moment: Moment, resource: Resource, node: Node) -> Iterator[Reason
             Phrase("{resource} failed on {node}, and may not run there until a clean-up (fail count {count})", **words)
             if found.failures >= INFINITY
             else Phrase(
-                "{resource} failed too often on {node}: its fail count is {count}, and its migration-threshold {threshold}",
+                "{resource} failed too often on {node}: its fail count is {count}, and its migration-threshold is"
+                " {threshold}",
                 threshold=str(reached.migration_threshold),
                 **words,
             )
@@ -173,8 +174,8 @@ def capacity_reasons(moment: Moment, resource: Resource, node: Node) -> Iterator
     for key, amount in need.items():
         if amount > node.capacity.get(key, 0):
             text = Phrase(
-                "{node} has too little free capacity: {resource} and what goes with it need {amount} of {name}, and"
-                " {free} is left",
+                "{node} has too little free capacity: {resource} and the resources colocated with it need {amount} of"
+                " {name}, and {free} is left",
                 node=node.name,
                 resource=shown_name(resource),
                 amount=str(amount),

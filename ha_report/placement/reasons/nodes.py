@@ -12,13 +12,13 @@ from ha_report.translation import Phrase
 
 _WHY_LOST = {
     "left": Phrase("it left the cluster unexpectedly"),
-    "process-gone": Phrase("its cluster processes no longer answer"),
+    "process-gone": Phrase("its cluster processes no longer respond"),
     "never-seen": Phrase("the cluster has not seen it since it started"),
     "not-admitted": Phrase("the cluster did not admit it"),
     "fencing-requested": Phrase("somebody asked for it to be fenced"),
     "no-quorum": Phrase("its partition has no quorum"),
     "active-there": Phrase("it was lost while resources ran there"),
-    "failed-there": Phrase("a resource failed there in a way that only fencing solves"),
+    "failed-there": Phrase("a resource failed there in a way that requires fencing"),
     "connection-lost": Phrase("the connection to it failed"),
     "ticket-lost": Phrase("this site lost a ticket"),
     "unknown-state": Phrase("its state is unclear"),
@@ -35,7 +35,7 @@ def node_reasons(moment: Moment, node: Node) -> Iterator[Reason]:
         text = Phrase("{node} is being shut down", node=node.name)
         yield Reason("node-shutdown", text, line_of(node.attributes.get("shutdown")) or node.state_line, node=node.name)
     if node.pending and not node.unclean:
-        text = Phrase("{node} is joining the cluster, and not ready yet", node=node.name)
+        text = Phrase("{node} is joining the cluster and is not ready yet", node=node.name)
         yield Reason("node-pending", text, node.state_line, node=node.name)
     elif node.standby:
         yield _standby(node)

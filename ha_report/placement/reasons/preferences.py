@@ -39,11 +39,15 @@ def _tie(situation: Situation, resource: Resource, chosen: Node, node: Node) -> 
     loads = situation.assigner.loads.get(resource, {})
     words = {"resource": shown_name(resource), "chosen": chosen.name, "node": node.name}
     if loads.get(chosen.id, 0) < loads.get(node.id, 0):
-        text = Phrase("Both nodes suit {resource} equally well. {chosen} had fewer resources than {node}", **words)
+        text = Phrase(
+            "Both nodes have the same score for {resource}. {chosen} had fewer resources than {node}", **words
+        )
     elif resource.current_node is chosen:
-        text = Phrase("{resource} already runs on {chosen}, and nothing speaks more for {node}", **words)
+        text = Phrase("{resource} already runs on {chosen}, and {node} does not score higher", **words)
     else:
-        text = Phrase("Both nodes suit {resource} equally well. The cluster took {chosen}, the first by name", **words)
+        text = Phrase(
+            "Both nodes have the same score for {resource}. The cluster chose {chosen}, the first by name", **words
+        )
     return Reason("equal", text, resource.element.line, resource=words["resource"], node=chosen.name)
 
 
@@ -74,7 +78,7 @@ def _speaks_against(location: Location, holder: Resource, node: Node, score: int
     if location.id == "node-health":
         return health_reason(node, shown_name(holder))
     text = Phrase(
-        "The constraint {id} speaks against {node} for {resource} (score {score})",
+        "The constraint {id} counts against {node} for {resource} (score {score})",
         id=location.id,
         node=node.name,
         resource=shown_name(holder),

@@ -25,7 +25,9 @@ def promotion_reasons(
     if not resource.top.promotable or resource.next_role == Role.PROMOTED:
         return
     if role_of(target) == Role.UNPROMOTED:
-        text = Phrase("{resource} is not to be promoted (target-role={role})", resource=name, role=str(target))
+        text = Phrase(
+            "{resource} is configured not to be promoted (target-role={role})", resource=name, role=str(target)
+        )
         yield Reason(
             "not-to-be-promoted",
             text,
@@ -46,7 +48,7 @@ def _banned(situation: Situation, resource: Resource, node: Node) -> Iterator[Re
         for location in holder.locations:
             if location.role == Role.PROMOTED and location.scores.get(node.id, 0) <= -INFINITY:
                 text = Phrase(
-                    "The constraint {id} forbids to promote {resource} on {node}",
+                    "The constraint {id} forbids promoting {resource} on {node}",
                     id=location.id,
                     resource=shown_name(holder),
                     node=node.name,
@@ -79,8 +81,8 @@ def _by_score(resource: Resource, node: Node) -> Iterator[Reason]:
         yield Reason("no-promotion-score", text, clone.element.line, resource=name, node=node.name)
     elif len(promoted) >= clone.promoted_max and promoted:
         text = Phrase.counted(
-            "{clone} may have {count} promoted instance, and {nodes} has the higher promotion score",
-            "{clone} may have {count} promoted instances, and {nodes} have higher promotion scores",
+            "{clone} is limited to {count} promoted instance, and {nodes} has the higher promotion score",
+            "{clone} is limited to {count} promoted instances, and {nodes} have higher promotion scores",
             clone.promoted_max,
             clone=clone.id,
             nodes=listed(instance.assigned_to.name for instance in promoted if instance.assigned_to is not None),

@@ -89,13 +89,15 @@ def _tickets(moment: Moment, resource: Resource) -> Iterator[Reason]:
 
 _EVERYWHERE = {
     "fatal-error": Phrase("{resource} reported a configuration error, so the cluster does not start it on any node"),
-    "stopped-after-failure": Phrase("{resource} failed, and its configuration then has it stay stopped (on-fail=stop)"),
-    "blocked-after-failure": Phrase("{resource} failed, and since then the cluster leaves it alone (on-fail=block)"),
+    "stopped-after-failure": Phrase(
+        "{resource} failed, and is configured to stay stopped after a failure (on-fail=stop)"
+    ),
+    "blocked-after-failure": Phrase("{resource} failed, and the cluster has left it alone since (on-fail=block)"),
     "left-multiply-active": Phrase(
-        "{resource} was found running on several nodes, and since then the cluster leaves it alone (multiple-active=block)"
+        "{resource} was found running on several nodes, and the cluster has left it alone since (multiple-active=block)"
     ),
     "multiply-active": Phrase(
-        "{resource} was found running on several nodes, and its configuration then has it stay stopped"
+        "{resource} was found running on several nodes, and is configured to stay stopped in that case"
     ),
 }
 

@@ -82,7 +82,7 @@ def _split_at_separators(lines: Lines) -> Iterator[Line]:
 LINE_SEPARATORS = Form(
     "text with Unicode's line separators", lambda head: "\u2028" in head or "\u2029" in head, _split_at_separators
 )
-BULLETS = Form("a list of an office program", _has_other_bullets, changing(lambda text: _BULLET.sub(r"\1* ", text)))
+BULLETS = Form("a list from a word processor", _has_other_bullets, changing(lambda text: _BULLET.sub(r"\1* ", text)))
 MARKDOWN_ESCAPES = Form(
     "text with Markdown escapes", _has_markdown_escapes, changing(lambda text: _MARKDOWN_ESCAPE.sub(r"\1", text))
 )

@@ -185,5 +185,5 @@ def _is_quoted_printable(head: str) -> bool:
 MAIL = Form("a saved mail", _is_mail, _texts_of)
 UUENCODED = Form("a uuencoded file", _is_uuencoded, _from_uuencoded)
 QUOTED_PRINTABLE = Form(
-    "the source of a mail", _is_quoted_printable, lambda lines: _from_quoted_printable(lines, charset="utf-8")
+    "a raw email", _is_quoted_printable, lambda lines: _from_quoted_printable(lines, charset="utf-8")
 )

@@ -82,7 +82,7 @@ SEQUENCES = Form(
     of_any_size=True,
 )
 BARE_COLOURS = Form("a terminal's record", _has_bare_colours, changing(_without_bare_colours), of_any_size=True)
-RETURNS = Form("text with Mac line ends", _ends_lines_with_returns, _with_returns_as_newlines)
+RETURNS = Form("text with Mac line endings", _ends_lines_with_returns, _with_returns_as_newlines)
 REDRAWN = Form(
     "a terminal's record", _is_redrawn, changing(lambda text: _redrawn(text) if "\r" in text or "\b" in text else text)
 )

@@ -134,5 +134,5 @@ def _unflowed(lines: Lines) -> Iterator[Line]:
     yield from [(place, "".join(parts))] if parts else ()
 
 
-FLOWED = Form("lines that a mail program broke at blanks", _is_flowed, _unflowed)
-WRAPPED = Form("lines that were broken at a width", lambda head: _width(head) is not None, _whole_lines)
+FLOWED = Form("lines wrapped by a mail client", _is_flowed, _unflowed)
+WRAPPED = Form("lines wrapped at a fixed width", lambda head: _width(head) is not None, _whole_lines)

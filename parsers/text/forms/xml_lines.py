@@ -91,5 +91,5 @@ def _document_alone(lines: Lines) -> Iterator[Line]:
 
 
 ONE_LINE_XML = Form("XML without line breaks", _is_in_long_lines, _with_line_breaks, of_any_size=True)
-WRAPPED_XML = Form("XML that was broken at a width", lambda head: _width(head) is not None, _with_whole_tags)
-XML_IN_TEXT = Form("XML between other text", _is_between_text, _document_alone, of_any_size=True)
+WRAPPED_XML = Form("XML wrapped at a fixed width", lambda head: _width(head) is not None, _with_whole_tags)
+XML_IN_TEXT = Form("XML embedded in other text", _is_between_text, _document_alone, of_any_size=True)

@@ -65,8 +65,8 @@ def test_the_record_lists_what_was_left_out_by_file(bundle):
         archive.writestr("fence.conf", SECRET)
     _, record = cleaned(bundle, {"report.md": b"# Report\n", "node01/more.zip": packed.getvalue()})
     assert list(record["left_out"].items()) == [
-        ("node01/more.zip", "an archive of a kind that is not looked into"),
-        ("report.md", "an earlier report: make it anew"),
+        ("node01/more.zip", "an archive in an unsupported format"),
+        ("report.md", "an earlier report: generate it again"),
     ]
 
 
@@ -74,7 +74,7 @@ def test_nothing_is_learned_from_a_link_that_leads_out(bundle):
     fill(bundle.parent, {"outside": SECRET})
     (bundle / "link").symlink_to("../outside")
     out, record = cleaned(bundle, {"messages": b"tried Kx7.pQ2z\n"})
-    assert record["left_out"] == {"link": "a link that leads out"}
+    assert record["left_out"] == {"link": "a link that points outside the bundle"}
     assert (out / "messages").read_bytes() == b"tried Kx7.pQ2z\n"
 
 

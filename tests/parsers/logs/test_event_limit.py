@@ -18,8 +18,8 @@ MONITOR = (
 FAILED = "Result of start operation for r_ip on node02: error | graph action confirmed; call={} key=r_ip_start_0 rc=1"
 RARE = "State transition S_IDLE -> S_POLICY_ENGINE | input=I_PE_CALC cause=C_FSA_INTERNAL origin=abort_transition_graph"
 NOTE = (
-    "1,610 events are left out, as no more than 200 are kept: operation-result 1,610. "
-    "Failures and rare kinds stay; of the others the latest. Give --from and --to to see all of a shorter time."
+    "1,610 events are left out, as no more than 200 are kept: operation-result 1,610. Failures, rare kinds and the"
+    " latest of the rest are kept. Use --from and --to to see everything in a shorter period."
 )
 
 

@@ -48,4 +48,4 @@ def test_damage_behind_the_bytes_that_were_asked_for_is_not_reported(tmp_path):
 def test_a_pdf_document_is_named_with_what_to_do(tmp_path):
     path = tmp_path / "incident"
     path.write_bytes(b"%PDF-1.7\n1 0 obj\n")
-    assert read_head(path)[1] == "a PDF document: save its text as a file, and give that (pdftotext -layout)"
+    assert read_head(path)[1] == "a PDF document: save its text as a file, and pass that (pdftotext -layout)"

@@ -4,7 +4,7 @@ import pytest
 
 from tests.parsers.text.saved_texts import CIB, LINES, restored_in
 
-WRAPPED = ("lines that were broken at a width",)
+WRAPPED = ("lines wrapped at a fixed width",)
 HEADER = "Nov 23 02:01:35 node02 app[7]: "
 PRIMITIVE = '<primitive id="r_ip" class="ocf" provider="heartbeat" type="IPaddr2" description="address of the shop"/>'
 
@@ -55,7 +55,7 @@ def test_a_short_line_is_joined_with_a_path_that_did_not_fit_behind_it(tmp_path)
 def test_a_blank_at_the_end_joins_a_line_of_a_log_with_its_rest_and_nothing_else(tmp_path):
     others = [HEADER + "waiting ", HEADER + "done ", "", "Kind ", "regards"]
     found = restored_in(tmp_path, text_of(*(line.replace("]: ", "]: \n", 1) for line in LINES), *others))
-    assert found == (("lines that a mail program broke at blanks",), LINES + others, [1, 3, 5, 7, 9, 10, 11, 12, 13])
+    assert found == (("lines wrapped by a mail client",), LINES + others, [1, 3, 5, 7, 9, 10, 11, 12, 13])
 
 
 @pytest.mark.parametrize("tag", [PRIMITIVE, PRIMITIVE.replace("shop", "shop" + " and its database" * 5)])
@@ -64,13 +64,13 @@ def test_tags_that_a_terminal_broke_are_joined(tmp_path, tag):
     lines = ["<cib>", full, tag, tag, "</group>", "</cib>"]
     saved = text_of(*(line[begin : begin + 80] for line in lines for begin in range(0, len(line), 80)))
     found = restored_in(tmp_path, saved)
-    assert (found.forms, found.lines) == (("XML that was broken at a width",), lines)
+    assert (found.forms, found.lines) == (("XML wrapped at a fixed width",), lines)
 
 
 def test_a_tag_that_fills_several_lines_shows_the_width_by_itself(tmp_path):
     tag = '<cib description="'.ljust(170, "x") + '"/>'
     found = restored_in(tmp_path, text_of(tag[:80], tag[80:160], tag[160:]))
-    assert found == (("XML that was broken at a width",), [tag], [1])
+    assert found == (("XML wrapped at a fixed width",), [tag], [1])
 
 
 def test_long_lines_of_text_between_whole_tags_are_not_joined(tmp_path):
@@ -85,4 +85,4 @@ def test_xml_in_one_long_line_gets_a_line_for_each_element(tmp_path):
 @pytest.mark.parametrize("document", [CIB, '<?xml version="1.0"?>\n' + CIB], ids=["bare", "with a declaration"])
 def test_text_below_a_document_is_left_out(tmp_path, document):
     found = restored_in(tmp_path, document + "Is anything wrong with it?\n")
-    assert (found.forms, found.lines) == (("XML between other text",), document.splitlines())
+    assert (found.forms, found.lines) == (("XML embedded in other text",), document.splitlines())

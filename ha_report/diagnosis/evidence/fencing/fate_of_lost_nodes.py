@@ -27,10 +27,10 @@ def how_it_was_fenced(incident: Incident, departure: Departure, fence: Fencing |
         yield Phrase("{by} fenced it at {time}.", by=fence.fenced_by or Phrase("The cluster"), time=clock(fence.end_us))
         return
     if fence is not None:
-        yield Phrase("Its fencing failed at {time}.", time=clock(fence.end_us))
+        yield Phrase("Fencing it failed at {time}.", time=clock(fence.end_us))
     elif fencing_is_off(incident):
         yield Phrase(
-            "Fencing is off, so nothing made sure that it was down before its resources were started elsewhere."
+            "Fencing is off, so nothing confirmed that it was down before its resources were started elsewhere."
         )
     elif departure.kind == "lost" and departure.back_us is None:
         yield (
@@ -39,7 +39,7 @@ def how_it_was_fenced(incident: Incident, departure: Departure, fence: Fencing |
             else Phrase("These files do not show whether it was fenced.")
         )
     if departure.kind == "lost" and departure.back_us is None:
-        yield Phrase("If it is only cut off, it may still run its resources.")
+        yield Phrase("If it is only cut off, it may still be running its resources.")
 
 
 def moves_from(incident: Incident, departure: Departure) -> tuple[list[str], list[Source]]:
@@ -56,8 +56,8 @@ def moves_from(incident: Incident, departure: Departure) -> tuple[list[str], lis
         longest = max((gap.end_us or 0) - gap.begin_us for gap in back) / SECOND
         sentences.append(
             Phrase.counted(
-                "{resources} ran nowhere for {longest} s, then elsewhere.",
-                "{resources} ran nowhere for up to {longest} s, then elsewhere.",
+                "{resources} had {longest} s of downtime, then started on another node.",
+                "{resources} had up to {longest} s of downtime, then started on another node.",
                 len(back),
                 resources=listed(gap.resource for gap in back),
                 longest=f"{longest:.1f}",

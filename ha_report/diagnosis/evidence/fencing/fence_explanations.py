@@ -82,10 +82,10 @@ class Explanation(NamedTuple):
             devices = fence_devices_now(incident)
             if self.verdict is None:
                 return (
-                    Phrase("Repair the fence device: its address, credentials or network. See which there are:"),
+                    Phrase("Repair the fence device: its address, credentials or network. List the devices:"),
                     devices,
                 )
-            which = Phrase("Find out which device it is, and put its name in place of DEVICE below:")
+            which = Phrase("Find out which device it is, and replace DEVICE below with its name:")
             return (which, devices, *self.verdict.remedy)
         if self.verdict:
             return self.verdict.remedy
@@ -160,8 +160,8 @@ def lost_power(incident: Incident, explanation: Explanation, target: str) -> Ite
         return
     if agent_type(agent_of(incident, device)) in BOARD_AGENTS:
         yield Phrase(
-            "{device} worked before, but has not answered since {node} was lost. It is a management board inside that"
-            " machine, and most likely lost power together with it. Add a second way to fence {node}.",
+            "{device} worked before, but has not answered since {node} was lost. It is a BMC inside that machine, and"
+            " most likely lost power along with it. Add a second way to fence {node}.",
             device=device,
             node=target,
         )

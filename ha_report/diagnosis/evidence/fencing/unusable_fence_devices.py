@@ -62,8 +62,8 @@ def _for_others(incident: Incident, name: str, node: str) -> UnusableDevice | No
         return None
     correction = (
         Phrase(
-            "Correct {parameter} of {device}: it needs the names that the cluster uses. The cluster can then fence {node} at"
-            " once. See what it has:",
+            "Correct {parameter} of {device}: it needs the names that the cluster uses. The cluster can then fence"
+            " {node} at once. Check its current value:",
             parameter=lists[0],
             device=name,
             node=node,
@@ -71,7 +71,7 @@ def _for_others(incident: Incident, name: str, node: str) -> UnusableDevice | No
         show_resource(incident, name),
     )
     return UnusableDevice(
-        Phrase("{parameter} of {device} names only {hosts}", parameter=listed(lists), device=name, hosts=listed(hosts)),
+        Phrase("{parameter} of {device} lists only {hosts}", parameter=listed(lists), device=name, hosts=listed(hosts)),
         quotes(incident, [device.parameter_sources.get(parameter) for parameter in lists]),
         () if set(hosts) <= set(known_nodes(incident)) else correction,
     )

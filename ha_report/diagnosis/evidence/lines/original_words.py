@@ -42,4 +42,4 @@ def is_mentioned(message: str, *known: str) -> bool:
 
 def with_clue(title: str, words: str) -> Phrase:
     """Return a title that says only that something failed, with the words of the line that shows best why."""
-    return Phrase("{title}; the log has: {words}", title=title, words=words)
+    return Phrase("{title}; the log says: {words}", title=title, words=words)

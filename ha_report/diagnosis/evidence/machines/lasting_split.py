@@ -22,9 +22,9 @@ if TYPE_CHECKING:
 def join_sides(incident: Incident, partition: Partition, names: list[str]) -> Iterator[str]:
     """Yield the steps; to stop one side is urgent, as the data of both differs more and more."""
     given_up = (
-        Phrase("the node that you give up")
+        Phrase("the node that you take down")
         if all(len(side) == 1 for side in partition.sides)
-        else Phrase("each node of the side that you give up")
+        else Phrase("each node on the side that you take down")
     )
     yield from _choose_side(incident, partition, names)
     yield Phrase("Stop the cluster on the other side. This interrupts what runs there:")
@@ -46,7 +46,7 @@ def join_sides(incident: Incident, partition: Partition, names: list[str]) -> It
 def _choose_side(incident: Incident, partition: Partition, names: list[str]) -> Iterator[str]:
     """Yield how to choose the side that goes on, and which one clients reach, as far as the files show it."""
     yield Phrase(
-        "Choose quickly which side goes on: both run {names}, and their data differs more and more. Keep the side that"
+        "Decide quickly which side to keep: both are running {names}, and their data is diverging. Keep the side that"
         " clients use, unless the other has newer data.",
         names=listed(names) if names else Phrase("the same resources"),
     )
@@ -54,8 +54,8 @@ def _choose_side(incident: Incident, partition: Partition, names: list[str]) -> 
         if agent_type(agent_of(incident, later.resource)) in ADDRESS_AGENTS:
             # A start announces the address to the network: run_arp_sender in heartbeat/IPaddr2 of resource-agents.
             yield Phrase(
-                "{node} started {resource} last, at {time}, so clients most likely reach {node}. A client in the same network"
-                " shows the hardware address that it uses:",
+                "{node} started {resource} last, at {time}, so clients most likely reach {node}. On a client in the"
+                " same network, check which MAC address it uses:",
                 node=later.node,
                 resource=later.resource,
                 time=clock(later.begin_us),
@@ -68,11 +68,11 @@ def _choose_side(incident: Incident, partition: Partition, names: list[str]) -> 
 def _find_fault(incident: Incident) -> Iterator[str]:
     """Yield how to find what separates the nodes."""
     if is_heartbeat(incident):
-        yield Phrase("On each node, see which links are down:")
+        yield Phrase("On each node, check which links are down:")
         yield show_links(incident)
     else:
         yield Phrase(
-            "On each node, see which links are down, and whether a firewall drops the packets of corosync (UDP 5404 to 5412):"
+            "On each node, check which links are down, and whether a firewall drops corosync traffic (UDP 5404 to 5412):"
         )
         yield from (show_links(incident), networking.NFTABLES_RULES, networking.IPTABLES_RULES)
 

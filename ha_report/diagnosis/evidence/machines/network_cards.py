@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _OFFLOADS = Phrase(
-    "Hangs of Intel cards often end when segmentation is left to the kernel. This lasts until the next boot, and interrupts the link for a moment:"
+    "Turning off segmentation offload often cures hangs on Intel cards. This lasts until the next boot, and interrupts the link for a moment:"
 )
 # The kernel's words, and what they mean; a hung card also loses its link, so it comes first.
 _FAULTS: tuple[tuple[re.Pattern[str], Callable[[str], Phrase]], ...] = (
@@ -30,7 +30,7 @@ _FAULTS: tuple[tuple[re.Pattern[str], Callable[[str], Phrase]], ...] = (
     ),
     (
         re.compile(r"NETDEV WATCHDOG|[Tt]ransmit (?:queue \d+ )?timed out|[Tt]ransmit timeout|tx_timeout"),
-        lambda card: Phrase("{card} sent nothing any more", card=card),
+        lambda card: Phrase("{card} stopped transmitting", card=card),
     ),
     (
         re.compile(
@@ -68,7 +68,8 @@ class CardFault(NamedTuple):
         """What to do about it: first what changes nothing."""
         steps: tuple[str, ...] = (
             Phrase(
-                "See the state and the errors of the card. Update its driver and firmware, or replace it; with a lost link, check cable and switch:"
+                "Check the card's state and error counters. Update its driver and firmware, or replace it. If the link"
+                " is down, check the cable and switch:"
             ),
             networking.INTERFACE_COUNTERS.given(nic=self.nic),
             networking.CARRIER.given(nic=self.nic),
@@ -78,12 +79,12 @@ class CardFault(NamedTuple):
         if self.bond is not None:
             steps = (
                 *steps,
-                Phrase("See why no other card of {bond} took over:", bond=self.bond),
+                Phrase("Check why no other card of {bond} took over:", bond=self.bond),
                 networking.BOND.given(nic=self.bond),
             )
         return (
             *steps,
-            Phrase("Give the cluster a second link over another card, so that the loss of one does no harm."),
+            Phrase("Give the cluster a second link over another card, so that it survives the loss of one."),
         )
 
 

@@ -23,7 +23,7 @@ def port_holder(incident: Incident, resource: str | None, node: str | None, port
     words = {"process": process, "node": node}
     return {
         "holder": Phrase(" by {process}", **words),
-        "still_held": Phrase("{process} still used the port when these files were collected", **words),
+        "still_held": Phrase("{process} was still using the port when these files were collected", **words),
         "end_holder": Phrase("Stop {process} on {node}, or give it another port", **words),
     }
 

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 PAUSE_MS = 1000  # the cluster does not notice shorter pauses
 SECOND_MS = 1000
-WHY_STILL = Phrase("The machine was overloaded, or its hypervisor paused it: for a snapshot, a backup or a migration.")
+WHY_STILL = Phrase("The machine was overloaded, or its hypervisor paused it for a snapshot, backup or migration.")
 _BEFORE = 60 * SECOND  # the kernel reports a stuck processor again and again while it lasts
 _AFTER = 3 * SECOND
 _MARGIN, _STEP_S = 1.5, 5  # an advised timeout is this much longer than the pause, in round seconds
@@ -98,7 +98,7 @@ def blind_title(departure: Departure, stall: Stall, fence: Fencing | None) -> Ph
 def blind_cause(departure: Departure, stall: Stall) -> Iterator[Phrase]:
     """Yield what the stall of the node that reported a loss means."""
     yield Phrase(
-        "{writer} did not run in the meantime, so it missed the messages of {node}, which may have been healthy.",
+        "{writer} was not running during that time, so it missed the messages from {node}, which may have been healthy.",
         writer=stall.node,
         node=departure.node,
     )
@@ -114,8 +114,8 @@ def deciding_timeout(incident: Incident, node: str | None) -> tuple[Part, ...]:
 def look_at_stall(incident: Incident, node: str, seconds: float | None) -> Iterator[str]:
     """Yield how to find out why a machine stood still, and how to make the cluster wait for it."""
     yield Phrase(
-        "Find out why {node} was frozen: its load and its kernel's messages, and what the hypervisor did with"
-        " it at that time:",
+        "Find out why {node} was frozen: check its load, its kernel messages, and what the hypervisor did with it at"
+        " that time:",
         node=node,
     )
     yield system.UPTIME.on(node)
@@ -126,7 +126,8 @@ def look_at_stall(incident: Incident, node: str, seconds: float | None) -> Itera
         return
     wanted_s = ceil(seconds * _MARGIN / _STEP_S) * _STEP_S
     yield Phrase(
-        'If such pauses cannot be avoided, set "{setting}" in {file} on all nodes. The cluster then also notices a real loss later.',
+        'If such pauses cannot be avoided, set "{setting}" in {file} on all nodes. The cluster will then also take'
+        " longer to detect a real failure.",
         setting=f"token: {wanted_s * SECOND_MS}" if timeout.is_token else f"deadtime {wanted_s}",
         file="corosync.conf" if timeout.is_token else "ha.cf",
     )

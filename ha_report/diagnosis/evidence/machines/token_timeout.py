@@ -32,7 +32,7 @@ class TokenTimeout(NamedTuple):
     def sentence(self) -> Phrase:
         """The setting with its meaning."""
         return Phrase(
-            'The cluster is configured with "{setting}", so it takes a node for lost after {seconds} s of silence{more}.',
+            'The cluster is configured with "{setting}", so it declares a node lost after {seconds} s of silence{more}.',
             setting=self.setting,
             seconds=f"{self.length_ms / 1000:g}",
             more=Phrase(", plus token_coefficient for each node after the second") if self.grows else "",

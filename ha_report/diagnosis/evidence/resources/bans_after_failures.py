@@ -43,7 +43,7 @@ def add_bans(incident: Incident, failures: list[Failure], aftermath: Aftermath) 
         event for event in later(events_about(incident, names, "restart-prevented"), since) if event.value == "anywhere"
     )
     if fatal is not None or _is_fatal(failures):
-        aftermath.sentences.append(Phrase("This error applies to the whole cluster: the cluster tries no other node."))
+        aftermath.sentences.append(Phrase("This error applies to the whole cluster: no other node is tried."))
         aftermath.sources += [fatal] if fatal is not None else []
         return
     _add_bans_from_nodes(incident, failures, names, aftermath)

@@ -28,7 +28,18 @@ def blocked_nodes(incident: Incident, name: str) -> list[str]:
 def until_clean_up(nodes: list[str]) -> Phrase:
     """Return that the cluster leaves a resource alone that is blocked on `nodes`."""
     return Phrase(
-        "It is blocked on {nodes}: the cluster does nothing more with it there until a clean-up.", nodes=listed(nodes)
+        "It is blocked on {nodes}: the cluster takes no further action on it there until a clean-up.",
+        nodes=listed(nodes),
+    )
+
+
+def stopped_with_it(names: list[str]) -> Phrase:
+    """Return that resources are down because they depend on the one that failed."""
+    return Phrase.counted(
+        "{resources} depends on it and is also stopped.",
+        "{resources} depend on it and are also stopped.",
+        len(names),
+        resources=named(names),
     )
 
 
@@ -36,12 +47,7 @@ def held_up(incident: Incident, name: str) -> Iterator[Phrase]:
     """Yield which resources are down because they need a blocked one; without constraints, which may be."""
     waiting = [dependency.dependent for dependency in waiting_for(incident, name)]
     if waiting:
-        yield Phrase.counted(
-            "{resources} waits for it and is stopped, too.",
-            "{resources} wait for it and are stopped, too.",
-            len(waiting),
-            resources=named(waiting),
-        )
+        yield stopped_with_it(waiting)
     elif not any(configuration.constraints for configuration in configurations(incident)):
         down = [
             other
@@ -50,8 +56,8 @@ def held_up(incident: Incident, name: str) -> Iterator[Phrase]:
         ]
         if down:
             yield Phrase.counted(
-                "{resources} runs nowhere, perhaps because it needs {name}.",
-                "{resources} run nowhere, perhaps because they need {name}.",
+                "{resources} is not running, perhaps because it needs {name}.",
+                "{resources} are not running, perhaps because they need {name}.",
                 len(down),
                 resources=named(down),
                 name=name,

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.evidence.fencing.fenced_for_failure import HAVE_OUTCOME, fenced_for
 from ha_report.diagnosis.evidence.resources.bans_after_failures import Aftermath, add_bans, earliest, last_start
-from ha_report.diagnosis.evidence.resources.blocked_resources import blocked_nodes, until_clean_up
+from ha_report.diagnosis.evidence.resources.blocked_resources import blocked_nodes, stopped_with_it, until_clean_up
 from ha_report.diagnosis.evidence.resources.dependencies import waiting_for
 from ha_report.diagnosis.evidence.resources.promoted_instance import who_is_promoted
 from ha_report.diagnosis.evidence.resources.spare_nodes import end_of_standby, without_spare
@@ -88,7 +88,7 @@ def _add_end(incident: Incident, failures: list[Failure], aftermath: Aftermath) 
     else:
         stay = next(stay for stay in stays_of(incident, name) if stay.begin_us > microseconds(last))
         words = {"resource": name, "node": stay.node, "time": clock(stay.begin_us)}
-        aftermath.sentences.append(Phrase("{resource} ran again on {node} at {time}.", **words))
+        aftermath.sentences.append(Phrase("{resource} was running again on {node} at {time}.", **words))
         aftermath.sources.append(stay.source)
     return True
 
@@ -108,7 +108,7 @@ def _add_unmanaged(incident: Incident, failure: Failure, aftermath: Aftermath) -
     if unmanaged or whole:
         aftermath.sentences.append(
             Phrase(
-                "The cluster does not start it again: {setting} is set.",
+                "The cluster will not restart it: {setting} is set.",
                 setting="is-managed=false" if unmanaged else "maintenance-mode=true",
             )
         )
@@ -142,7 +142,7 @@ def _add_whereabouts(incident: Incident, failure: Failure, aftermath: Aftermath)
     elif places.possibly and may_all_be_recovered(incident, failure.resource):
         aftermath.sentences.append(
             Phrase(
-                "These files do not show whether the cluster has started {resource} again since.",
+                "These files do not show whether the cluster has since restarted {resource}.",
                 resource=failure.resource,
             )
         )
@@ -150,12 +150,10 @@ def _add_whereabouts(incident: Incident, failure: Failure, aftermath: Aftermath)
         return
     elif failure.operation in _LEAVES_RUNNING and failure.node in places.possibly:
         aftermath.sentences.append(
-            Phrase("{resource} may still run on {node}.", resource=failure.resource, node=failure.node)
+            Phrase("{resource} may still be running on {node}.", resource=failure.resource, node=failure.node)
         )
     elif nowhere := earliest(later(events_about(incident, [failure.resource], "cannot-run"), failure.time_us)):
-        aftermath.sentences.append(
-            Phrase("The cluster finds no node that {resource} may run on.", resource=failure.resource)
-        )
+        aftermath.sentences.append(Phrase("No node is eligible to run {resource}.", resource=failure.resource))
         aftermath.sources.append(nowhere)
 
 
@@ -180,8 +178,8 @@ def _add_other_nodes(incident: Incident, failure: Failure, aftermath: Aftermath)
     if standby:
         aftermath.sentences.append(
             Phrase.counted(
-                "{nodes} is in standby and may not run it.",
-                "{nodes} are in standby and may not run it.",
+                "{nodes} is in standby and cannot run it.",
+                "{nodes} are in standby and cannot run it.",
                 len(standby),
                 nodes=listed(standby),
             )
@@ -202,12 +200,5 @@ def _add_dependents(incident: Incident, failures: list[Failure], aftermath: Afte
         return
     waiting = waiting_for(incident, name)
     if waiting:
-        aftermath.sentences.append(
-            Phrase.counted(
-                "{resources} waits for it and is stopped, too.",
-                "{resources} wait for it and are stopped, too.",
-                len(waiting),
-                resources=listed(dependency.dependent for dependency in waiting),
-            )
-        )
+        aftermath.sentences.append(stopped_with_it([dependency.dependent for dependency in waiting]))
         aftermath.sources += [dependency.constraint.source for dependency in waiting if dependency.constraint]

@@ -28,7 +28,7 @@ def who_is_promoted(incident: Incident, failure: Failure) -> str | None:
     replicas = [instance.node or "" for instance in shown if instance.role in UNPROMOTED and not instance.failed]
     if healthy:
         return Phrase(
-            "{resource} is promoted on {nodes}, and serves from there.",
+            "{resource} is promoted on {nodes} and is serving from there.",
             resource=failure.resource,
             nodes=listed(healthy),
         )

@@ -30,41 +30,41 @@ class Answer(NamedTuple):
     command: Command
 
 
-_PAGE = Phrase("Ask for the page as the agent does, on the node on which the resource runs:")
+_PAGE = Phrase("Request the page as the agent does, on the node where the resource runs:")
 _ANSWERS = {
     ("apache", "monitor", OcfRc.UNKNOWN_ERROR): Answer(
         Phrase("its status page did not answer as expected"),
         Phrase(
-            "The server runs. The agent asks for server-status on this machine: the module mod_status must be on, and the page allowed"
-            " for localhost. A server that only speaks HTTPS needs an https address in statusurl."
+            "The server is running. The agent requests server-status locally, so mod_status must be enabled and the"
+            " page allowed for localhost. A server that only speaks HTTPS needs an https address in statusurl."
         ),
         _PAGE,
         services.HTTP_STATUS,
     ),
     ("tomcat", "monitor", OcfRc.UNKNOWN_ERROR): Answer(
-        Phrase("Tomcat runs, but did not answer at its statusurl"),
-        Phrase("It still starts, hangs, or listens on another port than statusurl names."),
+        Phrase("Tomcat is running, but did not answer at its statusurl"),
+        Phrase("It is still starting, is hung, or listens on a different port from the one in statusurl."),
         Phrase("Read its log on the node:"),
         services.TOMCAT_LOG,
     ),
     ("clvm", "start", OcfRc.NOT_RUNNING): Answer(
-        Phrase("clvmd ended right after its start"),
+        Phrase("clvmd exited right after starting"),
         Phrase(
-            "It ends at once if dlm does not run on the node, or if lvm.conf does not have locking_type = 3. From LVM 2.03 on there is no clvmd:"
-            " the agents lvmlockd and LVM-activate replace it."
+            "It exits immediately if dlm is not running on the node, or if lvm.conf does not have locking_type = 3."
+            " LVM 2.03 and later have no clvmd: the agents lvmlockd and LVM-activate replace it."
         ),
-        Phrase("See what it wrote to the system log:"),
+        Phrase("Check what it wrote to the system log:"),
         storage.CLVMD_LOG,
     ),
 }
-_AGENT_FILES = Phrase("Compare the agent's file with that on a node where it works:")
+_AGENT_FILES = Phrase("Compare the agent's file with the one on a node where it works:")
 # Of any agent: OCF resource agent API, "Exit Status Codes".
 _OF_ANY_AGENT = {
     OcfRc.INSUFFICIENT_PRIV: Answer(
-        Phrase("insufficient privileges: its agent may not be executed, or is denied access to something"),
+        Phrase("insufficient privileges: its agent cannot be executed, or is denied access to something"),
         Phrase(
-            "The cluster gives this answer if the agent's file is not executable. The agent gives it if it cannot use a file or an"
-            " account. SELinux can cause both."
+            "The cluster returns this if the agent's file is not executable. The agent returns it if it cannot use a"
+            " file or an account. SELinux can cause both."
         ),
         _AGENT_FILES,
         system.ALL_AGENT_FILES,
@@ -72,8 +72,8 @@ _OF_ANY_AGENT = {
     OcfRc.UNIMPLEMENTED: Answer(
         Phrase("its agent does not implement this operation"),
         Phrase(
-            "The configuration asks for more than the agent can do, such as a promotion, a notification or a live migration. An init"
-            " script also gives this answer for an action that it lacks."
+            "The configuration asks for more than the agent can do, such as a promotion, a notification or a live"
+            " migration. An init script also returns this for an action that it lacks."
         ),
         _AGENT_FILES,
         system.ALL_AGENT_FILES,
@@ -110,7 +110,7 @@ def what_may_be_missing(incident: Incident, failure: Failure) -> Iterator[Part]:
     ):
         yield Part(
             Aspect.RULED_OUT,
-            Phrase("The agent itself is there: it runs {resource} on {node}.", resource=other.id, node=node),
+            Phrase("The agent itself is installed: it runs {resource} on {node}.", resource=other.id, node=node),
         )
     yield Part(
         Aspect.OPEN,

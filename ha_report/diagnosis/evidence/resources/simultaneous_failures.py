@@ -32,8 +32,8 @@ def failed_alike(incident: Incident, failure: Failure) -> Iterator[Phrase]:
     ]
     if names and failure.node and failure.timed_out:
         yield Phrase(
-            "{resources} timed out on {node} at the same time. So the cause is more likely the node, its load or its disks, than"
-            " one resource.",
+            "{resources} timed out on {node} at the same time, so the cause is more likely the node (its load or its"
+            " disks) than any one resource.",
             resources=listed(names),
             node=failure.node,
         )

@@ -50,7 +50,7 @@ def without_spare(incident: Incident, failure: Failure) -> Iterator[str]:
         return
     failed = {other.node for other in failures(incident) if (other.resource, other.operation) == (name, "start")}
     if len(incident.nodes) > 1 and failure.node not in running and not {*active_nodes(incident)} - failed - {*running}:
-        yield Phrase("So this can wait, but no other node can take it over until the failure is fixed.")
+        yield Phrase("This is not urgent, but no other node can take it over until the failure is fixed.")
 
 
 def end_of_standby(incident: Incident, failure: Failure, standby: list[str]) -> Iterator[str]:
@@ -60,8 +60,8 @@ def end_of_standby(incident: Incident, failure: Failure, standby: list[str]) -> 
     if node is None or failure.rc == OcfRc.NOT_CONFIGURED:  # which counts for all nodes
         return
     yield Phrase(
-        "A workaround, which does not cure the cause: end the standby of {node}, if the work there is done{intact}. The cluster can"
-        " then start {resource} there:",
+        "As a workaround that does not fix the cause, take {node} out of standby if the work there is done{intact}."
+        " The cluster can then start {resource} there:",
         node=node,
         intact=Phrase(" and the data is intact") if _is_on_shared_data(failure) else "",
         resource=failure.resource,

@@ -83,9 +83,9 @@ def _only(
         ),
         cause=Phrase(
             "The agent requires a static address on the interface, in the same segment. While nic and cidr_netmask are"
-            " set it works without one, with two risks. A second cluster address on the interface becomes a secondary"
-            " address of the first and is removed with it, unless promote_secondaries is on. A node that does not run"
-            " the address has no route into its segment."
+            " set it works without one, but there are two risks. A second cluster address on the interface becomes a"
+            " secondary address of the first and is removed with it, unless promote_secondaries is on. A node that"
+            " does not run the address has no route into its segment."
         ),
         resource=resource.id,
         node=alone[0][0],
@@ -161,12 +161,12 @@ def _unreachable(
             resource=resource.id,
             node=node,
             name=name,
-            state=Phrase("is set down") if interface.up is False else Phrase("has no carrier"),
+            state=Phrase("is administratively down") if interface.up is False else Phrase("has no carrier"),
             address=held.address,
         ),
         cause=Phrase(
-            "The address is still on the interface, and the agent's monitor checks only that. It checks the link as"
-            " well from resource-agents 4.17 on (check_link_status)."
+            "The address is still on the interface, and the agent's monitor checks only that. In resource-agents 4.17"
+            " and later it also checks the link (check_link_status)."
         ),
         resource=resource.id,
         node=node,
@@ -184,7 +184,7 @@ def _unreachable(
                 " and a location rule), or use a bond."
             ),
         ),
-        verify=(Phrase("On {node} it must say UP and LOWER_UP:", node=node), networking.INTERFACE.given(nic=name)),
+        verify=(Phrase("On {node} it must show UP and LOWER_UP:", node=node), networking.INTERFACE.given(nic=name)),
     )
 
 
@@ -265,7 +265,7 @@ RULES = (
     Rule(
         id="ipaddr2-no-static-address",
         find=no_static_address,
-        looks_at=("the other addresses on the interface of a cluster address",),
+        looks_at=("the other addresses on the interface that holds a cluster address",),
         example="    inet 192.168.200.200/24 brd 192.168.200.255 scope global eth1",
     ),
     Rule(

@@ -58,8 +58,9 @@ def _finding(incident: Incident, event: Event) -> Finding:
             rc=rc,
         ),
         cause=Phrase(
-            "The program that sends the announcement failed. Either it is a different arping than the agent expects,"
-            " or it has no permission for raw sockets, or the interface has no link. The agent ignores this failure."
+            "The program that sends the announcement failed. Either it is not the arping variant that the agent"
+            " expects, or it has no permission for raw sockets, or the interface has no link. The agent ignores this"
+            " failure."
         ),
         resource=event.resource,
         node=event.node,
@@ -70,7 +71,7 @@ def _finding(incident: Incident, event: Event) -> Finding:
             *lines_of(incident, [networking.ANNOUNCE], names),
             *(
                 (
-                    Phrase("Choose a program that works:"),
+                    Phrase("Switch to a program that works:"),
                     *set_parameter(incident, resource, "arp_sender", "iputils_arping"),
                 )
                 if event.resource
@@ -79,7 +80,7 @@ def _finding(incident: Incident, event: Event) -> Finding:
         ),
         verify=(
             Phrase(
-                "On another machine in the network, the address must have the hardware address of the node that runs"
+                "On another machine in the network, the address must resolve to the MAC address of the node that runs"
                 " it:"
             ),
             *lines_of(incident, [networking.NEIGHBOUR], names),

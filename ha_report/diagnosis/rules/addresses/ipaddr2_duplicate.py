@@ -42,7 +42,7 @@ _REFERENCE = "IPaddr2: an address that is up already is taken for its own, and i
 def duplicate_address(incident: Incident) -> Iterator[Finding]:
     """Say that an address is up on two nodes, that another host has it, or that two resources share it.
 
-    Addresses that ran twice during a partition of the cluster are part of the finding on the partition.
+    Addresses that were up on both sides of a partition belong to the finding on the partition.
     """
     shared = {resource.id: address for address, several in sharing(incident).items() for resource in several}
     for address, several in sharing(incident).items():
@@ -102,8 +102,8 @@ def _why_shared(
 
 
 _SHARED_ADDRESS = Phrase(
-    "The cluster treats them as two separate resources and may run them on two nodes. On the same node, each takes the"
-    " other's address for its own and removes it when it stops."
+    "The cluster treats them as two separate resources and may run them on two nodes. On the same node, each mistakes"
+    " the other's address for its own and removes it when it stops."
 )
 
 
@@ -113,7 +113,7 @@ def _is_of(stop: Event, several: list[ConfiguredResource]) -> bool:
 
 def _removed(stop: Event, address: str) -> Phrase:
     return Phrase(
-        "When the cluster stopped {other} on {node} at {time}, {address} was removed, too.",
+        "When the cluster stopped {other} on {node} at {time}, {address} was removed with it.",
         other=stop.resource,
         node=stop.node,
         time=clock(stop.time_us),
@@ -191,17 +191,17 @@ def _collided(incident: Incident, failures: list[Failure]) -> Finding:
             address=address,
         ),
         cause=Phrase(
-            "The agent asks the network before it sets an address, and another host answered. This is another machine,"
-            " or a cluster node that could not stop the resource."
+            "The agent probes the network before it adds an address, and another host answered. That host is either an"
+            " unrelated machine or a cluster node that could not stop the resource."
         ),
         remedy=(
-            Phrase("Find the other host by its hardware address, and remove the IP address there:"),
+            Phrase("Find the other host by its MAC address, and remove the IP address there:"),
             networking.OTHER_HOLDER.given(nic="INTERFACE", ip=address),
             CLEAN_UP,
             *cleanups(incident, failures),
         ),
         verify=(
-            Phrase("While the resource is stopped, no host may answer:"),
+            Phrase("While the resource is stopped, there must be no reply:"),
             networking.OTHER_HOLDER.given(nic="INTERFACE", ip=address),
         ),
         references=("IPaddr2: run_arping; duplicate address detection of IPv6",),
@@ -238,8 +238,8 @@ def _on_two(
             "{address} of {resource} is up on {nodes} at once", address=address, resource=resource.id, nodes=nodes
         ),
         cause=Phrase(
-            "Both nodes answer for it, so connections reach sometimes one node, sometimes the other. The cluster runs"
-            " it on one node. The other node has it from a stop that failed, or from its own network configuration."
+            "Both nodes answer for it, so connections may reach either one. The cluster runs it on one node. The other"
+            " node has it from a failed stop, or from its own network configuration."
         ),
         resource=resource.id,
         node=places[0][0].node,

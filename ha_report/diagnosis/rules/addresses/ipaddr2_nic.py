@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 def no_nic(incident: Incident) -> Iterator[Finding]:
     """Say that the parameter nic names an interface that the node does not have.
 
-    The agent answers 6 (not configured), which is fatal for the whole cluster: nodes with the interface are not tried,
+    The agent returns 6 (not configured), which is fatal for the whole cluster: nodes with the interface are not tried,
     either.
     """
     for failures in related_failures(incident, may_be_findif):
@@ -72,7 +72,7 @@ def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
                 *(
                     [
                         Phrase(
-                            "The interface existed before. The address was lost with it at {time}.",
+                            "The interface existed earlier. The address was lost with it at {time}.",
                             time=clock(lost[0].time_us),
                         )
                     ]
@@ -86,7 +86,7 @@ def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
             *(_bring_back(incident, nic, lost[0]) if lost else ()),
             *_no_nic_remedy(incident, attempts, nic, interfaces),
         ),
-        verify=(Phrase("On each node this must show the interface, up:"), networking.INTERFACE.given(nic=nic)),
+        verify=(Phrase("On each node this must show the interface as UP:"), networking.INTERFACE.given(nic=nic)),
         references=("findif.sh of resource-agents: an interface that does not exist is OCF_ERR_CONFIGURED (6)",),
     )
     return finding_from(incident, [*lost, *failures], why)
@@ -119,7 +119,7 @@ def _no_nic_sources(incident: Incident, attempt: Attempt) -> Iterator[Source]:
 def _bring_back(incident: Incident, nic: str, lost: Failure) -> tuple[str, ...]:
     node = lost.node or Phrase("the node")
     return (
-        Phrase("Restore {nic} on {node}, and look in the log for what removed it just before:", nic=nic, node=node),
+        Phrase("Restore {nic} on {node}, and check the log for what removed it:", nic=nic, node=node),
         networking.INTERFACES,
         journal(incident, lost.time_us, words=(nic,)),
     )
@@ -129,8 +129,8 @@ def _no_nic_remedy(incident: Incident, attempts: list[Attempt], nic: str, interf
     resource, nodes = attempts[0].failure.resource, dict.fromkeys(attempt.failure.node for attempt in attempts)
     lines: list[str] = [
         Phrase(
-            "Give the interface the same name on every node, here {nic}{instead}, or leave nic out, so that each node"
-            " takes the interface of the segment:",
+            "Give the interface the same name on every node, here {nic}{instead}, or omit nic, so that each node uses"
+            " its own interface in that segment:",
             nic=nic,
             instead=Phrase(" instead of {interfaces}", interfaces=listed(interfaces)) if interfaces else "",
         )

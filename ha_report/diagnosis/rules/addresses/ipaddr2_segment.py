@@ -125,7 +125,7 @@ def _would_fail(incident: Incident, resource: ConfiguredResource, address: str, 
         severity="warning",
         confidence="certain",
         title=Phrase(
-            "{resource} could not start on {nodes}: {lack}, and {unset} is not set",
+            "{resource} would fail to start on {nodes}: {lack}, and {unset} is not set",
             resource=resource.id,
             nodes=nodes,
             lack=_lack_there(
@@ -134,8 +134,7 @@ def _would_fail(incident: Incident, resource: ConfiguredResource, address: str, 
             unset="cidr_netmask" if resource.parameters.get("nic") else "nic",
         ),
         cause=Phrase(
-            'Nothing has failed yet, but a failover there would end with "unknown error" ("not installed" from'
-            " resource-agents 4.17 on)."
+            'A failover there would fail with "unknown error" ("not installed" in resource-agents 4.17 and later).'
         ),
         resource=resource.id,
         node=lacking[0].node,
@@ -257,16 +256,17 @@ def _no_route_cause(incident: Incident, attempts: list[Attempt]) -> Iterator[str
             yield (
                 Phrase("{node} has only {own}.", node=attempt.failure.node, own=networks)
                 if networks
-                else Phrase("{node} is in no network.", node=attempt.failure.node)
+                else Phrase("{node} is not on any network.", node=attempt.failure.node)
             )
         elif attempt.down:
             yield Phrase(
-                "When the files were gathered {interfaces} was set down: it keeps its address, but has no route.",
+                "When the files were gathered {interfaces} was administratively down: it keeps its address, but has no"
+                " route.",
                 interfaces=_down([attempt]),
             )
         elif attempt.off_segment is False:
             yield Phrase(
-                "When the files were gathered {node} had such an interface; it came too late for this start.",
+                "When the files were gathered {node} had such an interface; it came up too late for this start.",
                 node=attempt.failure.node,
             )
     others = [Phrase("{names} of {node}", node=node, names=names) for node, names in _serving(incident, attempts)]
@@ -312,7 +312,7 @@ def _no_route_remedy(incident: Incident, attempts: list[Attempt], segment: str |
     ]
     lines += [CLEAN_UP, *(cleanup(incident, first.failure.resource, node) for node in nodes)]
     if not first.nic:
-        lines.append(Phrase("Or, where the interface has the same name on every node, name it:"))
+        lines.append(Phrase("Or, where the interface has the same name on every node, set nic:"))
         lines += set_parameter(incident, first.failure.resource, "nic", next(iter(names), "INTERFACE").split(",")[0])
     return tuple(lines)
 
@@ -329,7 +329,7 @@ def _set_up(incident: Incident, attempts: list[Attempt]) -> tuple[str, ...]:
                 networking.SET_UP.given(nic=name).on(node),
             )
         ),
-        Phrase("Have the network configuration bring it up at boot, too."),
+        Phrase("Make sure that the network configuration also brings it up at boot."),
         CLEAN_UP,
         *(cleanup(incident, attempt.failure.resource, attempt.failure.node) for attempt in attempts),
     )
@@ -338,7 +338,7 @@ def _set_up(incident: Incident, attempts: list[Attempt]) -> tuple[str, ...]:
 def _no_route_verify(attempt: Attempt) -> tuple[str, ...]:
     return (
         Phrase(
-            "On {node}, this must name an interface. If it prints nothing, the start fails:",
+            "On {node}, this must show an interface. If it prints nothing, the start will fail:",
             node=attempt.failure.node or Phrase("the node"),
         ),
         _route_to(attempt.address),
@@ -361,14 +361,14 @@ def _possible(incident: Incident, attempts: list[Attempt]) -> Finding:
         )
         + ("" if first.parameters else Phrase(" and nic is not set")),
         cause=Phrase(
-            "The result alone does not tell the cause. For an address it is most often this one: nic is not set,"
-            " and no interface of {on} has an address in its segment.",
+            "The result alone does not show the cause. For an address, the usual one is that nic is not set, and no"
+            " interface of {on} has an address in its segment.",
             on=on,
         ),
         remedy=(
             Phrase(
-                "To be sure, collect the agent's own lines in the log of {on}, the configuration, and the node's"
-                " network:",
+                "To confirm this, collect the agent's log lines from {on}, the configuration and the node's network"
+                " settings:",
                 on=on,
             ),
             agent_log(incident, first.failure.resource),

@@ -25,7 +25,7 @@ _USUAL_INTERVAL_S = 1.0  # of ping, if it is not known
 
 
 def ping_outage(incident: Incident) -> Iterator[Finding]:
-    """Say for how long pings were not answered, by the missing sequence numbers.
+    """Say how long pings went unanswered, judging by the missing sequence numbers.
 
     A single lost ping is an outage of about the interval between two pings, which can already break sessions.
     """
@@ -59,10 +59,9 @@ def _outage(incident: Incident, node: str | None, ping: Ping) -> Finding:
             pings=plural(len(ping.lost_sequence), "ping"),
             numbers=lost,
         ),
-        cause=(Phrase("Late, but answered: {late}. ", late=listed(late)) if late else "")
+        cause=(Phrase("Late replies: {late}. ", late=listed(late)) if late else "")
         + Phrase(
-            "During this time the address was on no node, or other hosts did not yet know its new hardware address"
-            " (ARP)."
+            "During this time no node had the address, or other hosts did not yet know its new MAC address (ARP)."
         ),
         resource=owner,
         node=node,
@@ -73,7 +72,7 @@ def _outage(incident: Incident, node: str | None, ping: Ping) -> Finding:
             ),
         ),
         verify=(
-            Phrase("Run this during the next move; it ends after five minutes:"),
+            Phrase("Run this during the next move; it stops after five minutes:"),
             networking.PINGS.given(ip=ping.target),
         ),
     )
@@ -97,9 +96,9 @@ def _lines(incident: Incident, ping: Ping) -> tuple[Evidence, ...]:
 
 
 def address_outside_network(incident: Incident) -> Iterator[Finding]:
-    """Say that a cluster address is up on an interface on which all other addresses are in another network.
+    """Say that a cluster address is up on an interface whose other addresses are in another network.
 
-    Other machines then most likely cannot reach it.  An interface without any other address is a setup that works.
+    Other machines then most likely cannot reach it.  An interface with no other address is a valid setup.
     """
     shared = {ip_of(address) for _, address in addresses(incident)}
     for resource, address in addresses(incident):
@@ -135,7 +134,7 @@ def _outside(incident: Incident, resource: str, node: str, held: Address, others
         severity="error" if meant else "warning",
         confidence="likely" if meant else "possible",
         title=Phrase(
-            "{resource} can most likely not be reached: {address} is up on {interface} of {node}, whose network is"
+            "{resource} is most likely unreachable: {address} is up on {interface} of {node}, whose network is"
             " {networks}",
             resource=resource,
             address=held.address,
@@ -143,9 +142,7 @@ def _outside(incident: Incident, resource: str, node: str, held: Address, others
             node=node,
             networks=networks,
         ),
-        cause=(
-            Phrase("This is most likely a typing error for {address}. ", address=meant[0]) if len(meant) == 1 else ""
-        )
+        cause=(Phrase("This is most likely a typo for {address}. ", address=meant[0]) if len(meant) == 1 else "")
         + Phrase("The cluster finds the address on the interface, so it considers the resource healthy."),
         resource=resource,
         node=node,

@@ -42,7 +42,7 @@ _WORDS = ("reason", "why", "error", "words")  # groups with a clause of the mess
 
 
 def daemon_error(incident: Incident) -> Iterator[Finding]:
-    """Say that a cluster daemon does not start, ended, or runs with a fault, why, and what is down because of it.
+    """Say that a cluster daemon failed to start, exited or has a fault, why, and what is down as a result.
 
     The daemon's error message is enough: no operation needs to have failed.
     """
@@ -56,8 +56,10 @@ def daemon_error(incident: Incident) -> Iterator[Finding]:
 
 def _of_set_up(finding: Finding, end_us: int | None) -> Finding:
     """Return a finding as a notice: the set-up during which it happened is finished."""
-    over = Phrase("That was while the cluster was set up. Its first service started at {time}.", time=clock(end_us))
-    title = Phrase("During the set-up: {title}", title=finding.title)
+    over = Phrase(
+        "This happened while the cluster was being set up. Its first service started at {time}.", time=clock(end_us)
+    )
+    title = Phrase("During setup: {title}", title=finding.title)
     return finding._replace(
         severity="notice", title=title, cause=Phrase.joined([finding.cause, over]), remedy=(), verify=()
     )
@@ -101,7 +103,7 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
                 *original_words(problem.events[0].text, title, cause),
                 *_course(problem),
                 Phrase(
-                    "From the first report to the last, {program} logged: {words}.",
+                    "Between the first and the last report, {program} logged: {words}.",
                     program=companion.speaker,
                     words=companion.words,
                 )

@@ -91,7 +91,7 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
         ),
         remedy=(
             Phrase(
-                "Look for a core file of {daemon} and for messages of the kernel. A newer version may contain a fix:",
+                "Look for a core file of {daemon} and for kernel messages. A newer version may contain a fix:",
                 daemon=daemon,
             ),
             system.CORE_FILES,
@@ -105,21 +105,20 @@ def _meaning(daemon: str, node: str | None, respawned: Event | None) -> Phrase:
     """Return the sentence on the consequence for the node."""
     if daemon == COROSYNC:
         return Phrase(
-            "Pacemaker on {node} lost its connection to corosync, so the node left the cluster. The log shows no"
-            " regular stop of corosync: it crashed or was killed.",
+            "Pacemaker on {node} lost its connection to corosync, so the node left the cluster. The log shows no clean"
+            " shutdown of corosync: it crashed or was killed.",
             node=node or Phrase("the node"),
         )
     return Phrase(
-        "A daemon of the cluster ended unexpectedly{again}. Resources may have kept running. The cluster probes them"
-        " again.",
-        again=Phrase(" and was started again") if respawned else "",
+        "A cluster daemon exited unexpectedly{again}. Resources may have kept running. The cluster probes them again.",
+        again=Phrase(" and was restarted") if respawned else "",
     )
 
 
 def _out_of_memory(events: list[Event]) -> Iterator[Phrase]:
     """Yield that the kernel killed the daemon, if any of the events reports it."""
     if any(event.kind == "oom-kill" for event in events):
-        yield Phrase("The kernel killed it, because the machine had no memory left.")
+        yield Phrase("The kernel killed it because the machine ran out of memory.")
 
 
 def _hung(incident: Incident, node: str | None, daemon: str, death: Event) -> list[Event]:
@@ -131,7 +130,7 @@ def _hung(incident: Incident, node: str | None, daemon: str, death: Event) -> li
 
 def _killed(hung: Event, daemon: str) -> Phrase:
     return Phrase(
-        "{daemon} had not answered since {time}, so pacemakerd killed it. It hung, or the machine was frozen.",
+        "{daemon} had not responded since {time}, so pacemakerd killed it. It hung, or the machine was frozen.",
         daemon=daemon,
         time=clock(hung.time_us),
     )
@@ -191,7 +190,7 @@ RULES = (
         until_node_returns=True,
         find=daemon_died,
         looks_at=(
-            "a daemon that was ended by a signal, other than those for a normal stop",
+            "a daemon that was terminated by a signal, other than those for a normal stop",
             "whether it was started again",
             "that no partition of the cluster had just ended",
         ),

@@ -33,7 +33,7 @@ _SOON = 30 * SECOND  # a daemon logs the signal at once, and may log its last li
 
 
 def killed_by_agent(incident: Incident) -> Iterator[Finding]:
-    """Say that an agent sent a signal to daemons of the cluster, which ended the cluster software on its node."""
+    """Say that an agent sent a signal to daemons of the cluster, which terminated the cluster software on its node."""
     signals = [event for event in distinct_events(events_of(incident, "process-signalled")) if event.resource]
     hits = [(event, daemon, proof) for event in signals for daemon, proof in _daemons(incident, event)]
     for resource, node in dict.fromkeys((event.resource or "", event.writer) for event, _, _ in hits):
@@ -68,15 +68,16 @@ def _finding(incident: Incident, resource: str, hits: list[tuple[Event, str, Eve
         severity="error",
         confidence="certain",
         title=Phrase(
-            "The cluster software on {node} was ended at {time} by the agent of {resource}, which killed {daemons}",
+            "The cluster software on {node} was terminated at {time} by the agent of {resource}, which killed {daemons}",
             node=node,
             time=clock(signal.time_us),
             resource=name,
             daemons=daemons,
         ),
         cause=Phrase(
-            "The agent could not unmount the file system of {resource}, and sent the signal {signal} to all processes that use it. With a bind"
-            " mount these can be all processes that use the file system below it, also those of the cluster.",
+            "The agent could not unmount the file system of {resource}, and sent the signal {signal} to all processes"
+            " using it. With a bind mount, that can be every process using the underlying file system, including the"
+            " cluster's.",
             resource=name,
             signal=signal.reason,
         ),
@@ -87,7 +88,7 @@ def _finding(incident: Incident, resource: str, hits: list[tuple[Event, str, Eve
         remedy=(
             Phrase("Let the agent kill only processes that have files open below the mount point:"),
             *set_parameter(incident, name, "force_unmount", "safe"),
-            Phrase("See what uses it on {node}:", node=node),
+            Phrase("Check what is using it on {node}:", node=node),
             system.USERS_OF_MOUNT.given(directory=parameters.get("directory")),
             Phrase("Start the cluster on {node} again, if it is not running:", node=node),
             start_cluster(incident),

@@ -38,7 +38,7 @@ _DAEMONS = (
 
 
 def daemon_unanswering(incident: Incident) -> Iterator[Finding]:
-    """Say that a cluster daemon is frozen, or did not answer on a node while the logs were collected."""
+    """Say that a cluster daemon is frozen, or did not respond on a node while the logs were being collected."""
     frozen = list(_frozen_daemons(incident))
     yield from frozen
     for node in collected_nodes(incident):
@@ -64,21 +64,19 @@ def _frozen_finding(incident: Incident, node: str | None, process: RunningProces
         rule="daemon-unanswering",
         severity="error",
         confidence="certain",
-        title=Phrase("{daemon} does not answer on {node}: its process is frozen", daemon=process.name, node=where),
+        title=Phrase("{daemon} is not responding on {node}: its process is frozen", daemon=process.name, node=where),
         cause=Phrase(
             "A signal (SIGSTOP) or a debugger has stopped the process. Everything that needs this daemon hangs."
         ),
         node=node,
         evidence=quotes(incident, [process.source]),
         remedy=(
-            Phrase("See on {node} what state the daemon is in; T is stopped, D waits for a disk:", node=where),
+            Phrase("Check the daemon's state on {node} (T means stopped, D means waiting for I/O):", node=where),
             cluster_daemons.DAEMON_STATE.given(daemon=process.name),
-            Phrase(
-                "End the debugger, or let the process go on. The cluster may then move resources or fence the node:"
-            ),
+            Phrase("Quit the debugger, or resume the process. The cluster may then move resources or fence the node:"),
             cluster_daemons.CONTINUE_PROCESS.given(pid=str(process.pid)).on(node),
         ),
-        verify=(Phrase("This must answer at once on {node}:", node=where), watch(incident)),
+        verify=(Phrase("This must respond immediately on {node}:", node=where), watch(incident)),
     )
 
 
@@ -93,21 +91,21 @@ def _unanswering_finding(incident: Incident, node: CollectedNode, daemon: Daemon
         severity="error",
         confidence=OPEN_CAUSE if lines else "likely",
         title=Phrase(
-            "{daemon} does not answer on {node}: commands that need it hang", daemon=daemon.name, node=node.name
+            "{daemon} is not responding on {node}: commands that need it hang", daemon=daemon.name, node=node.name
         ),
         cause=Phrase(
-            "While the logs were collected, these commands reached their time limit: {items}. The daemon hangs, or the"
-            " host is overloaded. The node is still a member, so the cluster may wait for it.",
+            "While the logs were being collected, these commands timed out: {items}. The daemon is hung, or the host"
+            " is overloaded. The node is still a member, so the cluster may wait for it.",
             items=listed(items),
         ),
         node=node.name,
         evidence=quotes(incident, [*lines[:3], node.source]),
         remedy=(
-            Phrase("See on {node} what state the daemon is in; T is stopped, D waits for a disk:", node=node.name),
+            Phrase("Check the daemon's state on {node} (T means stopped, D means waiting for I/O):", node=node.name),
             system.CLUSTER_PROCESSES,
-            Phrase("If it does not come back, restart Pacemaker on that node. This moves its resources away."),
+            Phrase("If it does not recover, restart Pacemaker on that node. This moves its resources away."),
         ),
-        verify=(Phrase("This must answer at once on {node}:", node=node.name), watch(incident)),
+        verify=(Phrase("This must respond immediately on {node}:", node=node.name), watch(incident)),
     )
 
 
@@ -116,7 +114,7 @@ RULES = (
         id="daemon-unanswering",
         find=daemon_unanswering,
         looks_at=(
-            "commands that reached their time limit while the bundle was collected",
+            "commands that timed out while the bundle was being collected",
             "the state of the daemons in a list of processes",
         ),
         example='"name": "crm_mon.txt", "status": "timed-out"',

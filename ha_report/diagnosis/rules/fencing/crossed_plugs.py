@@ -41,7 +41,7 @@ class _Hit(NamedTuple):
 
 
 def wrong_node_fenced(incident: Incident) -> Iterator[Finding]:
-    """Say that a fence device switched a healthy node, because pcmk_host_map gives the target the plug of that node."""
+    """Say that a fence device fenced a healthy node because pcmk_host_map maps the target to that node's plug."""
     for device in fence_devices(incident):
         plugs = dict(_ENTRY.findall((parameters_of(incident, device) or {}).get(_MAP, "")))
         if hit := next(_hits(incident, device, plugs), None):
@@ -70,10 +70,10 @@ def _finding(incident: Incident, hit: _Hit) -> Finding:
         rule="wrong-node-fenced",
         severity="error",
         confidence="certain" if hit.plugs[target] == victim else "likely",
-        title=Phrase("The fencing of {target} hit {victim}: pcmk_host_map of {device} has the wrong plug", **words),
+        title=Phrase("Fencing {target} hit {victim}: pcmk_host_map of {device} has the wrong plug", **words),
         cause=Phrase(
-            'The map has "{target}:{plug}". {device} reported success at {time}, and {victim} left the cluster at {left}'
-            " without a shutdown. A node that this device reports as fenced may still run.",
+            'The map has "{target}:{plug}". {device} reported success at {time}, and {victim} left the cluster at'
+            " {left} without a shutdown. A node that this device reports as fenced may still be running.",
             time=clock(hit.result.time_us),
             left=clock(hit.victim.time_us),
             **words,
@@ -88,7 +88,10 @@ def _finding(incident: Incident, hit: _Hit) -> Finding:
             Phrase("Make sure that {target} is really off, or that it runs no resources.", target=target),
             *_correction(incident, hit),
         ),
-        verify=(Phrase("Each plug must be the machine of its node:"), *list_fence_plugs(incident, hit.device)),
+        verify=(
+            Phrase("Each node must be mapped to the plug of its own machine."),
+            *list_fence_plugs(incident, hit.device),
+        ),
     )
 
 

@@ -84,8 +84,8 @@ def _broken(incident: Incident, part: list[tuple[Failure, Explanation]]) -> Conc
                 *explanation.causes(),
                 *([_DISK_AWAY] if slow_disk else []),
                 Phrase(
-                    "If the monitor or start of a fence device fails, it can most likely not fence a node when"
-                    " it is needed."
+                    "If the monitor or start of a fence device fails, the device will most likely be unable to fence a"
+                    " node when needed."
                 ),
             ]
         ),
@@ -110,17 +110,17 @@ def _broken(incident: Incident, part: list[tuple[Failure, Explanation]]) -> Conc
 
 # external/sbd of cluster-glue and fence_sbd read the header of each disk with `sbd -d ... list` or `dump`.
 _DISK_AWAY = Phrase(
-    "The check reads all disks of SBD, so it is enough that one of them does not answer: its path or its storage failed, or is slow. The sbd daemon"
-    " itself goes on while it reaches most of them."
+    "The check reads every SBD disk, so it fails if even one does not respond: its path or its storage has failed or"
+    " is slow. The sbd daemon itself keeps running as long as it can reach a majority of them."
 )
 
 
 def _look_at_disks(incident: Incident, failure: Failure) -> Iterator[str]:
     """Yield how to find the disk of SBD that does not answer."""
-    yield Phrase("See on {node} whether each disk of SBD answers at once:", node=failure.node or Phrase("the node"))
+    yield Phrase("Check on {node} whether each SBD disk responds immediately:", node=failure.node or Phrase("the node"))
     parameters = parameters_of(incident, failure.resource) or {}
     yield from fence_devices.SBD_SLOTS.for_each_disk({"devices": "DEVICES", **parameters})
-    yield Phrase("Look at the paths to the disks:")
+    yield Phrase("Check the paths to the disks:")
     yield system.ISCSI_SESSIONS
     yield system.DISK_PATHS
 
@@ -193,11 +193,11 @@ def _statement(incident: Incident, program: str | None, node: str | None, lines:
         cause=Phrase.joined(
             [
                 *explanation.causes(),
-                Phrase("These files do not tell which operation it was, nor whether a later one worked.")
+                Phrase("These files do not show which operation it was, or whether a later one worked.")
                 if request is None
                 else Phrase(
-                    "Fencing of {node} was requested at {time}, and these files do not show its result. Until it succeeds, what ran on {node} is"
-                    " not started elsewhere.",
+                    "Fencing of {node} was requested at {time}, and these files do not show its result. Until it"
+                    " succeeds, the resources from {node} are not started elsewhere.",
                     node=request.node,
                     time=clock(request.time_us),
                 ),

@@ -39,7 +39,7 @@ _NEAR = 600 * SECOND  # until the notification reaches a node that was restarted
 def fenced_alive(incident: Incident) -> Iterator[Finding]:
     """Say that a node was notified of its own fencing while it was running, and that its cluster has been stopped since.
 
-    Either the fence device did not switch it off, or it was back in the cluster before the notification was sent.
+    Either the fence device did not power it off, or it was back in the cluster before the notification was sent.
     """
     for event in distinct_events(events_of(incident, "fencing-of-itself")):
         at = event.time_us or 0
@@ -97,7 +97,8 @@ def _still_ran(incident: Incident, event: Event, fencing: Fencing | None, before
         severity="error",
         confidence="certain" if storage else OPEN_CAUSE,
         title=Phrase(
-            "{node} was fenced but not switched off: it kept running, and stopped its cluster when it was notified",
+            "{node} was fenced but not powered off: it kept running, and stopped its cluster services when it was"
+            " notified",
             node=node,
         ),
         cause=Phrase.joined(_causes(event, fencing, storage)),
@@ -109,20 +110,20 @@ def _still_ran(incident: Incident, event: Event, fencing: Fencing | None, before
             Phrase("Start the cluster again on {node}:", node=node),
             start_cluster(incident).on(event.writer),
         ),
-        verify=(Phrase("The uptime tells whether the device switched it off:"), system.UPTIME, watch(incident)),
+        verify=(Phrase("The uptime shows whether the device powered it off:"), system.UPTIME, watch(incident)),
     )
 
 
 def _causes(event: Event, fencing: Fencing | None, storage: str | None) -> Iterator[str]:
     yield Phrase(
         "At {time} it was notified that {by} had fenced it, but it had not been rebooted. The fence device reported"
-        " success without switching it off. Pacemaker then stops itself and is not started again.",
+        " success without powering it off. Pacemaker then stops itself and does not restart.",
         time=clock(event.time_us),
         by=event.value or Phrase("another node"),
     )
     if storage:
         yield Phrase(
-            "{device} cuts a node off from the shared disks, but does not switch it off. Only a watchdog on the node"
+            "{device} cuts a node off from the shared disks, but does not power it off. Only a watchdog on the node"
             " makes it reboot.",
             device=storage,
         )
@@ -135,7 +136,7 @@ def _causes(event: Event, fencing: Fencing | None, storage: str | None) -> Itera
 def _remedy(incident: Incident, node: str, storage: str | None) -> Iterator[str]:
     if storage:
         yield Phrase(
-            "If a node should reboot when it is fenced, use a device that switches its power, or let the watchdog"
+            "If a node should reboot when it is fenced, use a device that controls its power, or let the watchdog"
             " daemon run fence_scsi_check_hardreboot (fence_mpath_check_hardreboot) on each node. Check what is"
             " installed:"
         )
@@ -155,12 +156,13 @@ def _ran_again(incident: Incident, event: Event, fencing: Fencing | None) -> Fin
         severity="error",
         confidence=OPEN_CAUSE,
         title=Phrase(
-            "{node} was running when it was notified that it had been fenced, and stopped its cluster", node=node
+            "{node} was running when it was notified that it had been fenced, and stopped its cluster services",
+            node=node,
         ),
         cause=Phrase(
-            "At {time} it was notified that {by} had fenced it. Pacemaker then stops itself and is not started again,"
-            " so the node stays out of the cluster. Either the node came back before the other nodes sent the"
-            " notification, or the device did not switch it off.",
+            "At {time} it was notified that {by} had fenced it. Pacemaker then stops itself and does not restart, so"
+            " the node stays out of the cluster. Either the node came back before the other nodes sent the"
+            " notification, or the device did not power it off.",
             time=clock(event.time_us),
             by=event.value or Phrase("another node"),
         ),
@@ -178,11 +180,11 @@ def _ran_again(incident: Incident, event: Event, fencing: Fencing | None) -> Fin
 
 def _not_again() -> Iterator[str]:
     """Yield how to avoid a repeat, for each way in which the device may work."""
-    yield Phrase("See when the node was booted last:")
+    yield Phrase("Check when the node last booted:")
     yield system.UPTIME
     yield Phrase(
-        "If it was not rebooted, the device does not switch it off: fence_scsi and fence_mpath only cut a node off"
-        " from its disks."
+        "If it was not rebooted, the device does not power it off: fence_scsi and fence_mpath only cut a node off from"
+        " its disks."
     )
     yield Phrase(
         "If it was rebooted, corosync started too early. The other nodes must first declare the node lost (timeouts"

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 
 def fenced_without_log(incident: Incident) -> Iterator[Finding]:
-    """Say that a node which runs again was fenced in the period of the files, and that no log shows why.
+    """Say that a node that is back up was fenced in the period that the files cover, and no log shows why.
 
     The history keeps a fencing until the whole cluster is stopped, so earlier ones are left out.
     """
@@ -47,7 +47,7 @@ def _finding(incident: Incident, fencing: Fencing) -> Finding:
         time=utc(fencing.end_us),
         evidence=quotes(incident, fencing.results[:1]),
         remedy=(
-            Phrase("Give the cluster's logs of that time, from all nodes."),
+            Phrase("Provide the cluster logs for that time from all nodes."),
             Phrase("On {node}:", node=fencing.node),
             boot_history(incident),
         ),

@@ -29,8 +29,8 @@ def steps_in_pacemaker(incident: Incident) -> tuple[str, ...]:
     """Return how to find out why Pacemaker did not fence a node for cman."""
     return (
         Phrase(
-            "fence_pcmk only passes the request on to Pacemaker, so there is nothing to repair in it. See whether Pacemaker has a fence device"
-            " for the node, and why it failed. Without a device, configure one:"
+            "fence_pcmk only passes the request on to Pacemaker, so there is nothing to repair in it. Check whether"
+            " Pacemaker has a fence device for the node, and why it failed. Without a device, configure one:"
         ),
         fence_devices_now(incident),
         fencing_history(incident),
@@ -50,18 +50,18 @@ def why_broken(event: Event) -> Phrase:
     """Return the sentence on a handler that did not run."""
     if event.value == _NOT_FOUND:
         return Phrase(
-            "DRBD on {node} could not run its handler fence-peer, because the program was not found (exit code 127).",
+            "DRBD on {node} could not run its fence-peer handler because the program was not found (exit code 127).",
             node=event.writer,
         )
     return Phrase(
-        "DRBD on {node} could not run its handler fence-peer, because the program is not executable (exit code 126).",
+        "DRBD on {node} could not run its fence-peer handler because the program is not executable (exit code 126).",
         node=event.writer,
     )
 
 
 def repair_handler() -> Iterator[str]:
     """Yield how to repair the handler."""
-    yield Phrase("Check the path and the rights of the script that fence-peer names in the configuration of DRBD:")
+    yield Phrase("Check the path and permissions of the fence-peer script in the DRBD configuration:")
     yield storage.DRBD_CONFIGURATION.given()
 
 
@@ -73,7 +73,7 @@ def handlers_alone(incident: Incident) -> Iterator[Finding]:
             severity="error",
             confidence="certain",
             title=Phrase(
-                "DRBD on {node} could not fence its peer at {time}: its handler fence-peer does not run",
+                "DRBD on {node} could not fence its peer at {time}: its fence-peer handler cannot be run",
                 node=event.writer,
                 time=clock(event.time_us),
             ),

@@ -78,7 +78,7 @@ class _Attempt(NamedTuple):
 def fencing_failed(incident: Incident) -> Iterator[Finding]:
     """Say that a node could not be fenced, or a fence device does not work, and why.
 
-    Until a lost node is fenced, the cluster may not start its resources on other nodes.
+    Until a lost node is fenced, the cluster cannot start its resources on other nodes.
     """
     explained: set[int] = set()
     nodes = [
@@ -117,16 +117,16 @@ def _still_off(incident: Incident) -> Iterator[Finding]:
                 rule="fencing-failed",
                 severity="warning",
                 confidence="likely",
-                title=Phrase("{node} was fenced and not switched on again: it may still be off", node=fencing.node),
+                title=Phrase("{node} was fenced but not powered back on: it may still be off", node=fencing.node),
                 cause=Phrase(
-                    "The fencing worked, so what ran on {node} may be started elsewhere. The device did not report in time that the"
-                    " machine is on again.",
+                    "Fencing succeeded, so the resources from {node} can be started elsewhere. The device did not"
+                    " confirm in time that the machine was back on.",
                     node=fencing.node,
                 ),
                 node=fencing.node,
                 time=utc(fencing.end_us),
                 evidence=quotes(incident, [*lines[:2], fencing.results[0]]),
-                remedy=(Phrase("See whether {node} runs, and switch it on if it does not.", node=fencing.node),),
+                remedy=(Phrase("Check whether {node} is running, and power it on if it is not.", node=fencing.node),),
                 verify=(watch(incident),),
             )
 
@@ -165,7 +165,7 @@ def _why(incident: Incident, attempt: _Attempt) -> str | None:
     """Return the reason for the title; None if it is not known."""
     device, fencing, reason = attempt.device, attempt.fencing, attempt.explanation.reason
     if device == PASSES_ON:
-        return Phrase("Pacemaker, which cman asked for it, reported an error")
+        return Phrase("cman passed the request to Pacemaker, which reported an error")
     if reason is not None:
         if attempt.explanation.seen:
             return Phrase("{device}: {why}", device=device or Phrase("the device"), why=reason)
@@ -173,7 +173,7 @@ def _why(incident: Incident, attempt: _Attempt) -> str | None:
     tests = type_for_tests(incident, device)
     if tests:
         return Phrase(
-            "a fence device of the type {agent} is meant for tests, and cannot fence a node that is down", agent=tests
+            "a fence device of type {agent} is meant for testing, and cannot fence a node that is down", agent=tests
         )
     before = attempt.failed_before
     if device and before is not None and not has_worked(incident, device):
@@ -261,8 +261,8 @@ def _title(attempt: _Attempt, why: str | None) -> Phrase:
     fencing = attempt.fencing
     if fencing.done:
         title = Phrase.counted(
-            "{node} was fenced only after {count} failed try",
-            "{node} was fenced only after {count} failed tries",
+            "{node} was fenced only after {count} failed attempt",
+            "{node} was fenced only after {count} failed attempts",
             fencing.failed_tries,
             node=fencing.node,
         )
@@ -288,19 +288,19 @@ def _cause(incident: Incident, attempt: _Attempt) -> Iterator[str]:
         yield Phrase("The device had already failed at {time}, before it was needed.", time=clock(before.time_us))
     if attempt.other_failures:
         others = listed(failure.resource for failure in attempt.other_failures)
-        yield Phrase("These fence devices failed, too: {devices}.", devices=others)
+        yield Phrase("These fence devices also failed: {devices}.", devices=others)
     if departure is not None:
         yield Phrase("{node} was lost at {time} without a shutdown.", node=fencing.node, time=clock(departure.time_us))
     if fencing.client:
         yield Phrase("An administrator requested it with {program}.", program=fencing.client)
     if fencing.done:
-        yield Phrase("It worked at {time}. Until then, nothing was recovered.", time=clock(fencing.end_us))
+        yield Phrase("It succeeded at {time}. Until then, nothing was recovered.", time=clock(fencing.end_us))
         if is_up(incident, fencing.node):
-            yield Phrase("{node} is in the cluster again, so nothing is left to do.", node=fencing.node)
+            yield Phrase("{node} has rejoined the cluster, so there is nothing left to do.", node=fencing.node)
         return
     yield Phrase.counted(
-        "Fencing was tried at {time}.",
-        "Fencing was tried {count} times, from {time} to {time2}.",
+        "Fencing was attempted at {time}.",
+        "Fencing was attempted {count} times, from {time} to {time2}.",
         fencing.failed_tries,
         time=clock(fencing.begin_us),
         time2=clock(fencing.end_us),
@@ -312,18 +312,18 @@ def _state_after(incident: Incident, attempt: _Attempt) -> Iterator[str]:
     """Yield what failed fencing means for the node and for what ran on it, and what else could not fence it."""
     fencing, departure = attempt.fencing, attempt.departure
     if attempt.device == PASSES_ON:
-        yield Phrase("Until it works, everything that needs the locks of DLM hangs, such as GFS2 and clvmd.")
+        yield Phrase("Until it succeeds, everything that needs DLM locks hangs, such as GFS2 and clvmd.")
     if _is_open(fencing):
         yield from map(why_broken, broken_handlers(incident))
     if is_up(incident, fencing.node):
         yield Phrase("{node} is a member of the cluster.", node=fencing.node)
     elif fencing.only_listed and departure is None and not _is_state_known(incident, fencing.node):
         yield Phrase(
-            "The text does not show the state of {node}: if it is online, nothing waits for this fencing.",
+            "The input does not show the state of {node}: if it is online, nothing is waiting for this fencing.",
             node=fencing.node,
         )
     elif departure is not None or not fencing.client:
-        yield Phrase("{node} stays UNCLEAN, and what ran on it is not started elsewhere.", node=fencing.node)
+        yield Phrase("{node} stays UNCLEAN, and its resources are not started elsewhere.", node=fencing.node)
         waiting = waiting_resources(incident, fencing.node)
         if waiting:
             yield Phrase("Until it is fenced, {resources} cannot be recovered.", resources=named(waiting))
@@ -336,7 +336,7 @@ def _remedy(incident: Incident, attempt: _Attempt) -> Iterator[str]:
     else:
         yield from attempt.explanation.remedy(incident, fencing.node)
     if device and fencing.timed_out:
-        yield Phrase("If it is only slow, give it more time, and set stonith-timeout to more than that:")
+        yield Phrase("If it is merely slow, give it more time, and set stonith-timeout to more than that:")
         waited = fencing_option(incident, "timeout")[1] or ""
         yield from allow_more_time(incident, device, "pcmk_reboot_timeout", "120s", waited)
     if _is_open(fencing) and broken_handlers(incident):

@@ -29,10 +29,10 @@ def no_such_node(incident: Incident, fencing: Fencing) -> Finding:
         rule="fencing-failed",
         severity="warning",
         confidence="certain",
-        title=Phrase("{name} could not be fenced by hand: the cluster has no node of this name", name=fencing.node),
+        title=Phrase("{name} could not be fenced by hand: the cluster has no node with that name", name=fencing.node),
         cause=Phrase(
-            "An administrator asked for it with {program}. The nodes are {nodes}. Such a name is that of a fence device, of a virtual"
-            " machine, or of a node that was removed. Nothing waits for this fencing.",
+            "An administrator requested it with {program}. The nodes are {nodes}. The name may belong to a fence"
+            " device, a virtual machine or a removed node. Nothing is waiting for this fencing.",
             program=fencing.client,
             nodes=listed(known_nodes(incident)),
         ),
@@ -40,7 +40,8 @@ def no_such_node(incident: Incident, fencing: Fencing) -> Finding:
         evidence=quotes(incident, fencing.results[:2]),
         remedy=(
             Phrase(
-                "To test fencing, name a node as crm_mon shows it. The entry stays in the history until that is cleaned up:"
+                "To test fencing, use a node name as crm_mon shows it. The entry stays in the history until you clean"
+                " it up:"
             ),
             fencing_history(incident),
         ),

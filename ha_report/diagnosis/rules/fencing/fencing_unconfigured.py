@@ -150,7 +150,7 @@ def _cause(
 ) -> Iterator[str]:
     yield from (device.why + "." for device in unusable)
     if refused is not None:
-        yield Phrase("Fencing was asked for at {time}, and no device was found.", time=clock(refused.begin_us))
+        yield Phrase("Fencing was requested at {time}, but no device was found.", time=clock(refused.begin_us))
     if not none_at_all and not unusable:
         yield Phrase(
             "Either none is configured, or none lists {node} in pcmk_host_list or pcmk_host_map, or the device that should know it"
@@ -161,26 +161,26 @@ def _cause(
         yield Phrase("{device} was not used for it: {why}.", device=event.value, why=event.reason)
     if blocked:
         yield Phrase(
-            "The cluster may start {resources} on no other node until {node} is fenced.",
+            "The cluster cannot start {resources} on another node until {node} is fenced.",
             resources=named(blocked),
             node=node,
         )
     elif is_test:
         yield Phrase(
-            "An administrator asked for it with {program}, and these files do not show that {node} was lost: then nothing waits"
-            " for it. But if the cluster loses {node} one day, it cannot recover what runs there.",
+            "An administrator requested it with {program}, and these files do not show that {node} was lost, in which"
+            " case nothing is waiting for it. But if the cluster ever loses {node}, it cannot recover what runs there.",
             node=node,
             program=refused.client if refused else None,
         )
     else:
-        yield Phrase("Until {node} is fenced, the cluster may not start elsewhere what ran there.", node=node)
+        yield Phrase("Until {node} is fenced, the cluster cannot start its resources elsewhere.", node=node)
 
 
 def _remedy(incident: Incident, *, none_at_all: bool) -> Iterator[str]:
     if none_at_all:
         yield from add_fence_devices(incident)
         return
-    yield Phrase("See which devices the cluster can use, and which of them should fence the node:")
+    yield Phrase("Check which devices the cluster can use, and which of them should fence the node:")
     yield fence_devices_now(incident)
     yield Phrase("Then tell that device which nodes it fences, and under which names it knows them:")
     yield from set_parameter(incident, "DEVICE", "pcmk_host_map", "NODE:PLUG")
@@ -193,8 +193,8 @@ def _nothing_fenced(incident: Incident, lost: list[Departure]) -> Finding:
         severity="warning",
         confidence="certain",
         title=Phrase.counted(
-            "{nodes} was lost, and fencing is off: resources may have run twice",
-            "{nodes} were lost, and fencing is off: resources may have run twice",
+            "{nodes} was lost, and fencing is off: resources may have run on two nodes at once",
+            "{nodes} were lost, and fencing is off: resources may have run on two nodes at once",
             len({departure.node for departure in lost}),
             nodes=nodes,
         ),

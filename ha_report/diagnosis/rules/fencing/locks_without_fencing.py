@@ -74,13 +74,13 @@ def locks_without_fencing(incident: Incident, no_devices: tuple[Evidence, ...] |
                     " manager does not start, or waits for a fencing that never comes."
                 ),
                 *(
-                    [Phrase("{resources} needs its locks, and failed with it.", resources=listed(followed))]
+                    [Phrase("{resources} needs its locks, so it failed as well.", resources=listed(followed))]
                     if followed
                     else []
                 ),
                 *(
                     Phrase(
-                        "The stop of {resource} failed on {node}, so the cluster leaves it alone until the clean-up.",
+                        "The stop of {resource} failed on {node}, so the cluster leaves it alone until a clean-up.",
                         resource=failure.resource,
                         node=failure.node or Phrase("its node"),
                     )

@@ -43,8 +43,8 @@ def not_unfenced(incident: Incident) -> Iterator[Finding]:
                 "{node} could not be unfenced: {why}", node=event.node, why=explanation.reason or event.reason
             ),
             cause=Phrase(
-                "The fence device did not give {node} access to what it guards, such as shared disks. The cluster starts no resource"
-                " there that needs it.",
+                "The fence device did not give {node} access to what it protects, such as shared disks. The cluster"
+                " will not start any resource there that needs this access.",
                 node=event.node,
             ),
             node=event.node,
@@ -52,7 +52,7 @@ def not_unfenced(incident: Incident) -> Iterator[Finding]:
             evidence=quotes(incident, [event, *explanation.lines[:2]]),
             remedy=(
                 *(explanation.remedy(incident) if explanation.seen else ()),
-                Phrase("See which devices the cluster can use, and what they report:"),
+                Phrase("Check which devices the cluster can use, and what they report:"),
                 fence_devices_now(incident),
             ),
             verify=(watch(incident),),

@@ -60,14 +60,14 @@ def _finding(incident: Incident, node: str, held: list[SbdSlot]) -> Finding:
             message=held[0].message,
         )
         if refuses
-        else Phrase("{node} was fenced over the sbd disk and has not come back", node=node)
+        else Phrase("{node} was fenced through the sbd disk and has not come back", node=node)
     )
     mode = (
         Phrase("sbd clears the slot when it starts, so it has not started there since.")
         if refuses is False
         else Phrase(
-            "With SBD_STARTMODE=clean, sbd, and with it the cluster, does not start on a node whose slot holds"
-            " a message. An administrator must look at the node first."
+            "With SBD_STARTMODE=clean, neither sbd nor the cluster starts on a node whose slot holds a message. An"
+            " administrator must check the node first."
         )
     )
     modes = [settings[name].source for name in ("SBD_STARTMODE", "SBD_OPTS") if name in settings]
@@ -89,14 +89,12 @@ def _remedy(incident: Incident, node: str, sender: str | None, *, refuses: bool 
     if refuses is False:
         yield from look_for_node(incident, node, sender, fenced=True)
         return
-    yield Phrase("Find out why {node} was fenced, and correct that:", node=node)
+    yield Phrase("Find out why {node} was fenced, and fix the cause:", node=node)
     yield boot_history(incident)
     if refuses is None:
-        yield Phrase("See whether {node} has SBD_STARTMODE=clean. Otherwise sbd clears the slot itself:", node=node)
+        yield Phrase("Check whether {node} has SBD_STARTMODE=clean. Otherwise sbd clears the slot itself:", node=node)
         yield cluster_daemons.SBD_SETTINGS
-    yield Phrase(
-        "Then clear its slot on each of the disks that SBD_DEVICE names, and start the cluster on {node}:", node=node
-    )
+    yield Phrase("Then clear its slot on each disk listed in SBD_DEVICE, and start the cluster on {node}:", node=node)
     disks = sbd_settings(incident, node).get("SBD_DEVICE")
     yield from fence_devices.CLEAR_SBD_SLOT.for_each_disk({"target": node, "devices": disks.value if disks else ""})
 

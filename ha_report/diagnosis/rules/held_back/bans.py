@@ -84,7 +84,7 @@ def bans_of(incident: Incident, name: str) -> dict[str, Constraint]:
 def left_behind(bans: Sequence[Constraint]) -> str:
     """Return the sentence on the bans that a move left behind; empty if there are none."""
     left = [ban.id or "" for ban in bans if _is_left_by_move(ban)]
-    return Phrase("An earlier move or ban by hand left {constraints} behind.", constraints=listed(left)) if left else ""
+    return Phrase("An earlier manual move or ban left {constraints} behind.", constraints=listed(left)) if left else ""
 
 
 def lift_bans(incident: Incident, name: str, bans: Sequence[Constraint]) -> Iterator[str]:
@@ -148,8 +148,8 @@ def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Fi
             constraint.node for constraint in constraints if constraint.node and constraint.score not in _MINUS_INFINITY
         ]
         what = [
-            *([Phrase("may not run on {nodes}", nodes=listed(away))] if away else []),
-            *([Phrase("is bound to {nodes}", nodes=listed(tied))] if tied else []),
+            *([Phrase("is banned from {nodes}", nodes=listed(away))] if away else []),
+            *([Phrase("is pinned to {nodes}", nodes=listed(tied))] if tied else []),
         ]
         yield Finding(
             rule=RULE,
@@ -159,8 +159,8 @@ def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Fi
                 "{name} {what}, because of constraints that an earlier move left behind", name=name, what=listed(what)
             ),
             cause=Phrase.counted(
-                "{constraints} stays until somebody removes it. Where no other node is up, {name} is not started.",
-                "{constraints} stay until somebody removes them. Where no other node is up, {name} is not started.",
+                "{constraints} stays until somebody removes it. If no other node is up, {name} is not started.",
+                "{constraints} stay until somebody removes them. If no other node is up, {name} is not started.",
                 len(constraints),
                 constraints=listed(constraint.id or constraint.text for constraint in constraints),
                 name=name,
@@ -186,9 +186,9 @@ def banned_by_failures(incident: Incident) -> Iterator[Finding]:
             rule=RULE,
             severity="warning",
             confidence=OPEN_CAUSE,
-            title=Phrase("{name} is banned from {node}, as it failed there too often", name=name, node=event.node),
+            title=Phrase("{name} is banned from {node} because it failed there too often", name=name, node=event.node),
             cause=Phrase(
-                "The cluster does not start it there until a clean-up. These files do not show how it failed."
+                "The cluster will not start it there until a clean-up. These files do not show how it failed."
             ),
             resource=name,
             node=event.node,

@@ -41,8 +41,9 @@ def drbd_fence_constraints(incident: Incident, found: Sequence[Finding]) -> Iter
                     constraint=name,
                 ),
                 cause=Phrase(
-                    "DRBD set it when it lost the other node, whose data may be old since then. DRBD removes it when the data is"
-                    " in sync again. If it stays after that, the handler crm-unfence-peer is not configured, or failed."
+                    "DRBD set it when it lost the other node, whose data may now be outdated. DRBD removes it when the"
+                    " data is in sync again. If it stays after that, the crm-unfence-peer handler is not configured or"
+                    " has failed."
                 ),
                 evidence=quotes(incident, [constraint.source]),
                 remedy=(

@@ -53,7 +53,7 @@ def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:
         rule=RULE,
         severity="error",
         confidence="certain",
-        title=Phrase("Nothing runs: the cluster is stopped on all nodes, on {nodes}", nodes=listed(where)),
+        title=Phrase("Nothing is running: the cluster is stopped on all nodes ({nodes})", nodes=listed(where)),
         cause=Phrase("It was shut down cleanly on each of them. Nothing failed.")
         + (Phrase(" Down since then: {resources}.", resources=named(down)) if down else ""),
         resource=down[0] if down else None,
@@ -76,16 +76,16 @@ def not_running(incident: Incident) -> Iterator[Finding]:
     if not answers or incident.event_rows or incident.snapshots:
         return
     nodes = [file.node for file in answers if file.node]
-    where = listed(nodes) if nodes else Phrase("the node that was asked")
+    where = listed(nodes) if nodes else Phrase("the node that was queried")
     yield Finding(
         rule=RULE,
         severity="error",
         confidence=OPEN_CAUSE,
-        title=Phrase("The cluster does not run on {nodes}", nodes=where),
+        title=Phrase("The cluster is not running on {nodes}", nodes=where),
         cause=Phrase("A status command got no answer there. The state of the cluster on other nodes is unknown."),
         node=nodes[0] if len(nodes) == 1 else None,
         evidence=quotes(incident, [Source(file.path, 1) for file in answers]),
-        remedy=(Phrase("See on another node whether the cluster runs there:"), watch(incident)),
+        remedy=(Phrase("Check on another node whether the cluster is running there:"), watch(incident)),
     )
 
 
@@ -123,17 +123,17 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
     lines = (*line_of(incident, "WITHOUT quorum"), *quotes(incident, waiting))
     if waiting:
         cause = Phrase(
-            "After a start, corosync has no quorum until it has seen all nodes once (wait_for_all, which two_node: 1 turns on)."
+            "At startup, corosync has no quorum until it has seen all nodes once (wait_for_all, which two_node: 1 turns on)."
         )
         remedy = start_others(incident, missing)
         others = listed(missing) or Phrase("the other nodes")
-        why = Phrase("the cluster waits until it has seen {nodes}", nodes=others)
+        why = Phrase("the cluster is waiting until it has seen {nodes}", nodes=others)
     else:
         votes = _votes(incident)
         offline = [node for node in missing if is_node_up(incident, node) is False]
         cause = Phrase.joined(
             [
-                Phrase("A partition without quorum starts nothing, and by default stops what it ran."),
+                Phrase("A partition without quorum starts nothing, and by default stops its resources."),
                 *(
                     [Phrase.counted("{nodes} is offline.", "{nodes} are offline.", len(offline), nodes=listed(offline))]
                     if offline
@@ -147,7 +147,7 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
                     )
                     for facts in votes
                 ),
-                *(Phrase("The quorum device gives no vote.") for facts in votes if facts.device_votes == 0),
+                *(Phrase("The quorum device is not providing a vote.") for facts in votes if facts.device_votes == 0),
             ]
         )
         remedy = (
@@ -155,7 +155,7 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
             QUORUM,
             *(
                 (
-                    Phrase("If the machines run, start the cluster on {nodes}:", nodes=listed(offline)),
+                    Phrase("If the machines are up, start the cluster on {nodes}:", nodes=listed(offline)),
                     start_cluster(incident),
                 )
                 if offline
@@ -174,7 +174,7 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
         lines += quotes(incident, [*_quorum_lost(incident), property_source(incident, "no-quorum-policy")])
     if failed:
         again = Phrase(
-            "{resources} had failed before. Look at that when there is quorum again: see the next findings.",
+            "{resources} had failed earlier. Once quorum is back, see the findings below.",
             resources=named(failed),
         )
         cause = Phrase.joined([cause, again])
@@ -199,7 +199,7 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
             cause=cause,
             evidence=lines,
             remedy=remedy,
-            verify=(Phrase("It must say: Quorate: Yes"), QUORUM),
+            verify=(Phrase("It must show: Quorate: Yes"), QUORUM),
             claim=Claim(includes_quorum=True),
         )
 
@@ -257,10 +257,10 @@ def no_node_may_run(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         incident,
         stopped,
         why,
-        Phrase("No node is left that may run resources."),
+        Phrase("No node is left that can run resources."),
         lines,
         (
-            Phrase("When they may run resources again:"),
+            Phrase("Take them out of standby when they are ready:"),
             *(command for node in standby for command in node_command(incident, "unstandby", node)),
         ),
         node=standby[0],
@@ -274,7 +274,10 @@ def all_kept_stopped(incident: Incident, stopped: list[str]) -> Iterator[Finding
             incident,
             stopped,
             Phrase("the cluster keeps all resources stopped (stop-all-resources=true)"),
-            Phrase("Somebody set this property of the cluster. It holds until it is changed."),
+            Phrase("Somebody set this cluster property. It stays in effect until it is changed."),
             lines,
-            (Phrase("When the resources may run again:"), *set_property(incident, "stop-all-resources", "false")),
+            (
+                Phrase("When you are ready to start the resources again:"),
+                *set_property(incident, "stop-all-resources", "false"),
+            ),
         )

@@ -26,8 +26,8 @@ def left_out_resources(incident: Incident) -> Iterator[Finding]:
         severity="warning" if hidden.missing > hidden.disabled else "notice",
         confidence="likely",
         title=Phrase.counted(
-            "{count} of {all} resource instances does not run, and the status does not name it",
-            "{count} of {all} resource instances do not run, and the status does not name them",
+            "{count} of {all} resource instances is not running, and the status does not name it",
+            "{count} of {all} resource instances are not running, and the status does not name them",
             hidden.missing,
             all=hidden.configured,
         ),
@@ -44,6 +44,6 @@ def left_out_resources(incident: Incident) -> Iterator[Finding]:
             ]
         ),
         evidence=quotes(incident, [hidden.source]),
-        remedy=(Phrase("See which ones they are, and what failed:"), watch(incident)),
+        remedy=(Phrase("Check which ones they are, and what failed:"), watch(incident)),
         verify=(watch(incident),),
     )

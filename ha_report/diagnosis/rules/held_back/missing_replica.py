@@ -40,20 +40,20 @@ def missing_replicas(incident: Incident) -> Iterator[Finding]:
             severity="warning",
             confidence="likely",
             title=Phrase(
-                "{resource} is stopped on {nodes}: no replica could take over from {promoted}",
+                "{resource} is stopped on {nodes}: no replica would be able to take over from {promoted}",
                 resource=name,
                 nodes=listed(node or "" for node in stopped),
                 promoted=instance.node,
             ),
             cause=Phrase(
-                "These files do not show why. The list of failed actions at the end of a status, or the log of the node, names the"
-                " operation that failed there."
+                "These files do not show why. The list of failed actions at the end of the status output, or the"
+                " node's log, names the operation that failed there."
             ),
             resource=name,
             node=stopped[0],
             evidence=line_of(incident, stopped[0] or "", "topped"),
             remedy=(
-                Phrase("See the failed actions and fail counts:"),
+                Phrase("Check the failed actions and fail counts:"),
                 watch(incident),
                 *look_closer(incident, name, stopped[0], None),
             ),
@@ -65,7 +65,7 @@ def missing_replicas(incident: Incident) -> Iterator[Finding]:
 
 def _with_bans(incident: Incident, finding: Finding, name: str, bans: list[Constraint]) -> Finding:
     """Return the finding with the constraints that keep the replica from its nodes."""
-    cause = Phrase("{constraints} bans it from there.", constraints=listed(ban.id or ban.text for ban in bans))
+    cause = Phrase("{constraints} bans it from running there.", constraints=listed(ban.id or ban.text for ban in bans))
     return finding._replace(
         confidence="certain",
         cause=left_behind(bans) or cause,

@@ -48,9 +48,7 @@ def no_healthy_node(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         )
     setting = quotes(incident, [property_source(incident, "node-health-strategy")])
     remedy = (
-        Phrase(
-            "Fix the problem that the attribute reports. Its agent then updates the attribute. Or delete the attribute:"
-        ),
+        Phrase("Fix the problem that the attribute reports, and its agent will update it. Or delete the attribute:"),
         *(delete_attribute(incident, node, name) for node, (name, _) in ill.items()),
     )
     evidence = (*(line for _, lines in ill.values() for line in lines), *setting)
@@ -93,7 +91,7 @@ def no_node_opted_in(incident: Incident, stopped: list[str]) -> Iterator[Finding
         ),
         quotes(incident, [property_source(incident, "symmetric-cluster")]),
         (
-            Phrase("See the score of each node:"),
+            Phrase("Check the score of each node:"),
             show_scores(incident),
             Phrase("Add location constraints. Or, if every resource may run on every node:"),
             *set_property(incident, "symmetric-cluster", "true"),
@@ -107,5 +105,7 @@ def shown_obstacle(incident: Incident, resource: str) -> tuple[Phrase, tuple[Evi
     if lines := line_of(incident, resource, "LOCKED"):
         return Phrase("It is locked to a node that was shut down (shutdown-lock), until that node is back."), lines
     if lines := line_of(incident, "", ":", "revoked"):
-        return Phrase("A ticket is revoked. What depends on a ticket runs only on the site that has it."), lines
+        return Phrase(
+            "A ticket is revoked. Resources that depend on a ticket run only at the site that holds it."
+        ), lines
     return None

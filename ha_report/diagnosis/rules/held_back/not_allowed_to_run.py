@@ -60,7 +60,7 @@ if TYPE_CHECKING:
 def start_refused(incident: Incident) -> Iterator[Finding]:
     """Say that resources do not run although nothing failed, and why: standby, maintenance, target-role, a ban, no quorum, a ticket.
 
-    The finding is an error while resources are down for that reason, else a notice.
+    The finding is an error while resources are down for that reason, otherwise a notice.
     """
     ended = [*stopped_on_all_nodes(incident), *not_running(incident)]
     if ended:
@@ -142,7 +142,7 @@ def _by_hand(incident: Incident, names: list[str], setting: ByHand, dependents: 
                 [
                     Phrase("{name} was stopped by hand: {why}.", name=name, why=setting.why),
                     *(
-                        Phrase("{constraint} makes it wait.", constraint=constraint.id or constraint.text)
+                        Phrase("{constraint} holds it back.", constraint=constraint.id or constraint.text)
                         for constraint in constraints
                     ),
                 ]
@@ -159,8 +159,8 @@ def _by_hand(incident: Incident, names: list[str], setting: ByHand, dependents: 
         severity="notice",
         confidence="certain",
         title=Phrase.counted(
-            "{names} is stopped, because {why}",
-            "{names} are stopped, because {why}",
+            "{names} is stopped because {why}",
+            "{names} are stopped because {why}",
             len(names),
             names=named(names),
             why=setting.why,
@@ -188,22 +188,22 @@ def _banned_by_attribute(incident: Incident, names: list[str]) -> Iterator[Findi
     yield not_started(
         incident,
         names,
-        Phrase("no node reaches the ping target {hosts}", hosts=hosts or "").rstrip()
+        Phrase("no node can reach the ping target {hosts}", hosts=hosts or "").rstrip()
         if ban.attribute in pings
         else Phrase("the rule {constraint} bans it from every node", constraint=constraint),
         Phrase(
-            "The location rule {constraint} asks for the node attribute {attribute}, which is {values}.",
+            "The location rule {constraint} tests the node attribute {attribute}, which is {values}.",
             constraint=constraint,
             attribute=ban.attribute,
             values=values,
         )
         + (
-            Phrase(" As all nodes lost it, the target itself is most likely down.")
+            Phrase(" Because all nodes lost it, the target itself is most likely down.")
             if ban.attribute in pings and len(ban.values) > 1
             else ""
         ),
         (*quotes(incident, [ban.constraint.source]), *line_of(incident, ban.attribute, ":")),
-        (Phrase("Bring the ping target back, or have several hosts pinged:"), watch_attributes(incident))
+        (Phrase("Bring the ping target back, or ping several hosts:"), watch_attributes(incident))
         if ban.attribute in pings
         else (Phrase("Check why the attribute has this value:"), watch_attributes(incident)),
     )
@@ -222,7 +222,7 @@ def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         return
     is_everything = {base_name(instance.id) for instance in incident.resources} == set(stopped)
     what = (
-        Phrase("Nothing runs: {resources} are stopped", resources=named(stopped))
+        Phrase("Nothing is running: {resources} are stopped", resources=named(stopped))
         if is_everything and len(stopped) > 1
         else Phrase.counted("{resources} is stopped", "{resources} are stopped", len(stopped), resources=named(stopped))
     )
@@ -240,7 +240,7 @@ def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         claim=Claim(resources=tuple(stopped), depth=Depth.STATE),
         evidence=(*line_of(incident, stopped[0], "topped"), *lines),
         remedy=(
-            Phrase("See the configuration, and which score each node has:"),
+            Phrase("Check the configuration and each node's score:"),
             *show_configuration(incident),
             show_scores(incident),
         ),
@@ -255,12 +255,12 @@ def _waiting_for_fencing(incident: Incident, stopped: list[str], unclean: list[s
         stopped,
         Phrase("{nodes} must be fenced first", nodes=listed(unclean)),
         Phrase(
-            "The cluster does not know what still runs there, so it starts nothing that needs fencing. If this lasts, the fencing"
-            " fails, or no fence device is configured."
+            "The cluster does not know what is still running there, so it starts nothing that needs fencing. If this"
+            " persists, either fencing is failing or no fence device is configured."
         ),
         line_of(incident, unclean[0], "UNCLEAN"),
         (
-            Phrase("See which devices can fence the node, and what failed:"),
+            Phrase("Check which devices can fence the node, and what failed:"),
             fence_devices_now(incident),
             fencing_history(incident),
         ),
@@ -286,9 +286,9 @@ def _nowhere(incident: Incident, name: str) -> Iterator[Finding]:
         rule="start-refused",
         severity="warning",
         confidence="likely" if naming else "possible",
-        title=Phrase("{name} is not started: the cluster finds no node that may run it", name=name),
+        title=Phrase("{name} is not started: no node is eligible to run it", name=name),
         cause=Phrase(
-            "Nothing failed. These constraints name it: {constraints}.",
+            "Nothing failed. These constraints refer to it: {constraints}.",
             constraints=listed(constraint.id or constraint.text for constraint in naming),
         )
         if naming
@@ -299,7 +299,7 @@ def _nowhere(incident: Incident, name: str) -> Iterator[Finding]:
         time=utc(events[-1].time_us),
         evidence=quotes(incident, [events[-1], *(constraint.source for constraint in naming[:6])]),
         remedy=(
-            Phrase("See which score each node has, and by which constraint. Then change that constraint:"),
+            Phrase("Check each node's score, and which constraint sets it. Then change that constraint:"),
             show_scores(incident),
             constraints_of(incident, name),
         ),

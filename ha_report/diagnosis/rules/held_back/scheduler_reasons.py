@@ -44,7 +44,9 @@ class Obstacles(NamedTuple):
     def cause(self) -> str:
         """The sentences that follow a title with the first reason."""
         others = dict.fromkeys(reason.text + "." for reason in (*self.links, *self.roots[1:]))
-        return Phrase.joined([*others, Phrase("This follows from the cluster's configuration and its last state.")])
+        return Phrase.joined(
+            [*others, Phrase("This follows from the cluster's configuration and its last known state.")]
+        )
 
     def remedy(self, incident: Incident) -> tuple[str, ...]:
         """Return the steps against all reasons."""

@@ -52,7 +52,7 @@ def nodes_in_standby(incident: Incident) -> Iterator[Finding]:
             rule=RULE,
             severity="notice",
             confidence="certain",
-            title=Phrase("{name} is in standby{at}: nothing may run there", name=node.name, at=_at(since)),
+            title=Phrase("{name} is in standby{at}: no resources can run there", name=node.name, at=_at(since)),
             cause=Phrase(
                 "The cluster put it in standby when an operation with on-fail=standby failed there.{went}", went=went
             )
@@ -66,7 +66,7 @@ def nodes_in_standby(incident: Incident) -> Iterator[Finding]:
                 *_attribute(incident, node.name),
             ),
             remedy=(
-                Phrase("When the cause of the failure is fixed, clean up, which also ends the standby:"),
+                Phrase("When the cause of the failure is fixed, clean up, which also takes the node out of standby:"),
                 *dict.fromkeys(
                     cleanup(incident, failure.resource, node.name)
                     for failure in failures(incident)
@@ -76,11 +76,12 @@ def nodes_in_standby(incident: Incident) -> Iterator[Finding]:
             if by_failure
             else (
                 Phrase(
-                    "There is no spare node until the standby of {node} ends. If it was not meant to last, end it:",
+                    "There is no spare node while {node} is in standby. If that was meant to be temporary, bring it"
+                    " back online:",
                     node=node.name,
                 )
                 if len(active_nodes(incident)) == 1
-                else Phrase("End the standby when the node may run resources again:"),
+                else Phrase("Take the node out of standby when it is ready:"),
                 *node_command(incident, "unstandby", node.name),
             ),
             verify=(watch(incident),),
@@ -119,8 +120,8 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
         claim=Claim(resources=tuple(down)),
         confidence="certain",
         title=Phrase.counted(
-            "{resources} is down and is not started: the whole cluster is in maintenance",
-            "{resources} are down and are not started: the whole cluster is in maintenance",
+            "{resources} is down and is not being restarted: the whole cluster is in maintenance",
+            "{resources} are down and are not being restarted: the whole cluster is in maintenance",
             len(down),
             resources=named(down),
         )
@@ -145,7 +146,7 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
             *line_of(incident, "Resource management is DISABLED"),
         ),
         remedy=(
-            Phrase("End the maintenance mode when the work is done. The cluster then recovers failed resources:"),
+            Phrase("Turn off maintenance mode when the work is done. The cluster then recovers failed resources:"),
             *(
                 set_property(incident, "maintenance-mode", "false")
                 if whole
@@ -171,9 +172,7 @@ def _died_unwatched(incident: Incident, dead: list[DeadService], end: tuple[str,
                 Phrase("{resource} on {node}", resource=service.resource, node=service.node) for service in dead
             ),
         ),
-        cause=Phrase(
-            "The node's list of processes has no process of it. In maintenance the cluster does not start it again."
-        ),
+        cause=Phrase("The node's process list has no process for it. In maintenance, the cluster does not restart it."),
         resource=dead[0].resource,
         node=dead[0].node,
         evidence=(
@@ -181,6 +180,6 @@ def _died_unwatched(incident: Incident, dead: list[DeadService], end: tuple[str,
             *(line for service in dead for line in service.evidence),
             *line_of(incident, dead[0].resource, "tarted"),
         ),
-        remedy=(Phrase("End the maintenance, and the cluster starts it again:"), *end),
+        remedy=(Phrase("Turn off maintenance mode so that the cluster restarts it:"), *end),
         verify=(watch(incident),),
     )

@@ -62,7 +62,7 @@ def unmanaged_by_configuration(incident: Incident) -> Iterator[Finding]:
                     "{resource} is not managed: the cluster neither starts nor recovers it", resource=resource.id
                 ),
                 cause=Phrase(
-                    "The configuration sets is-managed=false for it. That also holds for all that it contains."
+                    "The configuration sets is-managed=false for it. This also applies to everything it contains."
                 ),
                 resource=resource.id,
                 evidence=setting.evidence,
@@ -94,7 +94,7 @@ def _unmanaged(incident: Incident, holder: str, evidence: tuple[Evidence, ...]) 
         is_disabled=False,
         why=Phrase("{resource} is not managed (is-managed=false, or maintenance)", resource=holder),
         evidence=evidence,
-        remedy=(Phrase("Have the cluster manage it again:"), *manage(incident, holder)),
+        remedy=(Phrase("Let the cluster manage it again:"), *manage(incident, holder)),
     )
 
 

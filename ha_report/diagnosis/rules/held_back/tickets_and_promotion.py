@@ -102,7 +102,7 @@ def _waiting_for_one(names: list[str]) -> str:
     if not names:
         return ""
     return Phrase.counted(
-        "; {resources} waits for one", "; {resources} wait for one", len(names), resources=listed(names)
+        "; {resources} is waiting for one", "; {resources} are waiting for one", len(names), resources=listed(names)
     )
 
 
@@ -150,7 +150,7 @@ def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
             Phrase(
                 "Nothing failed. The cluster promotes an instance only on a node where it has a promotion score. The"
                 " agent sets this score (master-{resource}) once the instance can be promoted. A location constraint"
-                " can set it, too.",
+                " can also set it.",
                 resource=name,
             )
             + _forbidden(bars)
@@ -163,7 +163,7 @@ def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
                 *_constraints_with(incident, holder),
             ],
             (
-                Phrase("Check the promotion scores. If there is none, the agent's log shows why:"),
+                Phrase("Check the promotion scores. If there are none, the agent's log shows why:"),
                 show_scores(incident),
                 watch_attributes(incident),
             ),
@@ -197,7 +197,7 @@ def _forbidden(bars: list[Constraint]) -> str:
     )
     if any((constraint.id or "").startswith(BY_DRBD) for constraint in bars):
         text += Phrase(
-            " DRBD set that itself when it lost the other node, and removes it after the data is in sync again."
+            " DRBD added that itself when it lost the other node, and removes it once the data is in sync again."
         )
     return text
 
@@ -206,7 +206,7 @@ def _may_have_newer_data(offline: list[str]) -> str:
     if not offline:
         return ""
     return Phrase(
-        " The cluster does not run on {nodes}. An agent gives no score while the newest data may be there.",
+        " The cluster is not running on {nodes}. The agent sets no score as long as the newest data may be there.",
         nodes=listed(offline),
     )
 
@@ -297,8 +297,8 @@ def _without_ticket(incident: Incident, stopped: list[str]) -> Iterator[Finding]
                 ticket=ticket,
             ),
             Phrase(
-                "Nothing failed: a ticket constraint lets them run only on the site that has the ticket, and nothing shows"
-                " that it was granted to this one."
+                "Nothing failed: a ticket constraint lets them run only at the site that holds the ticket, and nothing"
+                " shows that it was granted to this one."
             ),
             "likely",
             names,

@@ -47,7 +47,7 @@ def unmanaged_running(incident: Incident) -> Iterator[Finding]:
         severity="error" if stopping else "warning",
         confidence="likely",
         title=Phrase(
-            "{nodes} cannot finish its stop: {resources} runs there and is not managed",
+            "{nodes} cannot finish shutting down: {resources} is running there and is not managed",
             nodes=nodes,
             resources=listed(names),
         )
@@ -63,8 +63,8 @@ def unmanaged_running(incident: Incident) -> Iterator[Finding]:
             [
                 Phrase("The cluster does not stop a resource that is not managed (is-managed=false)."),
                 Phrase(
-                    "It also cannot stop what must stop after it{others}, so a shutdown of the node or of the cluster waits"
-                    " without end.",
+                    "It also cannot stop what must stop after it{others}, so a shutdown of the node or of the cluster"
+                    " waits forever.",
                     others=Phrase(", such as {names}", names=listed(with_them)) if with_them else "",
                 ),
             ]
@@ -74,13 +74,15 @@ def unmanaged_running(incident: Incident) -> Iterator[Finding]:
         evidence=(*line_of(incident, names[0], "unmanaged"), *stopping),
         remedy=(
             Phrase(
-                "Have the cluster manage it again. A stop that waits then goes on, and stops the service; a service that failed"
-                " meanwhile is recovered:"
+                "Let the cluster manage it again. A pending stop then proceeds and stops the service; a service that"
+                " has failed in the meantime is recovered:"
             ),
             *(command for name in names for command in manage(incident, name)),
-            Phrase("To stop the cluster and let the services run, set maintenance mode for all of it before the stop."),
+            Phrase(
+                "To stop the cluster but leave the services running, put the whole cluster in maintenance mode first."
+            ),
         ),
-        verify=(Phrase("No resource may be shown as unmanaged:"), watch(incident)),
+        verify=(Phrase("No resource should be shown as unmanaged:"), watch(incident)),
     )
 
 

@@ -60,7 +60,9 @@ def start_others(incident: Incident, missing: Sequence[str]) -> tuple[str, ...]:
     return (
         Phrase("Start the cluster on {nodes}:", nodes=listed(missing) or Phrase("the other nodes")),
         start_cluster(incident),
-        Phrase("If it runs there already, the nodes do not reach each other. See on each which links are down:"),
+        Phrase(
+            "If it is already running there, the nodes cannot reach each other. On each node, check which links are down:"
+        ),
         LINKS,
     )
 
@@ -73,10 +75,11 @@ def nodes_that_wait(incident: Incident) -> Iterator[Finding]:
             rule=RULE,
             severity="error",
             confidence=OPEN_CAUSE,
-            title=Phrase("{node} has no quorum: it waits until it has seen all nodes of the cluster", node=node),
+            title=Phrase("{node} has no quorum: it is waiting until it has seen all nodes of the cluster", node=node),
             cause=Phrase(
-                "corosync has {votes} of {expected} votes there. After a start it waits until all nodes were there once (wait_for_all,"
-                " which two_node: 1 turns on), and the cluster starts nothing. These files do not show why the others are missing.",
+                "corosync has {votes} of {expected} votes there. At startup it waits until it has seen all nodes once"
+                " (wait_for_all, which two_node: 1 turns on), and the cluster starts nothing. These files do not show"
+                " why the others are missing.",
                 votes=event.value or "?",
                 expected=event.reason or "?",
             ),
@@ -85,6 +88,6 @@ def nodes_that_wait(incident: Incident) -> Iterator[Finding]:
             time=utc(event.time_us),
             evidence=quotes(incident, [event]),
             remedy=start_others(incident, ()),
-            verify=(Phrase("It must say: Quorate: Yes"), QUORUM),
+            verify=(Phrase("It must show: Quorate: Yes"), QUORUM),
             references=("votequorum(5): wait_for_all",),
         )

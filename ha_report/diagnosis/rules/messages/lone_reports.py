@@ -37,7 +37,7 @@ _LEFTOVER = re.compile(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `crm
 
 
 def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
-    """Say what the gravest message of a log means, if no other rule concludes anything and no recovery follows it."""
+    """Say what the most serious message in a log means, if no other rule concludes anything and no recovery follows it."""
     if not is_unanswered(incident, findings):
         return
     told = {finding.node for finding in findings if finding.node and finding.time}
@@ -126,12 +126,13 @@ def _with_leftovers(incident: Incident, finding: Finding) -> Finding:
         return finding
     return finding._replace(
         cause=Phrase(
-            "A command that moved or banned it left a constraint behind: {names}. Such a constraint holds until it is removed.",
+            "A command that moved or banned it left a constraint behind: {names}. Such a constraint stays in effect"
+            " until it is removed.",
             names=listed(left),
         ),
         evidence=(*finding.evidence, *left.values()),
         remedy=(
-            Phrase("Remove what the move left behind. The cluster may then move the resource:"),
+            Phrase("Remove the constraint that the move left behind. The cluster may then move the resource:"),
             clear_bans(incident, finding.resource),
             *finding.remedy,
         ),

@@ -115,7 +115,9 @@ def unknown_error(lines: list[PastedLine]) -> Finding:
         node=first.node,
         evidence=tuple(line.line for line in lines[:_SHOWN]),
         remedy=(
-            Phrase("Give ha-report the whole cluster log of that time. It shows what failed because of this problem."),
+            Phrase(
+                "Give ha-report the full cluster log for that time. It will show what failed because of this problem."
+            ),
         ),
     )
 

@@ -96,12 +96,12 @@ def _finding_of_harmless(incident: Incident, events: list[Event]) -> Finding:
         rule="unexplained-errors",
         severity="notice",
         confidence="likely",
-        title=Phrase("This error names no cause of an outage: {words}", words=bare_message(events[0].text)),
-        cause=Phrase("Healthy clusters log it, too, or it only refers to the errors before it."),
+        title=Phrase("This error does not explain an outage: {words}", words=bare_message(events[0].text)),
+        cause=Phrase("Healthy clusters log it too, or it only refers to the errors before it."),
         node=events[0].writer,
         time=utc(events[0].time_us),
         evidence=quotes(incident, events[:_SHOWN]),
-        remedy=(Phrase("If something is down, give ha-report the whole cluster log of that time."),),
+        remedy=(Phrase("If something is down, give ha-report the full cluster log for that time."),),
     )
 
 
@@ -232,7 +232,7 @@ def _finding(incident: Incident, complaints: list[Complaint]) -> Finding:
         node=first.node,
         time=utc(first.events[0].time_us),
         evidence=quotes(incident, [complaint.events[0] for complaint in complaints[:_SHOWN]]),
-        remedy=(Phrase("Read the lines around them in the same log. Most often the first error causes the others."),),
+        remedy=(Phrase("Read the lines around them in the same log. The first error usually causes the others."),),
     )
 
 

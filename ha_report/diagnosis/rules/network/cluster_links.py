@@ -90,12 +90,12 @@ def _without_rings(incident: Incident) -> Iterator[Finding]:
                 node=problem.node or Phrase("this node"),
                 interfaces=listed(event.node for event in faulty if event.node),
             ),
-            cause=Phrase("The other nodes are down, or the networks of both rings are."),
+            cause=Phrase("The other nodes are down, or both ring networks are."),
             node=problem.node,
             time=utc(faulty[0].time_us),
             evidence=quotes(incident, [*faulty, problem.events[0]]),
             remedy=(
-                Phrase("See which nodes and links are up:"),
+                Phrase("Check which nodes and links are up:"),
                 LINKS,
                 Phrase("Check the interface, its cable and the switch."),
                 networking.INTERFACES,
@@ -155,14 +155,14 @@ def _lost_token(incident: Incident, event: Event) -> Finding:
         cause=Phrase.joined(
             [
                 *(
-                    Phrase("{node} was fenced at {time}, with success.", node=fencing.node, time=clock(fencing.end_us))
+                    Phrase("{node} was fenced at {time}, successfully.", node=fencing.node, time=clock(fencing.end_us))
                     for fencing in fenced
                 ),
-                Phrase("The fencing is what the cluster must do then, so repair the network.")
+                Phrase("Fencing is the correct response to that, so repair the network.")
                 if fenced and card
                 else Phrase(
-                    "corosync received nothing from it any more. These files do not show which node it was, nor whether it"
-                    " came back."
+                    "corosync stopped receiving anything from it. These files do not show which node it was, or"
+                    " whether it came back."
                 ),
             ]
         ),
@@ -173,7 +173,7 @@ def _lost_token(incident: Incident, event: Event) -> Finding:
             quotes(incident, [event, *(line for fencing in fenced for line in fencing.results[:1])]),
         ),
         parts=() if card else deciding_timeout(incident, event.writer),
-        remedy=(*(card.remedy if card else ()), Phrase("See which nodes and links are up:"), LINKS),
+        remedy=(*(card.remedy if card else ()), Phrase("Check which nodes and links are up:"), LINKS),
         verify=(LINKS,),
     )
 
@@ -195,7 +195,7 @@ def _last_links(incident: Incident, went: list[int]) -> Iterator[Finding]:
             severity="error",
             confidence=OPEN_CAUSE,
             title=Phrase(
-                "{node|This node} has no link to {peer} since {time}",
+                "{node|This node} has had no link to {peer} since {time}",
                 node=event.writer,
                 peer=peer,
                 time=clock(event.time_us),
@@ -263,10 +263,10 @@ def _link_down(incident: Incident, down: list[Event]) -> Finding:
 
 def _went_down(down: list[Event]) -> Phrase:
     if down[0].time_us is None:
-        return Phrase("A link of the cluster's network went down")
+        return Phrase("A cluster network link went down")
     return Phrase.counted(
-        "A link of the cluster's network went down at {time}",
-        "A link of the cluster's network went down {count} times, first at {time}",
+        "A cluster network link went down at {time}",
+        "A cluster network link went down {count} times, first at {time}",
         len(down),
         time=clock(down[0].time_us),
     )

@@ -56,7 +56,7 @@ def _finding(incident: Incident, node: str | None, title: str, proof: list[Sourc
         severity="warning",
         confidence="likely",
         title=title,
-        cause=Phrase("This keeps the packets of corosync from reaching the other nodes."),
+        cause=Phrase("This keeps corosync traffic from reaching the other nodes."),
         node=node,
         evidence=quotes(incident, proof),
         remedy=remedy,
@@ -103,7 +103,7 @@ def _own_addresses(incident: Incident, network: NodeNetwork, facts: StackFacts) 
         for address in filter(ip_of, member.addresses) if member.name == network.node and network.addresses else ():
             held, words = network.holds(address), {"node": network.node, "address": address}
             if held is None and network.is_whole:
-                title = Phrase("{node} does not have the address {address}, which corosync.conf gives it", **words)
+                title = Phrase("{node} does not have the address {address}, which corosync.conf assigns to it", **words)
                 yield _finding(incident, network.node, title, [member.source], remedy)
             elif held and (nic := down.get(bare_name(held.interface))) is not None:
                 title = Phrase("{nic} of {node}, with corosync's address {address}, is down", nic=nic.name, **words)
@@ -123,8 +123,8 @@ def _firewalls(incident: Incident, files: list[StackFacts]) -> Iterator[Finding]
         ]
         if proof:
             node = file.node or Phrase("the node")
-            title = Phrase("A rule of the firewall on {node} blocks the packets of corosync", node=node)
-            remove = Phrase("Remove that rule, also from the saved rules. See all of them on {node}:", node=node)
+            title = Phrase("A firewall rule on {node} blocks corosync traffic", node=node)
+            remove = Phrase("Remove that rule, including its saved copy. List all rules on {node}:", node=node)
             yield _finding(
                 incident, file.node, title, proof, (remove, networking.NFTABLES_RULES, networking.IPTABLES_RULES)
             )

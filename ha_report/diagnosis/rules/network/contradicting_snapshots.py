@@ -138,9 +138,9 @@ def separate_clusters(incident: Incident, separated: SeparatedNodes, rule: str) 
         if separated.refused or separated.loopbacks
         else OPEN_CAUSE,
         title=(
-            Phrase("{nodes} run as separate clusters: they do not see each other", nodes=nodes)
+            Phrase("{nodes} are running as separate clusters: they cannot see each other", nodes=nodes)
             if not separated.mutual
-            else Phrase("{nodes} run as separate clusters: each considers the other offline", nodes=nodes)
+            else Phrase("{nodes} are running as separate clusters: each considers the other offline", nodes=nodes)
         )
         + (Phrase(", and refuses its packets") if separated.refused else "")
         + (
@@ -165,7 +165,7 @@ def separate_clusters(incident: Incident, separated: SeparatedNodes, rule: str) 
 def _cause(separated: SeparatedNodes) -> Iterator[str]:
     yield (
         Phrase(
-            "corosync runs on both nodes, but on {one} and on {other} its list of members does not have the other one.",
+            "corosync is running on both nodes, but {one} and {other} do not list each other as members.",
             one=separated.nodes[0],
             other=separated.nodes[1],
         )
@@ -184,8 +184,8 @@ def _cause(separated: SeparatedNodes) -> Iterator[str]:
         )
     elif separated.refused:
         yield Phrase(
-            "Since {time}, corosync cannot decrypt the packets of the other node. The key /etc/corosync/authkey or the"
-            " crypto settings in corosync.conf differ.",
+            "Since {time}, corosync has been unable to decrypt the packets from the other node. The key"
+            " /etc/corosync/authkey or the crypto settings in corosync.conf differ.",
             time=clock(separated.refused[0].time_us),
         )
     else:
@@ -241,12 +241,12 @@ def _remedy(incident: Incident, separated: SeparatedNodes) -> Iterator[str]:
         yield from copy_corosync_files(incident, first, other)
     else:
         yield Phrase(
-            "On each node, see which links are down, and which address corosync uses. If that is a loopback address (127...), correct"
-            " /etc/hosts, where the node's name leads to it:"
+            "On each node, check which links are down, and which address corosync uses. If that is a loopback address"
+            " (127...), correct the entry in /etc/hosts that maps the node's name to it:"
         )
         yield LINKS
         yield from filter(None, (networking.ADDRESSES_OF_NAME.filled({"name": node}) for node in separated.nodes))
-        yield Phrase("See whether a firewall drops UDP 5404 to 5412:")
+        yield Phrase("Check whether a firewall drops UDP 5404 to 5412:")
         yield from (networking.NFTABLES_RULES, networking.IPTABLES_RULES)
     yield Phrase("Check what ran on both sides: data may have been written twice.")
 

@@ -126,7 +126,7 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
             *(card.remedy if card else ()),
             *(() if still and not card else _look_at_network(nodes if sides else ())),
         ),
-        verify=(Phrase("All links must be connected, and no node lost:"), QUORUM),
+        verify=(Phrase("All links must be connected, and all nodes must be members:"), QUORUM),
         references=("corosync.conf(5): interface, link_mode, token",),
     )
 
@@ -134,14 +134,14 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
 def _look_at_network(cut_off: tuple[str, ...]) -> tuple[str, ...]:
     between_nodes = (
         Phrase(
-            "Look at the network between {nodes} and the others: cable, switch, VLAN, firewall; a second link"
-            " keeps the cluster together.",
+            "Look at the network between {nodes} and the others (cable, switch, VLAN, firewall). A second link would"
+            " keep the cluster together.",
             nodes=listed(cut_off),
         )
         if cut_off
         else Phrase(
-            "Look at the network between the nodes: cable, switch, VLAN, firewall; a second link keeps the"
-            " cluster together."
+            "On each node, check the network to the others (cable, switch, VLAN, firewall). A second link would keep"
+            " the cluster together."
         )
     )
     return between_nodes, LINKS, networking.INTERFACES
@@ -170,7 +170,7 @@ def _cut_off_cause(
     if others:
         yield Phrase("{nodes} kept running but lost contact with {others}.", nodes=listed(nodes), others=listed(others))
     if set(nodes) & set(partition.without_quorum) and gaps:
-        yield Phrase("Without quorum it stopped what it ran, at {time}.", time=clock(gaps[0].begin_us))
+        yield Phrase("Without quorum, it stopped its resources at {time}.", time=clock(gaps[0].begin_us))
     yield from [
         Phrase("{node} was fenced at {time}.", node=fencing.node, time=clock(fencing.end_us)) for fencing in fenced
     ]
@@ -227,25 +227,25 @@ def _shown_without_ping(incident: Incident, name: str, nodes: list[str], others:
         severity="error" if stopped else "warning",
         confidence="likely",
         title=Phrase.counted(
-            "{nodes} does not reach its ping target: {name} is 0",
-            "{nodes} do not reach their ping target: {name} is 0",
+            "{nodes} cannot reach its ping target: {name} is 0",
+            "{nodes} cannot reach their ping target: {name} is 0",
             len(nodes),
             nodes=listed(nodes),
             name=name,
         )
         + (Phrase("; {resources} is stopped", resources=listed(stopped)) if stopped else ""),
         cause=Phrase(
-            "The network of {nodes} is down or cut off: {others} reaches the target.",
+            "The network of {nodes} is down or cut off: {others} can reach the target.",
             nodes=listed(nodes),
             others=listed(others),
         )
         if others
-        else Phrase("No node reaches it, so the target itself is most likely down."),
+        else Phrase("No node can reach it, so the target itself is most likely down."),
         node=nodes[0],
         evidence=line_of(incident, name, ": 0"),
         claim=Claim(resources=tuple(stopped), nodes=tuple(nodes)),
         remedy=(
-            Phrase("Check the network of {nodes}, and the hosts that are pinged.", nodes=listed(nodes)),
+            Phrase("Check the network of {nodes}, and the ping targets.", nodes=listed(nodes)),
             networking.INTERFACES,
         ),
         verify=(Phrase("The attribute must be above 0 on every node:"), watch_attributes(incident)),
@@ -289,7 +289,7 @@ def _lost_ping(incident: Incident, lost_ping: Event) -> Finding:
         + (Phrase(", so {moved} moved", moved=listed(moved)) if moved else "")
         + (Phrase(", so {stopped} stopped", stopped=listed(stopped)) if stopped else ""),
         cause=Phrase(
-            "The ping resource on {node} reaches none of its hosts any more, and a location rule keeps resources"
+            "The ping resource on {node} can no longer reach any of its hosts, and a location rule keeps resources"
             " away from there.{link}",
             node=lost_ping.node,
             link=link,
@@ -299,7 +299,7 @@ def _lost_ping(incident: Incident, lost_ping: Event) -> Finding:
         evidence=quotes(incident, [lost_ping, *links[:2], *(gaps[0].ended_by for _ in gaps[:1])]),
         remedy=(
             Phrase(
-                "Look at the network of {node}: interface, cable, switch, and the hosts that are pinged.",
+                "Look at the network of {node}: interface, cable, switch, and the ping targets.",
                 node=lost_ping.node,
             ),
             networking.INTERFACES,
@@ -330,8 +330,8 @@ def _pauses(incident: Incident) -> Iterator[Finding]:
                 time=clock(events[0].time_us),
             ),
             cause=Phrase(
-                "The cluster's own process did not run in the meantime. The host was overloaded, or its virtual"
-                " machine was paused or migrated. To the other nodes, this looks like a lost network."
+                "The cluster's own process got no CPU time during that period. The host was overloaded, or its virtual"
+                " machine was paused or migrated. To the other nodes, this looks like a network failure."
             ),
             node=node,
             time=utc(events[0].time_us),
@@ -339,8 +339,8 @@ def _pauses(incident: Incident) -> Iterator[Finding]:
             parts=deciding_timeout(incident, node),
             remedy=(
                 Phrase(
-                    "Give the host more CPU time and memory, take no snapshots of the running machine, or set a longer token"
-                    " in corosync.conf."
+                    "Give the host more CPU time and memory, avoid snapshots of the running machine, or set a longer"
+                    " token in corosync.conf."
                 ),
             ),
             verify=(watch(incident),),

@@ -30,9 +30,7 @@ def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
             rule="quorum-device-silent",
             severity="warning",
             confidence=OPEN_CAUSE,
-            title=Phrase(
-                "The quorum device gives no vote: the loss of one more node can take the quorum from the others"
-            ),
+            title=Phrase("The quorum device gives no vote: if one more node is lost, the others can lose quorum"),
             cause=Phrase.joined(
                 [
                     Phrase(
@@ -43,17 +41,17 @@ def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
                     if facts.expected_votes and facts.total_votes
                     else "",
                     Phrase(
-                        "Either corosync-qdevice does not run, or it does not reach the qnetd server (port 5403), or its certificate is not accepted, or that"
-                        " server does not run."
+                        "Possible causes: corosync-qdevice is not running, it cannot reach the qnetd server (port"
+                        " 5403), its certificate is rejected, or the server is not running."
                     ),
                 ]
             ),
             evidence=quotes(incident, [facts.sources["device_votes"], facts.sources.get("total_votes")]),
             remedy=(
-                Phrase("See on each node whether the device is connected, and why not:"),
+                Phrase("Check on each node whether the device is connected, and if not, why:"),
                 cluster_daemons.QDEVICE_STATUS,
             ),
-            verify=(Phrase("The row of Qdevice must show a vote:"), QUORUM),
+            verify=(Phrase("The Qdevice row must show a vote:"), QUORUM),
         )
 
 

@@ -51,7 +51,7 @@ def is_split(incident: Incident, partition: Partition) -> bool:
 
 
 def split_brain(incident: Incident) -> Iterator[Finding]:
-    """Say that parts of the cluster ran separately, each with its own DC, and which resources ran twice for how long."""
+    """Say that parts of the cluster ran separately, each with its own DC, and which resources ran on both, and for how long."""
     for partition in partitions(incident):
         if is_split(incident, partition):
             yield _split(incident, partition)
@@ -91,7 +91,7 @@ def _split_title(partition: Partition, names: list[str], seconds: float | None) 
         "names": listed(names),
     }
     if partition.end_us is None and names and seconds is None:
-        return Phrase("Split brain: {sides} run as separate clusters since {time}, and both run {names}", **words)
+        return Phrase("Split brain: {sides} have run as separate clusters since {time}, and both run {names}", **words)
     until = Phrase(" to {time}", time=clock(partition.end_us)) if partition.end_us is not None else ""
     ran = (
         Phrase(", and both ran {names} for {seconds} s", names=listed(names), seconds=f"{seconds:.0f}")
@@ -119,14 +119,14 @@ def _split(incident: Incident, partition: Partition) -> Finding:
         evidence=quotes(incident, _split_sources(incident, partition)),
         remedy=(
             *(join_sides(incident, partition, names) if partition.end_us is None else ()),
-            Phrase("Repair the network of the cluster, and give it a second link.")
+            Phrase("Repair the cluster network, and add a second link.")
             if partition.end_us is not None
             else Phrase("Give the cluster a second link."),
             *(turn_on_fencing(incident) if fencing_is_off(incident) else ()),
             *(() if stops_without_quorum(incident) else require_quorum(incident)),
             Phrase("Then check the data of {names} for writes on both sides.", names=listed(names))
             if names
-            else Phrase("Check data for writes on both sides."),
+            else Phrase("Check the data for writes on both sides."),
         ),
         verify=(
             Phrase("On each node, all links must be connected:"),
@@ -143,12 +143,12 @@ def _split_cause(incident: Incident, partition: Partition) -> Iterator[str]:
         yield Phrase("Links went down first, at {time}.", time=clock(down[0].time_us))
     yield from stood_still(incident, partition)
     if fencing_is_off(incident):
-        yield Phrase("Fencing is off, so neither part made sure that the other was down.")
+        yield Phrase("Fencing is off, so neither partition confirmed that the other was down.")
     if not stops_without_quorum(incident):
         yield Phrase("Because of no-quorum-policy=ignore, each partition kept running resources without quorum.")
     if partition.end_us is not None and doubles_during(incident, partition):
         yield Phrase(
-            "When the nodes were connected again, resources that ran twice were stopped and started on one node."
+            "When the nodes reconnected, resources that were running on both sides were stopped and started on one node."
         )
 
 

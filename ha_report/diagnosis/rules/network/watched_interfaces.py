@@ -94,7 +94,7 @@ def _finding(incident: Incident, dead: DeadInterface, moves: dict[str, Event]) -
             for ring in dead.rings[:1]
             if ring.node and ring.value != "dead"  # of Heartbeat, which names the other node
         ),
-        Phrase("The cluster moved them as it is configured. The resources themselves did not fail.")
+        Phrase("The cluster moved them as configured. The resources themselves did not fail.")
         if moves
         else Phrase("Location rules can keep resources away from a node without this link."),
     ]

@@ -57,16 +57,15 @@ def _clock_finding(incident: Incident, node: CollectedNode, difference_s: float)
             direction=direction,
         ),
         cause=Phrase(
-            "The clocks were compared when the logs were collected. The times in the logs of {node} are wrong, too,"
-            " from the moment its clock went wrong. Time-based rules and failure-timeout do not work as configured.",
+            "The clocks were compared when the logs were collected. The times in the logs of {node} are also wrong"
+            " from the moment its clock drifted. Time-based rules and failure-timeout do not work as configured.",
             node=node.name,
         ),
         node=node.name,
         evidence=quotes(incident, [node.source]),
         remedy=(
             Phrase(
-                "On {node}, check whether a time service controls the clock. Correct the clock slowly, never in one"
-                " jump:",
+                "On {node}, check whether a time service controls the clock. Slew the clock; never step it:",
                 node=node.name,
             ),
             system.CLOCK_SOURCE,
@@ -113,7 +112,7 @@ def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
                 node=node,
                 time=utc(lines[dc, node][0].time_us),
                 evidence=quotes(incident, lines[dc, node]),
-                remedy=(Phrase("Synchronise the clocks of all nodes:"), system.CLOCK_SOURCE),
+                remedy=(Phrase("Synchronize the clocks of all nodes:"), system.CLOCK_SOURCE),
                 verify=(Phrase("Run this on all nodes at the same time:"), system.CLOCK),
             )
 

@@ -56,16 +56,16 @@ def _disk_finding(incident: Incident, node: str | None, disk: FileSystem) -> Fin
             "The file system {mount} {state} on {node}", mount=disk.mount, state=what, node=node or Phrase("a node")
         ),
         cause=Phrase(
-            "Pacemaker keeps its configuration and its logs in /var. After a failed write it no longer saves changes of the"
-            " configuration on that node, and they are lost when all nodes restart."
+            "Pacemaker keeps its configuration and its logs in /var. After a failed write it no longer saves"
+            " configuration changes on that node, and they are lost when all nodes restart."
         ),
         node=node,
         evidence=quotes(incident, [disk.source]),
         remedy=(
-            Phrase("See what takes the space. Never delete anything below /var/lib/pacemaker/cib:"),
+            Phrase("Check what is using the space. Never delete anything below /var/lib/pacemaker/cib:"),
             system.LARGEST_FILES,
             Phrase(
-                "When there is room again, restart Pacemaker on that node in a quiet hour; until then it saves nothing."
+                "Once you have freed space, restart Pacemaker on that node at a quiet time; until then it saves nothing."
             ),
         ),
         verify=(Phrase("It must show less than 100 %:"), system.FREE_SPACE, watch(incident)),

@@ -50,9 +50,9 @@ class Frame(NamedTuple):
 
 
 def node_hung(incident: Incident) -> Iterator[Finding]:
-    """Say that a node hangs as a whole: several resources timed out there together, and the machine itself reports trouble.
+    """Say that a whole node is hung: several resources timed out there together, and the machine itself reports trouble.
 
-    The resources are not the cause then, and longer timeouts would not help.
+    The resources are then not the cause, and longer timeouts would not help.
     """
     for node, group in _timed_out_together(incident):
         first_us, last_us = group[0].time_us or 0, group[-1].time_us or 0
@@ -101,7 +101,7 @@ def _hung(incident: Incident, node: str, group: list[Failure], signs: list[Event
         severity="error",
         confidence="certain",
         title=Phrase(
-            "{node} hangs as a whole since {time}: {resources} timed out there together",
+            "{node} has been hung since {time}: {resources} timed out there together",
             node=node,
             time=clock(group[0].time_us),
             resources=listed(names),
@@ -118,27 +118,29 @@ def _hung(incident: Incident, node: str, group: list[Failure], signs: list[Event
         remedy=(
             *(
                 Phrase(
-                    "First see whether the NFS server {server} runs, and whether {node} reaches it. When it answers again, most processes go on.",
+                    "First check whether the NFS server {server} is up, and whether {node} can reach it. Once it"
+                    " responds again, most processes resume.",
                     server=server,
                     node=node,
                 )
                 for server in dict.fromkeys(event.value for event in signs if event.kind == "server-silent")
             ),
             *reset_hung_node(incident, node),
-            Phrase("Then find out why {node} hung. See whether its disks and their paths answer:", node=node),
+            Phrase("Then find out why {node} hung. Check whether its disks and their paths respond:", node=node),
             system.DISK_PATHS.on(node),
             system.DISK_LOAD.on(node),
             cluster_daemons.LAST_BOOT_LOG.on(node),
             *(
                 Phrase(
-                    "The processes wait for the kernel's module {module}. If the disks are well, install a newer kernel.",
+                    "The processes are blocked in the kernel module {module}. If the disks are healthy, install a"
+                    " newer kernel.",
                     module=frame.module,
                 )
                 for _ in [frame]
                 if frame
             ),
         ),
-        verify=(Phrase("The node must be online, and all resources must run:"), watch(incident)),
+        verify=(Phrase("The node must be online, and all resources must be running:"), watch(incident)),
     )
 
 
@@ -146,22 +148,22 @@ def _reasons(signs: list[Event], frame: Frame | None) -> Iterator[Phrase]:
     """Yield what the machine reports, the likeliest cause first."""
     values = {kind: list(dict.fromkeys(event.value or "" for event in signs if event.kind == kind)) for kind in _SIGNS}
     if values["disk-error"]:
-        yield Phrase("Its kernel reports errors of a disk.")
+        yield Phrase("Its kernel reports disk errors.")
     if values["server-silent"]:
-        yield Phrase("The NFS server {server} does not answer.", server=listed(values["server-silent"]))
+        yield Phrase("The NFS server {server} is not responding.", server=listed(values["server-silent"]))
     if values["oom-kill"]:
         yield Phrase("It ran out of memory.")
     if values["cpu-stuck"]:
-        yield Phrase("Its kernel reports processors that are stuck.")
+        yield Phrase("Its kernel reports stuck CPUs.")
     blocked = list(dict.fromkeys(event.reason or "" for event in signs if event.kind == "task-blocked"))
     if blocked:
-        yield Phrase(
-            "Its kernel reports processes that wait for minutes: {names}.", names=listed(blocked[:_MOST_NAMED])
-        )
+        yield Phrase("Its kernel reports processes blocked for minutes: {names}.", names=listed(blocked[:_MOST_NAMED]))
     if frame is not None:
-        yield Phrase("They wait in {function} of the module {module}.", function=frame.function, module=frame.module)
+        yield Phrase(
+            "They are blocked in {function} of the module {module}.", function=frame.function, module=frame.module
+        )
     if values["process-unkillable"]:
-        yield Phrase("Agents could not even be killed: such processes wait for the kernel, mostly for a disk.")
+        yield Phrase("Agents could not even be killed: such processes are blocked in the kernel, usually on disk I/O.")
 
 
 def _waits_in(incident: Incident, signs: list[Event]) -> Frame | None:
@@ -179,7 +181,7 @@ def _frame(lines: list[Evidence]) -> Frame | None:
 
 
 def kernel_bug(incident: Incident) -> Iterator[Finding]:
-    """Say that the kernel of a node hit a bug of its own, in which module and which process.
+    """Say that the kernel of a node hit a bug, and in which module and process.
 
     Whatever uses that module may hang until the node restarts.
     """
@@ -213,10 +215,11 @@ def _bug(incident: Incident, event: Event) -> Finding:
         + (Phrase(", in the process {process}", process=process) if process else ""),
         cause=Phrase.joined(
             [
-                Phrase("This is a fault of the kernel or a driver, not of the cluster or the service."),
+                Phrase("This is a fault in the kernel or a driver, not in the cluster or the service."),
                 *([Phrase("It happened in the function {function}.", function=function)] if function else []),
                 Phrase(
-                    "What uses the same part of the kernel on {node} may hang until the machine restarts.", node=node
+                    "Anything that uses the same part of the kernel on {node} may hang until the machine restarts.",
+                    node=node,
                 ),
                 *(
                     Phrase(
@@ -231,13 +234,14 @@ def _bug(incident: Incident, event: Event) -> Finding:
         evidence=joined(quotes(incident, [event]), (frame.line,) if frame else (), _named(lines)),
         remedy=(
             Phrase(
-                "Restart {node} in a quiet hour. First move its resources away. This interrupts them for a moment:",
+                "Restart {node} at a quiet time. First move its resources away, which interrupts them briefly:",
                 node=node,
             ),
             *(node_command(incident, "standby", event.writer) if event.writer else ()),
             Phrase("If a file system was involved, unmount it on all nodes and check it before it is used again."),
             Phrase(
-                "Install the newest kernel of the distribution, and report the bug to it with these lines. This kernel runs now:"
+                "Install the distribution's latest kernel, and report the bug to the distribution with these lines."
+                " Check the running kernel:"
             ),
             system.RUNNING_KERNEL.on(event.writer) if event.writer else system.RUNNING_KERNEL,
         ),
@@ -255,7 +259,10 @@ RULES = (
         find=node_hung,
         looks_at=(
             "operations of several resources that timed out on a node within two minutes",
-            "agents that could not be killed; processes or processors that the kernel reports as stuck; errors of disks, a silent NFS server, a lack of memory",
+            (
+                "agents that could not be killed; processes or processors that the kernel reports as stuck; disk errors,"
+                " an unresponsive NFS server, a lack of memory"
+            ),
         ),
         example="Jul 09 11:45:15 node01 lrmd[2089]:     crit: r_db_monitor_60000 process (PID 2254) will not die!",
     ),

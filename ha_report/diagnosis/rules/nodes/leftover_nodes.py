@@ -51,7 +51,7 @@ def node_listed_twice(incident: Incident) -> Iterator[Finding]:
 
 
 def node_left_over(incident: Incident) -> Iterator[Finding]:
-    """Say that the cluster lists a node that corosync.conf does not have, so that it stays offline for ever."""
+    """Say that the cluster lists a node that corosync.conf does not have, so that it stays offline forever."""
     ids = {name: number for snapshot in incident.snapshots for name, number in snapshot.node_ids.items()}
     for name, source in incident.strangers.items():
         shown = (
@@ -62,7 +62,7 @@ def node_left_over(incident: Incident) -> Iterator[Finding]:
             severity="notice",
             confidence="certain",
             title=Phrase(
-                "{name} is listed as offline, but is no node of this cluster: corosync.conf lacks it", name=name
+                "{name} is listed as offline, but is not a node of this cluster: it is not in corosync.conf", name=name
             ),
             cause=Phrase(
                 "The entry is left over from an earlier configuration, such as the sample that Debian installs."
@@ -84,8 +84,8 @@ def node_left_over(incident: Incident) -> Iterator[Finding]:
 
 def _cause(incident: Incident, node: LeftoverNode) -> Iterator[str]:
     yield Phrase(
-        "The node got another id, most likely when nodeid was set or changed in corosync.conf. Without that, corosync makes the id"
-        " of the node's address. Nothing is wrong with {name} itself.",
+        "The node got a new id, most likely when nodeid was set or changed in corosync.conf. Without nodeid, corosync"
+        " derives the id from the node's address. Nothing is wrong with {name} itself.",
         name=node.name,
     )
     if "unclean" in node.state.lower() and not fencing_is_off(incident):
@@ -95,13 +95,14 @@ def _cause(incident: Incident, node: LeftoverNode) -> Iterator[str]:
 
 
 def _remedy(incident: Incident, node: LeftoverNode) -> Iterator[str]:
-    yield Phrase("See both entries with their ids. The old one is lost, and its id is not in corosync.conf:")
+    yield Phrase("List both entries with their ids. The old one is lost, and its id is not in corosync.conf:")
     yield cluster_daemons.CLUSTER_NODES
     yield Phrase(
-        "Remove the old entry by its id. By the name, crm_node --remove would also remove the attributes of the running node:"
+        "Remove the old entry by its id. Given the name, crm_node --remove would also remove the attributes of the"
+        " running node:"
     )
     yield from remove_node_entry(incident, node.id)
-    yield Phrase("If it comes back, a daemon still remembers it, until the cluster is restarted on that node.")
+    yield Phrase("If it comes back, a daemon still has it cached, until the cluster is restarted on that node.")
 
 
 RULES = (

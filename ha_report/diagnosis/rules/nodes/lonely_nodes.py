@@ -73,7 +73,7 @@ def cut_off(incident: Incident, lonely: Lonely) -> Finding:
     why = (
         Phrase("its network interface {name} failed", name=faults[0].reason)
         if faults
-        else Phrase("most likely it was cut off itself")
+        else Phrase("most likely it is the one that was cut off")
         if _is_alone(incident, lonely)
         else Phrase("the network between the parts of the cluster failed, or these nodes went down together")
     )
@@ -89,8 +89,8 @@ def cut_off(incident: Incident, lonely: Lonely) -> Finding:
             why=why,
         ),
         cause=Phrase(
-            "It lost them in the same moment. Without quorum {node} starts nothing, and by default stops its resources. The"
-            " other nodes may be healthy and see each other.",
+            "It lost them all at the same moment. Without quorum {node} starts nothing, and by default stops its"
+            " resources. The other nodes may be healthy and see each other.",
             node=lonely.node,
         ),
         node=name_of(lonely.node),
@@ -101,7 +101,7 @@ def cut_off(incident: Incident, lonely: Lonely) -> Finding:
             [*faults[:1], *first.proof[:2], *(departure.reports[0] for departure in lonely.lost[:2]), lonely.quorum],
         ),
         remedy=(
-            Phrase("Look at the network of {node}: interface, driver, cable, switch port:", node=lonely.node),
+            Phrase("Check the network of {node}: interface, driver, cable, switch port:", node=lonely.node),
             networking.INTERFACES.on(lonely.node),
             LINKS.on(lonely.node),
         ),

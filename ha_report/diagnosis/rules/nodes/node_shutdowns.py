@@ -30,7 +30,7 @@ _SOON = 120 * SECOND
 
 
 def node_shutdown(incident: Incident) -> Iterator[Finding]:
-    """Say that the cluster was shut down cleanly on a node; its resources moved to other nodes before."""
+    """Say that the cluster was shut down cleanly on a node; its resources moved to other nodes first."""
     for departure in departures(incident):
         if departure.kind == "shutdown":
             yield _shut(incident, departure)
@@ -74,7 +74,7 @@ def _shut(incident: Incident, departure: Departure) -> Finding:
             time=clock(_time_of_shutdown(incident, departure)),
         ),
         cause=Phrase(
-            "An administrator, or the system's shutdown, stopped {program} on it.{went}{back}",
+            "An administrator, or a system shutdown, stopped {program} on it.{went}{back}",
             program=program,
             went=went,
             back=back,
@@ -83,7 +83,7 @@ def _shut(incident: Incident, departure: Departure) -> Finding:
         time=utc(departure.proof[0].time_us),
         evidence=quotes(incident, [*departure.proof[:4], departure.reports[0]]),
         remedy=(
-            Phrase("Nothing failed. To have {node} in the cluster again, start it there:", node=departure.node),
+            Phrase("Nothing failed. To bring {node} back, start the cluster there:", node=departure.node),
             start_cluster(incident).on(departure.node),
         ),
         verify=(watch(incident),),

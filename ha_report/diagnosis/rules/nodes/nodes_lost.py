@@ -59,7 +59,7 @@ _SBD = re.compile(r"\bsbd(?:\[\d+\])?: .*(?:Latency: |is outdated|Majority of de
 def node_lost(incident: Incident) -> Iterator[Finding]:
     """Say that a node was lost without a shutdown: it crashed, froze, lost power or its network.
 
-    Its own log just ends, and corosync on the other nodes reports that no leave message came.  If a daemon on the node
+    Its own log ends abruptly, and corosync on the other nodes reports that no leave message came.  If a daemon on the node
     had just died, the loss is part of that finding (daemon-died).
     """
     lonely = [found for found in lonely_nodes(incident) if not seen_only_by_cut_off(incident, found.lost[0])]
@@ -164,7 +164,10 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
             *(card.remedy if card else ()),
             *(verdict.remedy if verdict else ()),
         ),
-        verify=(Phrase("The node must be online again, and fencing must work before the next time:"), watch(incident)),
+        verify=(
+            Phrase("The node must be online again, and fencing must work before this happens again:"),
+            watch(incident),
+        ),
         references=('corosync: "Failed to receive the leave message" means that the node did not say that it leaves',),
         parts=(
             *(verdict.parts if verdict else ()),
@@ -189,7 +192,7 @@ def _lost_title(incident: Incident, departure: Departure, fault: str | None) -> 
     words = {"node": departure.node, "time": clock(departure.time_us)}
     alone = _lost_quorum(incident, departure)
     if fault is None and _without_corosync(incident, departure):
-        return Phrase("{node} was lost at {time}: corosync ended on it, while the machine was up", **words)
+        return Phrase("{node} was lost at {time}: corosync exited while the machine was up", **words)
     if fault is None and departure.kind == "left":
         return Phrase("{node} left the cluster at {time}", **words)
     if fault is None and alone is not None:
@@ -254,7 +257,7 @@ def _fenced(incident: Incident, departure: Departure) -> Finding:
         ),
         cause=Phrase("The request came from stonith_admin: an administrator or a script ran it, or pcs stonith fence.")
         if not reason and any("stonith_admin" in event.text for event in departure.proof)
-        else Phrase("The cluster asked for it at {time}", time=clock(departure.proof[0].time_us))
+        else Phrase("The cluster requested it at {time}", time=clock(departure.proof[0].time_us))
         + (Phrase(": {reason}.", reason=reason) if reason else "."),
         node=departure.node,
         time=utc(departure.time_us),
@@ -284,7 +287,7 @@ def _lost_cause(incident: Incident, departure: Departure, fence: Fencing | None,
     links = [event for event in departure.proof if event.kind == "link-lost"]
     if links:
         yield Phrase(
-            "The last link of {writer} to it went down at {time}.",
+            "The last link from {writer} to it went down at {time}.",
             writer=links[-1].writer,
             time=clock(links[-1].time_us),
         )
@@ -295,7 +298,7 @@ def _lost_cause(incident: Incident, departure: Departure, fence: Fencing | None,
             node=departure.node,
         )
     elif not (departure.proof or last or fence or departure.back_us):
-        yield Phrase("These files do not tell whether it was shut down, crashed or lost its network.")
+        yield Phrase("These files do not show whether it was shut down, crashed or lost its network.")
     if any(event.kind == "node-left-unclean" for event in departure.proof):
         yield Phrase("It did not send the leave message that a node sends when it shuts down.")
     corosync = _without_corosync(incident, departure)

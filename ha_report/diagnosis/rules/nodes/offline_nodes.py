@@ -82,13 +82,14 @@ def _pending(incident: Incident, node: NodeState) -> Finding:
             "{name} is pending: corosync runs there, but Pacemaker has not joined the cluster", name=node.name
         ),
         cause=Phrase(
-            "It runs no resources in this state. For some seconds after a start, this is normal. If it lasts, Pacemaker is not"
-            " started there, or knows the node by another name, or its large packets do not get through."
+            "It runs no resources in this state. This is normal for a few seconds after startup. If it persists,"
+            " Pacemaker is not running there, it knows the node by another name, or its large packets do not get"
+            " through."
         ),
         node=node.name,
         evidence=line_of(incident, node.name, "pending"),
         remedy=(
-            Phrase("On {name}, see whether Pacemaker runs, and what it logs:", name=node.name),
+            Phrase("On {name}, check whether Pacemaker is running, and what it logs:", name=node.name),
             cluster_daemons.CLUSTER_SERVICES,
             cluster_daemons.CLUSTER_LOG,
         ),
@@ -106,12 +107,12 @@ def _not_formed(incident: Incident) -> Finding:
             "No cluster has formed: {nodes} are all UNCLEAN (offline), and there is no DC", nodes=listed(nodes)
         ),
         cause=Phrase(
-            "Pacemaker runs on the node that reported this status, but the node has joined no cluster. The messages of"
-            " corosync and of the controller show why."
+            "Pacemaker is running on the node that reported this status, but the node has not joined a cluster. The"
+            " corosync and controller messages show why."
         ),
         evidence=_line_with(incident, incident.snapshots[-1], nodes[0]),
         claim=Claim(nodes=tuple(nodes)),
-        remedy=(Phrase("Check whether corosync runs on each node, and has quorum:"), QUORUM, LINKS),
+        remedy=(Phrase("Check whether corosync is running on each node and has quorum:"), QUORUM, LINKS),
         verify=(watch(incident),),
     )
 
@@ -151,7 +152,7 @@ def _offline(incident: Incident, node: NodeState) -> Finding:
         time=utc(snapshot.time_us) if shown and snapshot else utc(stopped.time_us) if stopped else None,
         evidence=quotes(incident, [stopped, *silent[:1], *lost[:1]]) or _line_with(incident, snapshot, node.name),
         remedy=(
-            Phrase("See the state of {name} itself, and collect its logs.", name=node.name),
+            Phrase("Check the state of {name} itself, and collect its logs.", name=node.name),
             fencing_history(incident),
         ),
         verify=(watch(incident),),
@@ -167,7 +168,7 @@ def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot | None) -> 
         if len(devices) > 1
         else Phrase("the fence device {device} failed", device=devices[0])
         if devices
-        else Phrase("the cluster does not know whether it still runs resources")
+        else Phrase("the cluster does not know whether it is still running resources")
     )
     is_member = "online" in (node.state or "")
     return Finding(
@@ -178,8 +179,8 @@ def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot | None) -> 
         cause=Phrase.joined(
             [
                 Phrase(
-                    "The node is in contact, but the cluster wants to fence it: something failed there that only this makes safe,"
-                    " or an administrator asked for it."
+                    "The node is reachable, but the cluster wants to fence it: either a failure there requires"
+                    " fencing, or an administrator requested it."
                 )
                 if is_member
                 else Phrase("The cluster lost contact with it."),
@@ -190,7 +191,7 @@ def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot | None) -> 
                 )
                 if waiting
                 else Phrase(
-                    "What ran there is not started elsewhere until {name} is fenced or comes back.", name=node.name
+                    "Its resources are not started elsewhere until {name} is fenced or comes back.", name=node.name
                 ),
             ]
         ),
@@ -198,10 +199,10 @@ def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot | None) -> 
         time=utc(snapshot.time_us) if snapshot else None,
         evidence=_line_with(incident, snapshot, node.name),
         remedy=(
-            Phrase("See whether fencing was tried, and why it failed:"),
+            Phrase("Check whether fencing was attempted, and why it failed:"),
             fencing_history(incident),
             fence_devices_now(incident),
-            Phrase("See the state of {name} itself, and collect its logs.", name=node.name),
+            Phrase("Check the state of {name} itself, and collect its logs.", name=node.name),
             *(() if is_member else confirm_off(incident, node.name)),
         ),
         verify=(watch(incident),),
@@ -213,17 +214,17 @@ def _words(node: NodeState, stopped: Event | None, lost: list[Event], silent: li
     if stopped is not None and stopped.reason:
         return (
             Phrase(
-                "corosync ended on {name} at {time} with exit status {status}",
+                "corosync exited on {name} at {time} with status {status}",
                 name=node.name,
                 time=clock(stopped.time_us),
                 status=stopped.reason,
             ),
-            Phrase("It ended because of an error. The log lines before that show which one."),
+            Phrase("It exited because of an error, which the preceding log lines show."),
         )
     if stopped is not None:
         return (
             Phrase("The cluster was stopped on {name} at {time}", name=node.name, time=clock(stopped.time_us)),
-            Phrase("Its own log reports the end of the cluster's daemons."),
+            Phrase("Its own log shows the cluster daemons shutting down."),
         )
     if silent:
         return (

@@ -46,18 +46,18 @@ def _why(incident: Incident, group: list[Failure]) -> Conclusion:
         cause=Phrase.joined(
             [
                 Phrase(
-                    "pacemaker-remoted does not run there, the machine is down, TCP port 3121 is blocked, or the keys in"
-                    " /etc/pacemaker/authkey differ."
+                    "pacemaker-remoted is not running there, the machine is down, TCP port 3121 is blocked, or the"
+                    " keys in /etc/pacemaker/authkey differ."
                 ),
                 *original_words(logged[0].text if logged else first.reason or ""),
-                Phrase("What ran there counts as failed, too: {resources}.", resources=listed(inside))
+                Phrase("The resources that ran there also count as failed: {resources}.", resources=listed(inside))
                 if inside
                 else "",
             ]
         ),
         remedy=(
             Phrase(
-                "See on {node} whether the service runs and listens, and compare its key with that of the cluster:",
+                "Check on {node} whether the service is running and listening, and compare its key with the cluster's:",
                 node=node,
             ),
             cluster_daemons.REMOTE_SERVICE,

@@ -77,7 +77,7 @@ def agent_missing(incident: Incident) -> Iterator[Finding]:
     """Say that a program, or the agent itself, is not installed on the node.
 
     rc 5 (not installed) bans the resource from that node only, and other nodes are tried.  The same holds for an agent
-    that exists but may not be executed.
+    that exists but cannot be executed.
     """
     by_split = failures_by_split(incident)
     for failures in related_failures(
@@ -119,8 +119,8 @@ def _not_executable(incident: Incident, failures: list[Failure]) -> Conclusion:
             failures, Phrase("the agent {agent} cannot be executed", agent=first.agent or Phrase("of this resource"))
         ),
         cause=Phrase(
-            "The agent's file exists on {nodes}, but the interpreter in its first line does not. A file with the line ends of"
-            " Windows has the same effect.",
+            "The agent's file exists on {nodes}, but the interpreter in its first line does not. A file with Windows"
+            " line endings has the same effect.",
             nodes=nodes,
         )
         if first.rc == OcfRc.NOT_INSTALLED
@@ -180,12 +180,12 @@ def _missing(incident: Incident, failures: list[Failure]) -> Conclusion:
         )
     elif programs:
         what = Phrase("what the agent needs is not installed, most likely {programs}", programs=programs)
-        cause = Phrase("{agent} needs {programs}, and names nothing that is missing.", agent=agent, programs=programs)
+        cause = Phrase("{agent} needs {programs}, but does not say what is missing.", agent=agent, programs=programs)
     elif not is_open:
         what = Phrase("something that the agent needs is not installed")
         cause = Phrase("Something that the agent needs is not installed on {nodes}.", nodes=nodes)
     else:
-        what = Phrase("its agent returned 5 (not installed), and does not say what it misses")
+        what = Phrase("its agent returned 5 (not installed), and does not say what is missing")
         cause = Phrase.joined([])
     return Conclusion(
         rule="agent-missing",
@@ -215,7 +215,7 @@ def _misspelt(agent: str) -> Phrase:
             "No release of resource-agents has it. If somebody wrote it for this cluster, it is missing there."
         )
     return Phrase(
-        "No release of resource-agents has it. It has {nearest}, whose name is the most similar. If somebody wrote {agent} for this"
+        "No release of resource-agents has it. The closest name is {nearest}. If somebody wrote {agent} for this"
         " cluster, it is missing there.",
         nearest=nearest,
         agent=agent,
@@ -224,12 +224,12 @@ def _misspelt(agent: str) -> Phrase:
 
 def _other_agent(incident: Incident, first: Failure) -> Iterator[str]:
     """Yield how to give a resource the agent that was meant."""
-    yield Phrase("See which agents are installed, and how {resource} is configured:", resource=first.resource)
+    yield Phrase("Check which agents are installed, and how {resource} is configured:", resource=first.resource)
     yield system.AGENT_FILES.given(reason="heartbeat")
     yield show_resource(incident, first.resource)
     if (nearest := nearest_agent(first.agent or "")) is not None:
         yield Phrase(
-            "If {nearest} is meant, remove {resource} and create it again with that agent: the agent of a resource cannot be changed otherwise.",
+            "If you meant {nearest}, remove {resource} and create it again with that agent: there is no other way to change a resource's agent.",
             nearest=nearest,
             resource=first.resource,
         )
@@ -242,12 +242,12 @@ def _provide(first: Failure, nodes: str, *, other: bool) -> Iterator[str]:
         yield Phrase("Fix the error that the agent reports on {nodes}.", nodes=nodes)
     elif kind == "upstart":
         yield Phrase(
-            "Where the system has systemd and no Upstart, configure {resource} with the class systemd. These are the services:",
+            "Where the system has systemd and no Upstart, configure {resource} with the class systemd. List the services:",
             resource=first.resource,
         )
         yield system.UNITS
     elif kind in _SERVICE_CLASSES:
-        yield Phrase("{nodes} must have the service {unit}. These are the services there:", nodes=nodes, unit=unit)
+        yield Phrase("{nodes} must have the service {unit}. List the services there:", nodes=nodes, unit=unit)
         yield system.UNITS
     else:
         yield Phrase(
@@ -349,7 +349,7 @@ def _misconfigured(incident: Incident, failures: list[Failure]) -> Conclusion:
         title=failure_title(failures, fault),
         cause=NO_ROW
         if reason and not named
-        else Phrase("{agent} refuses its parameters.", agent=first.agent or Phrase("The agent")),
+        else Phrase("{agent} rejects its parameters.", agent=first.agent or Phrase("The agent")),
         parts=agent_words(incident, first),
         sources=source,
         remedy=(
@@ -375,7 +375,7 @@ def _correct(incident: Incident, resource: str, name: str | None, reason: str) -
     elif reason and (agent_of(incident, resource) or "").startswith(_SERVICE_CLASSES):  # these have no parameters
         yield Phrase("Fix the error that the agent reports{where}.", where="")
     else:
-        yield Phrase("Check its configuration, and correct the parameter that the agent refuses:")
+        yield Phrase("Check its configuration, and correct the parameter that the agent rejects:")
         yield show_resource(incident, resource)
 
 
@@ -384,7 +384,7 @@ RULES = (
         id="agent-missing",
         find=agent_missing,
         looks_at=(
-            "an operation that answered 5 (not installed), or 4 because the executor could not run the agent",
+            "an operation that returned 5 (not installed), or 4 because the executor could not run the agent",
             "the program that the agent reports missing",
         ),
         example="Nov 23 02:08:23  apache(r_web)[213]:    ERROR: apache httpd program not found",
@@ -393,7 +393,7 @@ RULES = (
         id="agent-misconfigured",
         find=agent_misconfigured,
         looks_at=(
-            "an operation that answered 2 (invalid parameter) or 6 (not configured)",
+            "an operation that returned 2 (invalid parameter) or 6 (not configured)",
             "the parameter that the agent names, or that is clearly wrong, and its value",
         ),
         example="Nov 23 02:08:06  IPaddr2(r_ip)[200]:    ERROR: IP address [192.168.300.50] not valid.",

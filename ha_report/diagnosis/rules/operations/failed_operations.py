@@ -103,7 +103,7 @@ def start_failed(incident: Incident) -> Iterator[Finding]:
 
 
 def monitor_failed(incident: Incident) -> Iterator[Finding]:
-    """Say that a monitor found a problem, other than that the service is not running."""
+    """Say that a monitor found a problem other than a stopped service."""
     for group in related_failures(incident, _of("monitor", "asyncmon")):
         if group[0].rc == OcfRc.NOT_RUNNING:
             continue
@@ -134,16 +134,16 @@ def _in_other_role(incident: Incident, failures: list[Failure]) -> Conclusion:
         confidence="likely",
         title=failure_title(failures, _STATES[first.rc]),  # type: ignore[index]
         cause=Phrase(
-            "It works, but its role was changed outside the cluster. Or it already ran in this role when the"
-            " cluster started, and the first check did not find that. The cluster treats this as a failure and"
-            " restarts it, which interrupts the service."
+            "It works, but its role was changed outside the cluster. Or it was already running in this role when the"
+            " cluster started, and the probe did not detect that. The cluster treats this as a failure and restarts"
+            " it, which interrupts the service."
         ),
         remedy=(
-            Phrase("See where it is promoted now:"),
+            Phrase("Check where it is promoted now:"),
             watch(incident),
             Phrase(
-                "Change roles only through the cluster. After work in maintenance mode, have the cluster check what runs before"
-                " you end that mode:"
+                "Change roles only through the cluster. After work in maintenance mode, have the cluster check what"
+                " runs before you leave that mode:"
             ),
             look_again(incident, first.resource),
             CLEAN_UP,
@@ -165,7 +165,7 @@ def _by_hand(incident: Incident, failures: list[Failure]) -> Conclusion:
             where=where(failures),
         ),
         cause=Phrase(
-            "asyncmon is not an operation of an agent. The cluster records it when an administrator or another program"
+            "asyncmon is not an agent operation. The cluster records it when an administrator or another program"
             " reports a failure."
         ),
         remedy=(
@@ -202,7 +202,7 @@ def _why(incident: Incident, rule: str, failures: list[Failure]) -> Conclusion:
             *(
                 (Phrase("Fix the error that the agent reports{where}.", where=where([first])),)
                 if reason
-                else (Phrase("Find out why it failed{where}. The agent names no reason.", where=where([first])),)
+                else (Phrase("Find out why it failed{where}. The agent gives no reason.", where=where([first])),)
             ),
             *(steps_of(incident, first, answer) if answer else ()),
             *look_closer(incident, first.resource, first.node, first.time_us),
@@ -219,7 +219,7 @@ def _possibly_running(failure: Failure) -> Iterator[Phrase]:
     """Yield that the resource may still be running, after a failure that leaves this open."""
     if failure.operation in ("monitor", "demote", "migrate_to", "migrate_from"):
         yield Phrase(
-            "{resource} may still run{where}. Do not start it anywhere by hand.",
+            "{resource} may still be running{where}. Do not start it anywhere by hand.",
             resource=failure.resource,
             where=where([failure]),
         )

@@ -41,8 +41,8 @@ def blocked_or_fenced(incident: Incident, failure: Failure) -> Outcome | None:
     if _is_blocked(incident, failure):
         return Outcome(
             Phrase(
-                "{resource} is blocked on {node}, because the cluster does not know whether it still runs. The cluster"
-                " neither stops it nor starts it elsewhere. Resources that depend on it wait.",
+                "{resource} is blocked on {node}, because the cluster does not know whether it is still running. The"
+                " cluster neither stops it nor starts it elsewhere. Resources that depend on it have to wait.",
                 resource=failure.resource,
                 node=failure.node or Phrase("its node"),
             )
@@ -92,7 +92,7 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
         sources=after.sources if after else (),
         remedy=(
             Phrase(
-                "{resource} may still run on {nodes}. Do not start it anywhere by hand.",
+                "{resource} may still be running on {nodes}. Do not start it anywhere by hand.",
                 resource=first.resource,
                 nodes=listed(failure.node or Phrase("the node") for failure in failures),
             ),
@@ -101,9 +101,9 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
                 if answer
                 else look_closer(incident, first.resource, first.node, first.time_us)
             ),
-            Phrase("The agent refuses its configuration, so another stop fails as well. Correct the parameter first.")
+            Phrase("The agent rejects its configuration, so another stop would also fail. Correct the parameter first.")
             if first.rc in _REFUSES_CONFIGURATION
-            else Phrase("Fix what keeps it from stopping. After the clean-up, the cluster tries the stop again."),
+            else Phrase("Fix what keeps it from stopping. After the clean-up, the cluster retries the stop."),
             CLEAN_UP,
             *cleanups(incident, failures),
         ),

@@ -132,7 +132,7 @@ def _by_symptom(incident: Incident, failed: FailedScript, node: str) -> _Reason 
 
 def _read_log(node: str) -> tuple[str, ...]:
     return Phrase(
-        "Read the errors in the log of {node}, and correct what they name:", node=node
+        "Read the errors in the log of {node}, and fix what they report:", node=node
     ), cluster_daemons.HEARTBEAT_LOG
 
 
@@ -147,19 +147,19 @@ def _stopped_already(failed: FailedScript, node: str) -> _Reason:
     """Return that a script answered the stop of a stopped service with an error, which LSB forbids."""
     return _Reason(
         Phrase(
-            "The script {script} on {node} returned an error when it was asked to stop, though {script} was stopped already",
+            "The script {script} on {node} returned an error when it was asked to stop, though {script} was already stopped",
             script=failed.name,
             node=node,
         ),
         Phrase(
-            "A stop must return 0 also when nothing runs, as LSB demands of such scripts. heartbeat then found {script} stopped, and went on."
-            " After a stop that really fails it reboots the machine.",
+            "LSB requires a stop to return 0 even when nothing is running. heartbeat then found {script} stopped, and"
+            " continued. When a stop really fails, it reboots the machine.",
             script=failed.name,
         ),
         (
             Phrase(
-                "Correct the script so that a stop returns 0 when nothing runs. Test it only while {script} is stopped on {node}, as it would interrupt"
-                " the service. This must print 0:",
+                "Correct the script so that a stop returns 0 when nothing is running. Test it only while {script} is"
+                " stopped on {node}, as it would interrupt the service. This must print 0:",
                 node=node,
                 script=failed.name,
             ),
@@ -176,7 +176,7 @@ def _path(failed: FailedScript) -> str:
 
 def _missing_program(what: str, node: str, program: str) -> _Reason:
     package = _PACKAGES.get(program)
-    named = Phrase("the package {package}", package=package) if package else Phrase("the package that has it")
+    named = Phrase("the package {package}", package=package) if package else Phrase("the package that provides it")
     return _Reason(
         Phrase(
             "{what} failed on {node}: the program {program} is not installed there",
@@ -188,7 +188,7 @@ def _missing_program(what: str, node: str, program: str) -> _Reason:
         (
             Phrase("Look for the program on {node}:", node=node),
             system.PROGRAM.given(program=program),
-            Phrase("Install {package}, on all nodes.", package=named),
+            Phrase("Install {package} on all nodes.", package=named),
         ),
     )
 

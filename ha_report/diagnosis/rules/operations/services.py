@@ -55,7 +55,7 @@ _REPLICATION_SERVER = when_used(r"ERS(?:_|-)?\d\d(?!\d)|(?:^|[_-])ERS(?:[_-]|$)"
 def address_removed(incident: Incident) -> Iterator[Finding]:
     """Say that an administrator or a program outside the cluster removed an address.
 
-    The recurring monitor answers 7 (not running), and the cluster had not stopped the resource before.
+    The recurring monitor returns 7 (not running), and the cluster had not stopped the resource before.
     """
     for failures in related_failures(incident, lambda failure: is_gone(failure) and _is_address(incident, failure)):
         if not _was_stopped(incident, failures[0]) and start_without_nic(incident, failures[0]) is None:
@@ -87,8 +87,8 @@ def _ended_by_itself(failure: Failure) -> Iterator[Phrase]:
     """
     if _REPLICATION_SERVER.search(failure.resource):
         yield Phrase(
-            "With the old enqueue server of SAP (ENSA1) this is normal after a failover: the replication server ends itself once the ASCS has come to"
-            " its node and taken over the locks. Then a clean-up is all that is needed."
+            "With SAP's old enqueue server (ENSA1) this is normal after a failover: the replication server exits once"
+            " the ASCS has moved to its node and taken over the locks. Then a clean-up is all that is needed."
         )
 
 
@@ -147,12 +147,12 @@ def _address(incident: Incident, failures: list[Failure]) -> Conclusion:
     if pings:  # monitor_addr6() in heartbeat/IPv6addr.c
         cause.append(
             Phrase(
-                "Or the address is still there: the agent IPv6addr pings it, and gives up when no answer comes at once."
+                "Or the address is still there: the IPv6addr agent pings it, and gives up if there is no immediate reply."
             )
         )
     nic = missing_nic(incident, first)
     if nic:
-        cause.append(Phrase("{node} has no interface {nic} any more.", node=node, nic=nic))
+        cause.append(Phrase("{node} no longer has the interface {nic}.", node=node, nic=nic))
     if stopped:
         cause.append(
             Phrase(
@@ -161,7 +161,7 @@ def _address(incident: Incident, failures: list[Failure]) -> Conclusion:
                 other=stopped.resource,
             )
         )
-    cause += [Phrase("The log has at that time: {line}.", line=words_of(lines[0]))] if lines else []
+    cause += [Phrase("At that time the log says: {line}.", line=words_of(lines[0]))] if lines else []
     return Conclusion(
         rule="address-removed-outside",
         confidence="certain" if last is not None and not (canonical or stopped or shared or nic or pings) else "likely",
@@ -178,7 +178,7 @@ def _address(incident: Incident, failures: list[Failure]) -> Conclusion:
                 Phrase(
                     "Find out what removes addresses on {node}: an administrator (ip addr del, ifdown),"
                     " NetworkManager, DHCP, or a restart of the network. If another address of the interface was"
-                    " removed first, keep its secondary addresses:",
+                    " removed first, make the kernel keep secondary addresses:",
                     node=node,
                 )
             ),
@@ -213,11 +213,11 @@ def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
         cause=Phrase.joined(
             [
                 Phrase("The cluster had started it and did not stop it{since}.", since=_since(last)),
-                Phrase("The log has at that time: {line}.", line=words_of(lines[0]))
+                Phrase("At that time the log says: {line}.", line=words_of(lines[0]))
                 if lines
                 else ""
                 if request or command or lead_of(incident, first)
-                else Phrase("The service's own log should show why it ended."),
+                else Phrase("The service's own log should show why it stopped."),
                 *(_ended_by_itself(first) if not lines else ()),
             ]
         ),
@@ -239,7 +239,7 @@ def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
 def _why_ended(incident: Incident, failures: list[Failure]) -> Iterator[str]:
     first = failures[0]
     yield Phrase(
-        "Read the service's own log on {node} around {time}, and the kernel's:",
+        "Read the service's own log on {node} around {time}, and the kernel log:",
         node=listed(failure.node or Phrase("its node") for failure in failures),
         time=clock(first.time_us),
     )
@@ -286,7 +286,7 @@ def _how(lines: list[Evidence]) -> str | None:
 
 
 def _since(last: Event | None) -> str:
-    return Phrase(" after {time}, when it still ran", time=clock(last.time_us)) if last is not None else ""
+    return Phrase(" after {time}, when it was still running", time=clock(last.time_us)) if last is not None else ""
 
 
 RULES = (
@@ -294,7 +294,7 @@ RULES = (
         id="address-removed-outside",
         find=address_removed,
         looks_at=(
-            "a recurring monitor of an address that answered 7 (not running)",
+            "a recurring monitor of an address that returned 7 (not running)",
             "that the cluster started it there and did not stop it before",
             "lines of the kernel, NetworkManager, DHCP or the network service in the same half minute",
         ),
@@ -305,7 +305,7 @@ RULES = (
         id="service-died",
         find=service_died,
         looks_at=(
-            "a recurring monitor that answered 7 (not running), of anything but an address",
+            "a recurring monitor that returned 7 (not running), of anything but an address",
             "that the cluster started it there and did not stop it before",
             "lines of the OOM killer, of systemd, or of a crash in the same half minute",
         ),

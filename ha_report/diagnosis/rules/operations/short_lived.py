@@ -50,7 +50,7 @@ class ShortRun(NamedTuple):
 
 
 def ends_after_start(incident: Incident) -> Iterator[Finding]:
-    """Say that a service ends within two minutes after each start.
+    """Say that a service exits within two minutes of each start.
 
     The starts succeed, so the reason is not in the cluster or the agent's parameters, but in the service's own log.
     """
@@ -100,7 +100,7 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
     expiry = failure_timeout_of(incident, resource)
     forgiven = Phrase("failure-timeout ({time}) clears each failure, so the cluster never stops trying.", time=expiry)
     read_log = (
-        Phrase("Read the log of the service itself on {nodes}, and what the agent logged:", nodes=nodes),
+        Phrase("Read the service's own log on {nodes}, and what the agent logged:", nodes=nodes),
         agent_log(incident, resource),
     )
     has_lead = lead_of(incident, failures[0]) is not None
@@ -108,7 +108,7 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
         rule="ends-after-start",
         confidence=OPEN_CAUSE,
         title=Phrase(
-            "{resource} ends within {seconds} s of each start: {count} times on {nodes}",
+            "{resource} exits within {seconds} s of each start: {count} times on {nodes}",
             resource=resource,
             seconds=max(run.seconds for run in runs),
             count=len(runs),
@@ -117,7 +117,7 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
         cause=Phrase.joined(
             [
                 Phrase(
-                    "From {begin} to {end}, each start worked, but the next monitor no longer found the service.",
+                    "From {begin} to {end}, each start succeeded, but the next monitor no longer found the service.",
                     begin=clock(first.end_us),
                     end=clock(last.end_us),
                 ),
@@ -145,7 +145,7 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
             quotes(incident, [*why.sources, *(run.start for run in runs[:_QUOTED])]),
         ),
         remedy=why.remedy,
-        verify=(Phrase("It must still run two minutes after its start:"), watch(incident)),
+        verify=(Phrase("It must still be running two minutes after it starts:"), watch(incident)),
     )
 
 

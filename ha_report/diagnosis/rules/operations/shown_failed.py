@@ -49,8 +49,8 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
                 [
                     *((until_clean_up(blocked), *held_up(incident, name)) if blocked else ()),
                     Phrase(
-                        "The status marks it as FAILED. The failed operation and the agent's reason are in the list of failed"
-                        " actions, which is not part of the text."
+                        "The status marks it as FAILED. The failed operation and the agent's reason are in the list of"
+                        " failed actions, which is not part of the input."
                     ),
                 ]
             ),
@@ -58,7 +58,7 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
             node=nodes[0] if nodes else None,
             evidence=quotes(incident, _lines(incident, name)),
             remedy=(
-                Phrase("Get the whole status, and read the failed actions at its end:"),
+                Phrase("Get the full status, and read the failed actions at its end:"),
                 watch(incident),
                 *look_closer(incident, name, nodes[0] if nodes else None, None),
                 *((CLEAN_UP, *(cleanup(incident, name, node) for node in blocked)) if blocked else ()),

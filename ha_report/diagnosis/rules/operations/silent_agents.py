@@ -36,11 +36,11 @@ _LOST = 30 * SECOND  # interval in which rsyslog and journald count dropped line
 _LONG = 120 * SECOND  # how long a run of cluster-glue can take until it is killed
 _LRM_OP_ERROR = "Error"  # status of a run without an answer
 _BY_HAND = {"monitor": "check", "start": "start"}
-_ENDED = Phrase("The agent returned no result: it ended unexpectedly, or another process or the kernel killed it.")
+_ENDED = Phrase("The agent returned no result: it exited unexpectedly, or another process or the kernel killed it.")
 
 
 def agent_killed(incident: Incident) -> Iterator[Finding]:
-    """Say that a signal ended an agent before it answered, and whether the node was out of memory at that time.
+    """Say that a signal killed an agent before it returned, and whether the node was out of memory at that time.
 
     The cluster counts it as return code 1 (error).  An agent that the cluster itself killed after its timeout is another
     finding (operation-timeout).
@@ -105,7 +105,7 @@ def _why_killed(incident: Incident, failures: list[Failure], killed: list[Event]
         cause=Phrase.joined([_ENDED, *(_for_memory(event) for event in memory)]),
         sources=(*killed, *memory),
         remedy=(
-            Phrase("Find out what killed it{where}: a person, a watchdog, or the kernel because memory was short:",
+            Phrase("Find out what killed it{where}: a person, a watchdog, or the kernel because memory ran out:",
                    where=where(failures)),
             kernel_log(incident, first.resource, first.time_us),
             CLEAN_UP,
@@ -124,7 +124,7 @@ def _for_memory(event: Event) -> Phrase:
 
 
 def agent_silent(incident: Incident) -> Iterator[Finding]:
-    """Say that an agent answered 1 (error) and neither logged nor printed anything.
+    """Say that an agent returned 1 (error) and neither logged nor printed anything.
 
     The detail log has everything that agents print and log.  So their silence is proved only if that log has the same run,
     and no lines were dropped at that time.
@@ -160,7 +160,7 @@ def _why_silent(incident: Incident, failures: list[Failure], runs: list[Event]) 
             failures, Phrase("its agent returned {answer} without a message", answer=answer_text(first))
         ),
         cause=Phrase(
-            "The executor's log shows the run{process}, but no message and no output of the agent.",
+            "The executor's log shows the run{process}, but no message or output from the agent.",
             process=Phrase(" (process {pid})", pid=runs[0].value) if runs[0].value else "",
         ),
         sources=tuple(runs),
@@ -173,7 +173,7 @@ def _why_silent(incident: Incident, failures: list[Failure], runs: list[Event]) 
 def _remedy(incident: Incident, failures: list[Failure]) -> Iterator[str]:
     first = failures[0]
     yield from look_closer(incident, first.resource, first.node, first.time_us)
-    yield Phrase("Read the log of the service itself, too.")
+    yield Phrase("Read the service's own log as well.")
     yield CLEAN_UP
     yield from cleanups(incident, failures)
 

@@ -51,7 +51,7 @@ class _Found(NamedTuple):
 
 
 def started_outside(incident: Incident) -> Iterator[Finding]:
-    """Say that a resource ran before the cluster started it, so that another program starts it, too.
+    """Say that a resource ran before the cluster started it, which means that another program also starts it.
 
     A probe that finds a resource running is no proof by itself, as it also happens after a refresh.  It is one if the
     resource was new in the configuration, or ran on several nodes without a partition.
@@ -135,7 +135,7 @@ def _finding(incident: Incident, found: _Found) -> Finding:
             "{resource} was up on {nodes} before the cluster started it{twice}",
             resource=found.resource,
             nodes=nodes,
-            twice=Phrase(", so it was active twice") if found.twice is not None else "",
+            twice=Phrase(", so it was active on two nodes") if found.twice is not None else "",
         ),
         cause=Phrase(
             "The address {address} is in the network configuration of {nodes} itself. When the cluster stops or moves the"
@@ -168,20 +168,20 @@ def _left_running(incident: Incident, finding: Finding, resource: str, nodes: li
     """Return the finding on a resource that still runs twice, as the cluster was told not to recover from that."""
     return finding._replace(
         title=Phrase(
-            "{resource} runs on {nodes} at once, and the cluster leaves it so (multiple-active=block)",
+            "{resource} runs on {nodes} at once, and the cluster leaves it that way (multiple-active=block)",
             resource=resource,
             nodes=listed(nodes),
         ),
         cause=Phrase(
-            "It was started outside the cluster on {node}. The cluster does not manage it while it runs twice. Shared data"
-            " can be damaged.",
+            "It was started outside the cluster on {node}. The cluster does not manage it while it runs on two nodes."
+            " Shared data can be damaged.",
             node=finding.node,
         ),
         evidence=(*finding.evidence, *line_of(incident, resource, "blocked")),
         remedy=(
             Phrase(
-                "Stop it on {node} in the way it was started there. This interrupts what uses that copy. Then have the"
-                " cluster look again:",
+                "Stop it on {node} the same way it was started there. This interrupts whatever uses that instance."
+                " Then have the cluster probe it again:",
                 node=finding.node,
             ),
             look_again(incident, resource),
@@ -201,29 +201,29 @@ def _address_remedy(address: str | None, nodes: str) -> Iterator[str]:
 
 def _wrong_status() -> Phrase:
     return Phrase(
-        " Or the service does not run there, and the agent's status action wrongly reports that it does. Then"
-        " the state that the cluster shows is not reliable."
+        " Or the service is not running there, and the agent's status action wrongly reports that it is. Then the"
+        " state that the cluster shows is not reliable."
     )
 
 
 def _service_remedy(incident: Incident, found: _Found, agent: str | None, nodes: str) -> Iterator[str]:
     if found.on_several and (commands := check(incident, found.resource)):
         yield Phrase(
-            "Run the agent's own check on a node where no process of the service runs. It must report that it is stopped (an"
-            " init script exits with 3). If it reports that it runs, correct the script:"
+            "Run the agent's own check on a node where the service has no process. It must report the service as"
+            " stopped (an init script exits with 3). If it reports it as running, correct the script:"
         )
         yield from commands
     kind, _, unit = (agent or "").partition(":")
     if kind in ("systemd", "lsb", "service"):
         yield Phrase(
-            "On {nodes}, turn off its start at boot, so that only the cluster starts it. This stops nothing now:",
+            "On {nodes}, disable it at boot, so that only the cluster starts it. This does not stop it now:",
             nodes=nodes,
         )
         yield system.NOT_AT_BOOT.given(unit=unit)
     else:
         yield Phrase("Find what starts it at boot on {nodes}:", nodes=nodes)
         yield system.UNITS_AT_BOOT
-        yield Phrase("Turn off its start at boot, so that only the cluster starts it. This stops nothing now:")
+        yield Phrase("Disable it at boot, so that only the cluster starts it. This does not stop it now:")
         yield system.NOT_AT_BOOT.given(unit=None)
 
 

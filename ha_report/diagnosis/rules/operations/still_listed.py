@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 
 def failure_still_listed(incident: Incident) -> Iterator[Finding]:
-    """Say that crm_mon still lists a failure although the resource has been running again for long.
+    """Say that crm_mon still lists a failure although the resource has long been running again.
 
     The status keeps the last failure of an operation until a clean-up, or until failure-timeout has passed.
     """
@@ -43,7 +43,7 @@ def _finding(incident: Incident, stale: StaleFailure) -> Finding:
         severity="notice",
         confidence="certain" if stale.since is not None else "likely",
         title=Phrase(
-            "{resource} runs on {node}, but its failed {operation} of {time} is still listed",
+            "{resource} runs on {node}, but its failed {operation} from {time} is still listed",
             resource=failure.resource,
             node=failure.node,
             operation=failure.operation,
@@ -64,9 +64,9 @@ def _cause(incident: Incident, stale: StaleFailure) -> Iterator[str]:
     if stale.failure.timed_out:
         yield Phrase("The {operation} timed out.", operation=stale.failure.operation)
     if stale.since is not None:
-        yield Phrase("It was started again at {time} and runs.", time=date_and_clock(stale.since.time_us))
+        yield Phrase("It was restarted at {time} and is running.", time=date_and_clock(stale.since.time_us))
     else:
-        yield Phrase("It is shown running where it failed, so it was started again since.")
+        yield Phrase("It is shown running where it failed, so it has been restarted since.")
     yield Phrase(
         "The cluster keeps the last failure of an operation in its status until a clean-up, or until failure-timeout"
         " has passed. The entry does not describe the current state."
@@ -92,7 +92,7 @@ def _remedy(incident: Incident, stale: StaleFailure) -> Iterator[str]:
     yield CLEAN_UP
     yield cleanup(incident, failure.resource, failure.node)
     if failure_timeout_of(incident, failure.resource) is None:
-        yield Phrase("Have failures expire by themselves:")
+        yield Phrase("Let failures expire automatically:")
         yield from forget_failures(incident, failure.resource)
 
 

@@ -47,7 +47,7 @@ _UNIT_MS = {"ms": 1, "s": 1000, "m": 60_000, None: 1000}
 
 
 def operation_timeout(incident: Incident) -> Iterator[Finding]:
-    """Say that an operation did not end within its timeout.
+    """Say that an operation did not finish within its timeout.
 
     Either the agent hung, or the host was slow, or the timeout is too short.  The agent's last messages, and other lines of
     the same half minute, can show which.
@@ -80,7 +80,7 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
     )
     clue = lead_of(incident, first)
     last = () if (busy or clue) and not (reason or logged) else _last_message(reason, logged)
-    working = Phrase("The service was still at work: {words}.", words=progress.words) if progress else ""
+    working = Phrase("The service was still busy: {words}.", words=progress.words) if progress else ""
     longer = max(2 * _longest_s(incident, failures, limit), _SHORTEST_ADVISED_S)
     more_time = set_timeout(incident, first.resource, first.operation, _interval_s(incident, first), longer)
     return Conclusion(
@@ -145,7 +145,7 @@ def _last_message(error: str | None, logged: list[Evidence]) -> Iterator[Phrase]
         messages = Phrase.joined([words_in(line).rstrip(".") for line in logged[-2:]], "; ")
         yield Phrase("The agent's last messages: {messages}.", messages=messages)
     else:
-        yield Phrase("No line in these files shows what the agent waited for.")
+        yield Phrase("No line in these files shows what the agent was waiting for.")
 
 
 def _limit(incident: Incident, failure: Failure) -> tuple[int | None, Source | None]:
@@ -222,7 +222,7 @@ RULES = (
         find=operation_timeout,
         looks_at=(
             "an operation with the status Timed Out (rc -2 in Pacemaker 1.0)",
-            "its timeout, by the configuration or the log",
+            "its timeout, from the configuration or the log",
             "the agent's last messages",
             "unless the service had given up or come to a halt, signs of load in the same half minute: throttling, blocked tasks, lockups",
         ),

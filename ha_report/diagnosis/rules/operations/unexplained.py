@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 def unexplained(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Say that an operation failed and its cause is not known.
 
-    Every failure that no other rule explains gets such a finding.  Failures that are in no log and over are left to
+    Every failure that no other rule explains gets such a finding.  Past failures that are in no log are left to
     failure-still-listed.
     """
     are_over = {stale.failure for stale in stale_failures(incident) if stale.only_shown}
@@ -53,7 +53,7 @@ def _why(incident: Incident, group: list[Failure]) -> Conclusion:
         )
         return with_lead(incident, group, meant)
     result = (
-        Phrase("it did not end in time")
+        Phrase("it did not finish in time")
         if first.timed_out
         else Phrase("it was not running right after its start")
         if first.operation == "start" and first.rc == OcfRc.NOT_RUNNING

@@ -31,7 +31,7 @@ _Side = tuple[str | None, DrbdConnection]
 
 
 def drbd_disconnected(incident: Incident) -> Iterator[Finding]:
-    """Say that a node gave up the connection of a DRBD device, most likely after a split brain, and whose data is current."""
+    """Say that a node dropped the connection of a DRBD device, most likely after a split brain, and whose data is current."""
     sides: dict[str, list[_Side]] = {}
     for node, connection in drbd_connections(incident):
         sides.setdefault(connection.device, []).append((node, connection))
@@ -53,10 +53,10 @@ def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
         rule="drbd-disconnected",
         severity="error",
         confidence="certain" if detected else "likely",
-        title=Phrase("{device} is not replicated: DRBD had a split brain and gave up the connection", device=device)
+        title=Phrase("{device} is not replicated: DRBD had a split brain and dropped the connection", device=device)
         if detected
         else Phrase(
-            "{device} is not replicated: DRBD gave up the connection, most likely after a split brain", device=device
+            "{device} is not replicated: DRBD dropped the connection, most likely after a split brain", device=device
         ),
         cause=Phrase.joined(
             _cause(current, behind, seems_missing=any(failure.rc == OcfRc.NOT_INSTALLED for failure in failed))
@@ -78,7 +78,7 @@ def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
 
 
 def _cause(current: list[_Side], behind: list[_Side], *, seems_missing: bool) -> Iterator[str]:
-    yield Phrase("A node that is StandAlone does not connect again by itself, so the data of the nodes differs.")
+    yield Phrase("A node that is StandAlone does not reconnect by itself, so the nodes' data differs.")
     if current and behind:
         yield Phrase(
             "The current data (UpToDate) is on {current}, and older data ({disk}) is on {behind}.",
@@ -114,21 +114,22 @@ def _resource(incident: Incident, device: str) -> str | None:
 
 def _reconnect(resource: str | None, show_state: Command, current: list[_Side], behind: list[_Side]) -> Iterator[str]:
     """Yield how to connect the nodes again; the side with older data gives its changes up."""
-    yield Phrase("Promote neither node by force. Compare both nodes, and make a backup of the current data:")
+    yield Phrase("Do not force either node to become primary. Compare both nodes, and back up the current data:")
     yield show_state
     if current and behind:
         yield Phrase(
-            "On {behind}, whose data is older, give up what only that node has. It must be Secondary there. Its changes are lost for good:",
+            "On {behind}, whose data is older, discard the changes that only that node has. It must be Secondary"
+            " there. Its changes are lost for good:",
             behind=_names(behind),
         )
     else:
         yield Phrase(
-            "Decide which node has the data to keep. On the other node, which must be Secondary, give up its changes. They are lost for good:"
+            "Decide which node has the data to keep. On the other node, which must be Secondary, discard its changes. They are lost for good:"
         )
     if not (current and behind) or any(connection.state != GIVEN_UP for _, connection in behind):
         yield storage.DISCONNECT_DRBD.given(drbd_resource=resource)
     yield storage.DISCARD_DRBD_CHANGES.given(drbd_resource=resource)
-    yield Phrase("On the node whose data you keep, connect again if it is StandAlone, too:")
+    yield Phrase("On the node whose data you keep, reconnect if it is also StandAlone:")
     yield storage.CONNECT_DRBD.given(drbd_resource=resource)
 
 

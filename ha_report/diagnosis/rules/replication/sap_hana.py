@@ -75,7 +75,8 @@ def _is_of_hana(failure: Failure) -> bool:
 def _state(replication: Replication) -> str:
     if replication.alone:
         return Phrase(
-            "HANA takes part in no system replication on {nodes} (role N, standalone)", nodes=listed(replication.alone)
+            "HANA is not part of any system replication on {nodes} (role N, standalone)",
+            nodes=listed(replication.alone),
         )
     return Phrase(
         "HANA's system replication is broken: {nodes} is not in sync (SFAIL)", nodes=listed(replication.not_in_sync)
@@ -84,14 +85,14 @@ def _state(replication: Replication) -> str:
 
 def _cause() -> str:
     return Phrase(
-        "The agent starts and promotes a database only while the replication tells which one has the latest data."
+        "The agent starts and promotes a database only while the replication shows which one has the latest data."
     )
 
 
 def _remedy(replication: Replication) -> tuple[str, ...]:
     show = sap.HANA_REPLICATION.filled({"sid": replication.sid})
     return (
-        Phrase("See the state of the replication on each node:"),
+        Phrase("Check the replication state on each node:"),
         *([show] if show else []),
         Phrase(
             "First decide which database has the latest data. Register the other one as its secondary, as SAP's guide"
@@ -118,7 +119,7 @@ def _without_failure(incident: Incident, replication: Replication) -> Finding:
         severity="warning",
         confidence="certain",
         title=_state(replication),
-        cause=Phrase("While that lasts, the cluster does not take over to the other database."),
+        cause=Phrase("Until that is fixed, the cluster will not fail over to the other database."),
         node=(replication.alone or replication.not_in_sync)[0],
         evidence=_lines(incident, replication),
         remedy=_remedy(replication),

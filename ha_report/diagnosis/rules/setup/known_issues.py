@@ -73,14 +73,14 @@ def _versions(incident: Incident) -> dict[tuple[str, str], tuple[Evidence, ...]]
 
 
 def _with_symptom(issue: KnownIssue, version: str, proof: tuple[Evidence, ...]) -> Finding:
-    bug, doubt = _title([issue], version), Phrase("Other causes can leave the same lines.")
+    bug, doubt = _title([issue], version), Phrase("Other causes can produce the same lines.")
     return Finding(
         rule="known-issue",
         severity="warning",
         confidence="possible" if issue.id in UNSPECIFIC else "likely",
         title=Phrase("{bug}: {what}", bug=bug, what=Phrase(issue.what)),
         cause=Phrase.joined(
-            [Phrase("The quoted lines fit this bug."), doubt if issue.id in UNSPECIFIC else "", _packages(version)]
+            [Phrase("The quoted lines match this bug."), doubt if issue.id in UNSPECIFIC else "", _packages(version)]
         ),
         evidence=tuple(dict.fromkeys(proof)),
         remedy=(_update([issue], version),),
@@ -131,10 +131,10 @@ def _packages(version: str) -> Phrase:
     """Return the sentence that a distribution may have added the fix to its package."""
     if is_package_version(version):
         return Phrase(
-            "{version} is the package of a distribution, which may already contain the fix: the package's changelog tells.",
+            "{version} is a distribution package, which may already contain the fix: check its changelog.",
             version=version,
         )
-    return Phrase("If it is the package of a distribution, it may already contain the fix.")
+    return Phrase("If it is a distribution package, it may already contain the fix.")
 
 
 def _update(issues: Sequence[KnownIssue], version: str) -> Phrase:
@@ -153,12 +153,12 @@ def _update(issues: Sequence[KnownIssue], version: str) -> Phrase:
 def _update_to(program: str, release: str) -> Phrase:
     if release.startswith(">"):
         return Phrase(
-            "Update {program} to a release after {release}, or to a package of your distribution with the fix.",
+            "Update {program} to a release after {release}, or to a distribution package that has the fix.",
             program=program,
             release=release[1:],
         )
     return Phrase(
-        "Update {program} to {release} or later, or to a package of your distribution with the fix.",
+        "Update {program} to {release} or later, or to a distribution package that has the fix.",
         program=program,
         release=release,
     )
@@ -169,7 +169,7 @@ def _without_update(issues: Sequence[KnownIssue], version: str) -> Phrase:
     ranges = (affected_range(issue, version) for issue in issues)
     if any(affected and affected.fixed for affected in ranges):
         return Phrase(
-            "Look for a package of your distribution with the fix: upstream has it only in a later major version of {program}.",
+            "Look for a distribution package that has the fix: upstream has it only in a later major version of {program}.",
             program=issues[0].program,
         )
     return Phrase("Avoid what triggers it: no release of {program} behaves differently.", program=issues[0].program)

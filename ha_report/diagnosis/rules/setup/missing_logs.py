@@ -49,25 +49,21 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
             Phrase("No log of {missing} was read", missing=listed(missing)),
             Phrase("What happened on {missing} is known only from the logs of other nodes.", missing=listed(missing)),
             missing[0],
-            (
-                Phrase(
-                    "Collect the logs of {missing} too, and report on all of them together.", missing=listed(missing)
-                ),
-            ),
+            (Phrase("Collect the logs of {missing} too, and analyze them all together.", missing=listed(missing)),),
         )
     for failure in failures(incident):
         files = logs.get(failure.node or "")
         if files and failure.time_us is not None and not _covers(files, failure.time_us):
             yield _gap(
                 Phrase(
-                    "The logs of {node} do not reach {time}, when {resource} failed",
+                    "The logs of {node} do not cover {time}, when {resource} failed",
                     node=failure.node,
                     time=clock(failure.time_us),
                     resource=failure.resource,
                 ),
-                Phrase("They were cut or rotated, so the lines that show the reason are missing."),
+                Phrase("They were truncated or rotated, so the lines that show the reason are missing."),
                 failure.node,
-                (Phrase("Give the rotated logs, too (such as pacemaker.log-*.gz)."),),
+                (Phrase("Provide the rotated logs as well (such as pacemaker.log-*.gz)."),),
             )
             break
     cut = [file for file in incident.inputs if (file.skipped or "").startswith("not read to its end")]
@@ -119,14 +115,14 @@ def rate_limited(incident: Incident) -> Iterator[Finding]:
             severity="notice",
             confidence="certain",
             title=Phrase(
-                "{lost} lines of {node} were dropped by its logging service, first at {time}",
+                "{lost} lines from {node} were dropped by its logging service, first at {time}",
                 lost=lost or Phrase("Some"),
                 node=node or Phrase("a node"),
                 time=clock(events[0].time_us),
             ),
             cause=Phrase(
-                "The logging service limits the number of lines in a given time. Lines about a failure may be missing."
-                " The detail log (pacemaker.log) is not limited."
+                "The logging service applies a rate limit. Lines about a failure may be missing. The detail log"
+                " (pacemaker.log) is not limited."
             ),
             node=node,
             time=utc(events[0].time_us),

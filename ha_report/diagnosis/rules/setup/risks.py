@@ -101,7 +101,7 @@ RULES = (
             "resources without a recurring monitor, or with two of the same interval; on-fail=block; timeouts below 20 s",
             "migration-threshold without failure-timeout",
             "after the loss of a node: token and consensus, the delay of fencing, the timeouts of SBD, the fencing of DRBD",
-            "of a resource that failed: its order and colocation, /etc/fstab, the timeouts that its agent advises",
+            "for a resource that failed: its order and colocation, /etc/fstab, the timeouts that its agent recommends",
         ),
         example="\tstonith-enabled=false \\",
     ),
