@@ -42,7 +42,7 @@ def test_a_new_or_empty_folder_takes_a_bundle(tmp_path, name, force):
 
 def test_a_folder_of_other_things_is_not_replaced_even_by_force(tmp_path):
     (tmp_path / "notes").touch()
-    with pytest.raises(DestinationInTheWay, match="contains files that ha-report did not create \\(notes\\)"):
+    with pytest.raises(DestinationInTheWay, match=r"contains files that ha-report did not create \(notes\)"):
         destination.check(tmp_path, None, force=True)
 
 
@@ -54,7 +54,7 @@ def test_a_bundle_and_its_archive_are_replaced_by_force_alone(bundle, ending):
     with pytest.raises(DestinationInTheWay, match="already contains a bundle"):
         destination.check(bundle, archive, force=False)
     bundle.rename(bundle.with_name("moved"))
-    with pytest.raises(DestinationInTheWay, match="already exists\\.\\n.*-Z/--force"):
+    with pytest.raises(DestinationInTheWay, match=r"already exists\.\n.*-Z/--force"):
         destination.check(bundle, archive, force=False)
 
 

@@ -27,7 +27,7 @@ def test_two_lists_of_nodes_that_contradict_each_other_are_two_views(tmp_path):
     first = ["Node List:", "  * Node blue: UNCLEAN (offline)", "  * Online: [ red ]", ""]
     second = ["Node List:", "  * Node red: UNCLEAN (offline)", "  * Online: [ blue ]"]
     found = findings(tmp_path, *first, *second)[0]
-    assert found.title.startswith("red and blue run as separate clusters")
+    assert found.title.startswith("red and blue are running as separate clusters")
     assert [line.line for line in found.evidence] == [3, 7]
 
 
