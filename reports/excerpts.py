@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from reports.report_data import EventRow, MergedEvent, StoryStep
 
 NEAR = timedelta(minutes=2)  # most events that belong to a failure are this close to it
-LEAD_IN = timedelta(seconds=3)  # what is no error matters only from this long before a failure
+LEAD_IN = timedelta(seconds=2)  # what is no error matters only from this long before a failure
 MOST_KEY_EVENTS = 20
 MOST_SHOWN = 1_000  # rows of the plain table; with scripts the page shows all events
 MOST_OF_A_KIND = 3  # a fourth failure of the same monitor is nothing new

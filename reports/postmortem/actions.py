@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 MOST_REPAIRS = 3
 _LOOKS = re.compile(r"(?:Read|Look|Find|There is nothing|[A-Z_]+ stands for)\b")  # a step that repairs nothing
-_CONDITIONAL = re.compile(r"(?:If|Or|Otherwise|Else|Without|Where)\b")
+_CONDITIONAL = re.compile(r"(?:If|Or|A workaround|Otherwise|Else|Without|Where)\b")
 
 
 def actions_now(subject: Subject) -> list[str]:
@@ -99,7 +99,9 @@ def preventions(subject: Subject, factors: Iterable[Factor]) -> list[str]:
     aspects = {part.aspect for part in subject.finding.parts if part.proof} if subject.finding else set()
     found = [factor.prevention for factor in factors if factor.prevention]
     if Aspect.DIFFERS in aspects:
-        found.insert(0, Phrase("Keep the nodes identical in what is described under “Root cause” as differing."))
+        found.insert(0, Phrase("Apply each change to all nodes, so that they do not drift apart again."))
+    if Aspect.CHANGED in aspects:
+        found.insert(0, Phrase("Review why the change named under “Root cause” was made, and how it was checked."))
     if not found and not (subject.finding and subject.report.verdict.confidence == "certain"):
         return [Phrase("These depend on the cause, which has yet to be confirmed.")]
     return found or [Phrase("The records suggest no measure beyond correcting the cause.")]

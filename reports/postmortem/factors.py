@@ -117,11 +117,12 @@ def _token(subject: Subject) -> Iterator[Factor]:
     is_paused = any("was not scheduled" in line.text for line in subject.report.verdict.evidence)
     stacks = (file.facts for file in subject.incident.facts if isinstance(file.facts, StackFacts))
     if is_paused and (token_ms := next((stack.token_ms for stack in stacks if stack.token_ms), None)):
+        fact = Phrase(
+            "The cluster treats a node as lost after about {length} of silence (`token` in corosync.conf).",
+            length=interval_text(token_ms),
+        )
         yield Factor(
-            Phrase(
-                "The cluster treats a node as lost after about {length} of silence (`token` in corosync.conf).",
-                length=interval_text(token_ms),
-            ),
+            fact,
             Phrase("If such pauses cannot be avoided, set `token` in corosync.conf to more than their length."),
         )
 

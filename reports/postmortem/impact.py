@@ -24,7 +24,7 @@ MOST_NAMED = 8  # services in a sentence or in a row
 
 
 def downtime_rows(subject: Subject) -> list[tuple[str, ...]]:
-    """Return a row for each service that was down; services with the same times share one."""
+    """Return a row for each service that was down, first those that still are; services with the same times share one."""
     by_service: dict[str, list[Gap]] = defaultdict(list)
     for gap in subject.gaps:
         by_service[gap.resource].append(gap)
@@ -38,7 +38,8 @@ def downtime_rows(subject: Subject) -> list[tuple[str, ...]]:
     services: dict[tuple[str, ...], list[str]] = defaultdict(list)
     for name, times in cells.items():
         services[times].append(name)
-    return [(list_text(names, MOST_NAMED), *times) for times, names in services.items()]
+    rows = [(list_text(names, MOST_NAMED), *times) for times, names in services.items()]
+    return sorted(rows, key=lambda row: STILL_DOWN not in row)
 
 
 def _cells(subject: Subject, gaps: Sequence[Gap]) -> tuple[str, ...]:

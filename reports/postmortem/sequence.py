@@ -46,10 +46,25 @@ def _relevant(subject: Subject) -> Iterator[Step]:
         is_in_time = subject.covers(step.time_us, SECOND) or (key in _BEFORE_ONSET and subject.covers(step.time_us))
         if key == "changed":
             if step.source in named or 0 <= (subject.onset_us or 0) - (step.time_us or 0) <= JUST_BEFORE_US:
-                yield step
+                yield from _as_request(subject, step)
         elif is_in_time and _adds_something(subject, step, stopped):
             stopped = stopped | {step.resource} if key == "stopped" else stopped - {step.resource}
             yield step
+
+
+def _as_request(subject: Subject, step: Step) -> Iterator[Step]:
+    """Yield a change of target-role as the request that it is; none of standby, which has a step of its own."""
+    changes = [change for change in subject.report.changes if step.source in change.sources]
+    setting = (changes[0].name or "").rpartition(" ")[2] if len(changes) == 1 else ""
+    if setting == "target-role" and changes[0].after in ("Started", "Stopped"):
+        words = {"resource": changes[0].subject}
+        requests = {
+            "Started": Phrase("The cluster was told to start {resource}", **words),
+            "Stopped": Phrase("The cluster was told to stop {resource}", **words),
+        }
+        yield step._replace(values={"change": requests[changes[0].after]})
+    elif setting != "standby" or changes[0].after not in ("on", "true"):
+        yield step
 
 
 def _adds_something(subject: Subject, step: Step, stopped: Collection[str | None]) -> bool:

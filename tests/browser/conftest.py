@@ -131,7 +131,7 @@ def unfold(browser):
 
 def on_paper(browser, choice):
     """Choose what is printed."""
-    browser.find_element(By.ID, f"paper-{choice}").click()
+    browser.execute_script("document.getElementById(arguments[0]).click()", f"paper-{choice}")
 
 
 def screen(browser, width, height):

@@ -127,7 +127,7 @@ def test_the_page_reads_without_scripts(no_scripts, pages):
     assert "r_ip could not start on node02" in no_scripts.find_element(By.TAG_NAME, "h1").text
     assert seen(no_scripts, "button, .filters, .pager") == []
     assert len(seen(no_scripts, ".story li")) == 2
-    assert len(lines(no_scripts)) == 14
+    assert len(lines(no_scripts)) == 9
     no_scripts.find_element(By.ID, "all-events").click()
     assert len(lines(no_scripts)) == 24
 

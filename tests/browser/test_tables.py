@@ -79,7 +79,7 @@ def test_severity_node_and_kind_filter_the_events(browser, pages):
     assert counted(browser, "events-table") == "0 of 24"
     [clear] = seen(browser, ".filters[data-for=events-table] [data-clear]")
     clear.click()
-    assert len(lines(browser)) == 14
+    assert len(lines(browser)) == 9
 
 
 def test_a_span_of_the_timeline_filters_events_and_failures(browser, pages):

@@ -175,6 +175,7 @@ def test_the_picture_has_the_whole_timeline_on_a_light_ground(browser, timelines
 
 def test_printed_there_are_no_controls_and_the_headers_stay(browser, pages):
     opened(browser, pages["one failed start"])
+    on_paper(browser, "all")
     media(browser, kind="print")
     assert seen(browser, "nav, .filters, .command button, .opens button") == []
     assert [head.text for head in seen(browser, "#failures th")][:3] == ["Time", "Node", "Resource"]

@@ -38,7 +38,6 @@ def test_the_playhead_and_the_cards_of_many_nodes_are_visible_together(browser, 
     found(browser, "[data-do=moment]").click()
     settled(browser)
     tops = "return ['.playhead', '#cards .node'].map((it) => document.querySelector(it).getBoundingClientRect().top)"
-    browser.execute_script("document.getElementById('timeline').scrollIntoView()")
     playhead, card = browser.execute_script(tops)
     assert 0 < playhead < card < 700
 

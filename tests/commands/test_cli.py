@@ -75,7 +75,7 @@ def test_the_report_is_named_after_its_source_and_lands_in_the_current_folder(he
     bundle(here / "elsewhere" / "hb_report-Mon")
     assert run("analyze", "elsewhere/hb_report-Mon").exit_code == 0
     assert sorted(path.name for path in (here / "hb_report-Mon-report").iterdir()) == [
-        "events.csv", "index.html", "report.json", "report.md",
+        "events.csv", "index.html", "postmortem.md", "report.json", "report.md",
     ]  # fmt: skip
 
 

@@ -78,7 +78,7 @@ def report(bundle):
     return files_in(bundle.with_name("report"))
 
 
-@pytest.mark.parametrize("name", ["index.html", "data", "report.json", "report.md", "events.csv"])
+@pytest.mark.parametrize("name", ["index.html", "data", "report.json", "report.md", "postmortem.md", "events.csv"])
 def test_a_file_of_the_report_has_masks_and_neither_secret_nor_folder(report, bundle, name):
     assert "the server refused" in report[name]
     assert "Qv7" not in report[name]

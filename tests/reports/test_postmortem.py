@@ -1,5 +1,13 @@
 """The postmortem, from the files of small incidents."""
 
+from dataclasses import replace
+from ha_report.incident.changes.change import CHANGED, SETTING, Change
+from ha_report.incident.model import Source
+from ha_report.incident.story.step import Step
+from ha_report.times import microseconds
+from reports.postmortem.sequence import sequence_rows
+from reports.postmortem.subject import Subject
+from tests.reports.incidents import BEGIN_US, NO_ROUTE, nic_none
 import re
 
 import pytest
@@ -99,6 +107,15 @@ def test_a_failure_has_the_deciding_words_the_setting_and_the_earlier_warning(se
     assert "web had already failed once, at 2026-11-23 02:01:00." in found["Contributing factors"]
     assert "02:01:00" not in found["Sequence of events"]
     assert "clear the failures" in found["Actions now"]
+
+
+def test_a_change_of_target_role_is_told_as_a_request():
+    source = Source("log", 1)
+    change = Change(BEGIN_US, SETTING, CHANGED, "web", "meta target-role", "Started", "Stopped", sources=(source,))
+    report = replace(build_report(nic_none(), [NO_ROUTE], version=VERSION), changes=(change,))
+    step = Step(microseconds(NO_ROUTE.time), None, "changed", {"change": change.sentence}, source)
+    [(_, sentence)] = sequence_rows(Subject(nic_none(), report, [step]))
+    assert sentence == "The cluster was told to stop web."
 
 
 @pytest.fixture(scope="module")

@@ -34,8 +34,8 @@ CASES = {
     "stop-failed/positive-fenced": ("report.md", "timeline"),
     "unexplained/positive-repeated-record": ("terminal", "page", "timeline"),
 }
-# Classes and ids of the long parts of the page: lines around proofs, routine events, advice, the configuration.
-LONG_PARTS = {"around", "routine", "known", "settings", "timeline", "brief"}
+# Classes and ids of the long parts of the page: further lines of proofs, routine events, advice, bugs, the configuration.
+LONG_PARTS = {"lines", "routine", "advice", "bugs", "settings", "timeline", "brief"}
 YEAR = re.compile(r"\b20\d\d(?=-\d\d-\d\d)")  # many files have no year, and get the latest that fits
 
 

@@ -28,6 +28,7 @@ def check(folder):
             assert (path / "index.html").read_text().rstrip().endswith("</html>")
             assert (path / "events.csv").read_text().endswith("\n")
             assert (path / "report.md").read_text().endswith("\n")
+            assert (path / "postmortem.md").read_text().endswith("\n")
         if (path / bundle.MANIFEST).exists():
             bundle.load(path)
         if (path / "sources.parquet").exists():

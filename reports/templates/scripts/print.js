@@ -25,7 +25,7 @@
   };
 
   addEventListener("beforeprint", () => {
-    const restore = [openFolds(), ...(timeline && chosen().id === "paper-all" ? [drawTimeline()] : [])];
+    const restore = [openFolds(), ...(timeline ? [drawTimeline()] : [])];
     addEventListener("afterprint", () => restore.forEach((task) => task()), { once: true });
   });
 

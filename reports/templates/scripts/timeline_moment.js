@@ -61,7 +61,11 @@
     timeline.drawMoment();
   };
   const moveTo = (t) => {
+    const isNew = timeline.moment === null;
     show(Math.min(Math.max(t, 0), whole));
+    if (isNew) {
+      document.getElementById("machine").scrollIntoView({ block: "nearest" }); // or the cards could cover the timeline
+    }
     const [from, to] = timeline.view;
     if (timeline.moment < from || timeline.moment > to) {
       timeline.show(timeline.moment - (to - from) / 2, timeline.moment + (to - from) / 2, false);
