@@ -141,12 +141,12 @@ def snapshot_problems(incident: Incident) -> Iterator[str]:
     stuck = [
         Phrase("{resource} was blocked", resource=resource.id)
         if resource.blocked
-        else Phrase("{resource} was failed", resource=resource.id)
+        else Phrase("{resource} was marked as failed", resource=resource.id)
         for resource in incident.resources
         if resource.blocked or resource.failed
     ]
     missing, _ = not_running(incident)
-    nowhere = [Phrase("{resource} ran nowhere", resource=name) for name in missing]
+    nowhere = [Phrase("{resource} was not running", resource=name) for name in missing]
     if down or stuck or nowhere:
         yield Phrase("In the snapshot, {states}.", states=list_text([*down, *stuck, *nowhere]))
 

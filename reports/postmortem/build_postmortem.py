@@ -36,7 +36,7 @@ MOST_FACTS = 2  # sentences on the cause
 MOST_OTHERS = 3  # further errors
 # Sentences on the cluster's reaction, which the other sections tell already.
 _REACTION = re.compile(
-    r"\} moved\b|was fenced at|waited in vain|is blocked on|ran nowhere|kept running but|fenced it|was lost at|UNCLEAN|token"
+    r"\} moved\b|was fenced at|waited in vain|is blocked on|of downtime|kept running but|fenced it|was lost at|UNCLEAN|token"
 )
 _PRONOUN = re.compile(r"^its?\b|\bthat it\b")  # for which a cause needs its title
 _EXPLAINING = (Aspect.SAID, Aspect.DIFFERS, Aspect.CHANGED)

@@ -39,7 +39,15 @@ def test_the_page_says_that_it_is_japanese(browser, address):
 
 def test_headings_buttons_and_columns_are_japanese(browser, address):
     opened(browser, address)
-    for kind in ("h1", "h2", "thead th:not(.why th)", "summary:not(.around > *)", ".filters label", ".command button", "header nav a"):
+    for kind in (
+        "h1",
+        "h2",
+        "thead th:not(.why th)",
+        "summary:not(.around > *)",
+        ".filters label",
+        ".command button",
+        "header nav a",
+    ):
         shown = [text for text in texts(browser, kind) if text.strip()]
         assert shown
         assert [

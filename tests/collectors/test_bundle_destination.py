@@ -29,7 +29,7 @@ def bundle(tmp_path):
 
 @pytest.mark.parametrize("name", [".", "..", "/", "bundles/..", "new\nline"])
 def test_what_no_new_folder_can_be_called_is_no_name_for_a_bundle(name):
-    with pytest.raises(DestinationInTheWay, match="is no name for a bundle"):
+    with pytest.raises(DestinationInTheWay, match="cannot be the name of a bundle"):
         destination.check_name(Path(name))
 
 

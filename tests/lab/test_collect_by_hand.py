@@ -34,7 +34,7 @@ def advised(done):
 def test_a_folder_that_is_there_is_no_name_for_a_bundle(pair, arguments):
     done = pair.collect("-n", "node01", *arguments)
     assert done.returncode == 1
-    assert "is no name for a bundle" in done.stderr
+    assert "cannot be the name of a bundle" in done.stderr
 
 
 def test_an_ordinary_user_hears_what_only_root_may_read_and_gets_it_by_the_advised_command(gatherer, tmp_path):

@@ -162,7 +162,7 @@ def test_a_resource_that_somebody_disabled_is_no_reason_to_take_care():
     headline = verdict(with_target_roles(IP, stopped=["r_ip"], r_ip="Stopped"))
     assert (headline.sentence, headline.severity) == ("No failed operation found in 1 file", "notice")
     assert headline.cause.startswith("Disabled by target-role, which is not a failure: r_ip. ")
-    assert "ran nowhere" not in headline.cause
+    assert "was not running" not in headline.cause
 
 
 def test_what_is_disabled_with_its_group_is_disabled_too():
@@ -174,21 +174,21 @@ def test_what_is_disabled_with_its_group_is_disabled_too():
 def test_what_is_wanted_though_its_group_is_not_is_a_reason_to_take_care():
     headline = verdict(with_target_roles(IP, WEB, GROUP, stopped=["r_ip", "r_web"], g_svc="Stopped", r_ip="Started"))
     assert headline.severity == "warning"
-    assert headline.cause.startswith("In the snapshot, r_ip ran nowhere. ")
+    assert headline.cause.startswith("In the snapshot, r_ip was not running. ")
 
 
 @pytest.mark.parametrize("role", ["Started", "Slave", "Unpromoted", "Stop"])
 def test_what_is_stopped_and_was_not_told_to_be_is_a_reason_to_take_care(role):
     headline = verdict(with_target_roles(IP, stopped=["r_ip"], r_ip=role))
     assert headline.severity == "warning"
-    assert headline.cause.startswith("In the snapshot, r_ip ran nowhere. ")
+    assert headline.cause.startswith("In the snapshot, r_ip was not running. ")
 
 
 def test_of_two_that_are_stopped_only_the_one_nobody_disabled_is_amiss():
     headline = verdict(with_target_roles(IP, WEB, stopped=["r_ip", "r_web"], r_ip="Stopped"))
     assert headline.severity == "warning"
     assert headline.cause.startswith(
-        "In the snapshot, r_web ran nowhere. Disabled by target-role, which is not a failure: r_ip. "
+        "In the snapshot, r_web was not running. Disabled by target-role, which is not a failure: r_ip. "
     )
 
 

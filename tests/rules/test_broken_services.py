@@ -54,5 +54,5 @@ def test_the_log_of_an_unknown_service_is_quoted_where_a_parameter_names_it(tmp_
     )
     finding = diagnosed(tmp_path)[0]
     cause = finding.cause
-    assert finding.title.endswith("engine.log has: seat 45 is taken")
+    assert finding.title.endswith("engine.log says: seat 45 is taken")
     assert "yesterday" not in cause

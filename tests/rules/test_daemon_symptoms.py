@@ -156,7 +156,7 @@ def test_a_script_that_fails_to_stop_what_is_stopped_already_is_said_to_be_wrong
     [found] = findings(tmp_path, *lines)
     assert "though mysql was already stopped" in found.title
     [found] = findings(tmp_path, *lines[:2])
-    assert found.title == "The resource mysql failed on node01 at 02:01:35: its script returned code 1 at its stop"
+    assert found.title == "The resource mysql failed on node01 at 02:01:35: its script returned code 1 during its stop"
 
 
 def test_a_failed_mount_is_named_in_a_log_whose_lines_begin_with_the_agent(tmp_path):

@@ -48,7 +48,7 @@ def test_the_first_grave_line_of_an_unknown_program_is_quoted_as_a_lead(result, 
 
 def test_the_own_log_of_a_service_is_read_in_the_zone_of_its_node(tmp_path):
     own = f"==> /var/log/tally/main.log\n2026-11-22 02:00:01 {NOISE}\n2026-11-23 02:00:01 {REASON}\n"
-    assert "main.log has: seal of" in first_finding(tmp_path, start(TIMED_OUT), service_logs=own).title
+    assert "main.log says: seal of" in first_finding(tmp_path, start(TIMED_OUT), service_logs=own).title
 
 
 @pytest.mark.parametrize("node", ["node01", "node02"])

@@ -311,7 +311,7 @@ def test_a_failure_without_a_time_is_older_than_the_status_that_lists_it(tmp_pat
         "Failed actions:",
         "    fs_a_start_0 (node=node01, call=14, rc=1, status=complete): unknown error",
     )[0]
-    assert "fs_a runs nowhere. node02 is in standby and cannot run it." in found.cause
+    assert "fs_a is not running anywhere. node02 is in standby and cannot run it." in found.cause
     assert any("online node02" in line for line in found.remedy)
 
 

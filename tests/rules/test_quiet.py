@@ -91,7 +91,7 @@ def test_what_could_not_be_stopped_is_not_said_to_run_nowhere():
         if finding.resource == "clvm"
     ]
     assert finding.title.startswith("clvm could not stop on pcmk-2")
-    assert "runs nowhere" not in finding.cause
+    assert "not running anywhere" not in finding.cause
 
 
 def test_a_snapshot_alone_tells_that_a_node_could_not_be_fenced(tmp_path):

@@ -78,7 +78,7 @@ def test_a_rule_on_a_ping_attribute_keeps_a_resource_down_when_no_node_reaches_t
     first = findings(tmp_path, crm=configuration, status=shown + attributes.format(0))[0]
     assert first.title == "web is not started: no node can reach the ping target 192.0.2.1"
     other = findings(tmp_path, status=shown + attributes.format(100))
-    assert not any("no node reaches" in finding.title for finding in other)
+    assert not any("no node can reach" in finding.title for finding in other)
 
 
 def test_standby_is_an_error_once_no_other_node_is_left(tmp_path):

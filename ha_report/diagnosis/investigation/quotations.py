@@ -29,7 +29,7 @@ def words_in(parts: Iterable[Part]) -> list[str]:
 def in_passing(line: Statement) -> Phrase:
     """Return a clause with a line and its speaker."""
     if line.speaker.startswith("/"):
-        return Phrase("{log} has: {words}", log=PurePosixPath(line.speaker).name, words=line.words)
+        return Phrase("{log} says: {words}", log=PurePosixPath(line.speaker).name, words=line.words)
     if line.speaker:
         return Phrase("{program} logged: {words}", program=line.speaker, words=line.words)
     return Phrase("the log says: {words}", words=line.words)

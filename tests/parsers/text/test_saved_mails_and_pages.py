@@ -40,7 +40,7 @@ def test_a_mail_that_is_attached_to_a_mail_is_read_once(tmp_path):
     ],
 )
 def test_quoted_printable_is_known_without_the_header_of_its_mail(tmp_path, saved, line):
-    assert restored_in(tmp_path, saved) == (("the source of a mail",), [line], [1])
+    assert restored_in(tmp_path, saved) == (("a raw email",), [line], [1])
 
 
 def test_a_uuencoded_file_is_read_with_the_lines_around_it(tmp_path):

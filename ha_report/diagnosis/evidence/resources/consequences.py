@@ -136,7 +136,7 @@ def _add_whereabouts(incident: Incident, failure: Failure, aftermath: Aftermath)
         aftermath.sentences += without_spare(incident, failure)
         aftermath.sources += [started] if started is not None else []
     elif places.nowhere:
-        aftermath.sentences.append(Phrase("{resource} runs nowhere.", resource=failure.resource))
+        aftermath.sentences.append(Phrase("{resource} is not running anywhere.", resource=failure.resource))
         _add_other_nodes(incident, failure, aftermath)
         _add_unmanaged(incident, failure, aftermath)
     elif places.possibly and may_all_be_recovered(incident, failure.resource):

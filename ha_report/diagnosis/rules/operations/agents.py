@@ -215,8 +215,7 @@ def _misspelt(agent: str) -> Phrase:
             "No release of resource-agents has it. If somebody wrote it for this cluster, it is missing there."
         )
     return Phrase(
-        "No release of resource-agents has it. The closest name is {nearest}. If somebody wrote {agent} for this"
-        " cluster, it is missing there.",
+        "No release of resource-agents has it. The closest name is {nearest}. If somebody wrote {agent} for this cluster, it is missing there.",
         nearest=nearest,
         agent=agent,
     )

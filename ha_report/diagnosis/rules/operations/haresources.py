@@ -201,7 +201,7 @@ def _other(incident: Incident, failed: FailedScript, node: str) -> _Reason:
         Phrase("its script returned code {code}", code=code) if code is not None else Phrase("its script failed")
     )
     if failed.operation in ("start", "stop"):
-        reason = Phrase("{reason} at its {operation}", reason=reason, operation=failed.operation)
+        reason = Phrase("{reason} during its {operation}", reason=reason, operation=failed.operation)
     return _Reason(
         Phrase("{what} failed on {node}: {reason}", what=what, node=node, reason=reason)
         if failed.first.time_us is None

@@ -114,7 +114,7 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
         verify=(watch(incident),)
         if in_vain
         else (
-            Phrase("The time that it takes (exec-time) must stay well below the timeout:"),
+            Phrase("Its run time (exec-time) must stay well below the timeout:"),
             watch_operations(incident),
         ),
         references=("Pacemaker Explained: operation timeouts; the default is 20 s",),
