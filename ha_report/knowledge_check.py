@@ -23,9 +23,7 @@ from parsers.logs.headers import LineReader
 from parsers.logs.message_matching import anchors_of
 
 # The names that a row's texts can have besides the groups of its expression.
-OF_AGENTS = frozenset(
-    "resource node nodes operation agent agent_type plug sid time_us users holder still_held end_holder".split()
-)
+OF_AGENTS = frozenset("resource node nodes operation agent agent_type plug sid time_us users".split())
 OF_DAEMONS = frozenset("node writer time disk watchdog".split())
 OF_EVENTS = frozenset("writer node resource operation value reason status".split())
 _NAME = re.compile(r"\{(\w+)[|}]")

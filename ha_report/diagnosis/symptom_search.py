@@ -18,7 +18,6 @@ from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import lines_of_
 from ha_report.diagnosis.evidence.lines.original_words import original_words
 from ha_report.diagnosis.evidence.lines.pasted_symptoms import pasted_symptom
 from ha_report.diagnosis.evidence.machines.path_users import named, path_users
-from ha_report.diagnosis.evidence.machines.port_holder import port_holder
 from ha_report.diagnosis.investigation.candidate_tests import Line, Scene
 from ha_report.diagnosis.investigation.candidates import Verdict, nodes_with_cause, verdict_on
 from ha_report.diagnosis.investigation.conclusions import with_lead
@@ -188,8 +187,6 @@ def with_symptom(incident: Incident, failures: list[Failure], why: Conclusion) -
         "nodes": nodes,
         "time_us": str(first.time_us or ""),
     }
-    if len({failure.node for failure in failures}) > 1:
-        names.pop("end_holder", None)  # on the other nodes another process can have the port
     scene = _scene(incident, first, found_symptom, names)
     found_symptom, verdict = examined(incident, found_symptom, scene)
     fault = verdict.title
@@ -287,8 +284,7 @@ def names_of(
     }
     names["agent_type"] = agent_type(agent_of(incident, resource)) or "" if resource else ""
     names["sid"] = (found_symptom.groups.get("sap_sid") or plain.get("SID", "")).lower()  # SAP names accounts so
-    holder = port_holder(incident, resource, node, found_symptom.groups.get("port"))
-    known = {**plain, **_of_device(incident, resource, plain), **names, **found_symptom.groups, **holder}
+    known = {**plain, **_of_device(incident, resource, plain), **names, **found_symptom.groups}
     users = _users(incident, found_symptom.symptom, known, resource, node)
     return {**known, "users": Phrase(" by {processes}", processes=named(users))} if users else known
 

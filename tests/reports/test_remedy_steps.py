@@ -62,7 +62,7 @@ def test_commands_run_where_it_failed_unless_their_sentence_says_where(rule, sen
     assert step.commands[0].machine == machine
 
 
-@pytest.mark.parametrize(("code", "label"), [("en", "on node01, reads only"), ("ja", "実行ノード: node01（参照のみ）")])  # noqa: RUF001
+@pytest.mark.parametrize(("code", "label"), [("en", "on node01, reads only"), ("ja", "実行ノード: node01（参照のみ）")])
 def test_each_language_joins_machine_and_effect_its_own_way(code, label):
     [step] = remedy_steps(("On node01:", Command("ip address")), NODES)
     assert [language_of(code).text(mark) for mark in step.commands[0].marks_in_line] == [label]

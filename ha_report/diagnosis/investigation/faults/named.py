@@ -17,7 +17,7 @@ _ADDRESS = when_used(
     r"(?<![\w.])(?:\d{1,3}\.){3}\d{1,3}(?!\.?\d)|(?<![\w:])(?:[0-9a-fA-F]{0,4}:){2,7}[0-9a-fA-F]{1,4}\b"
 )
 _PORT = when_used(
-    r"(?i)(?:\d\.\d{1,3}|[\]*]|localhost):(\d{2,5})\b|\bport\W{1,3}(?:is |number )?(\d{2,5})\b|\btcp/(\d{2,5})\b|\b(\d{2,5})/tcp"
+    r"(?i)(?:\d\.\d{1,3}|[\]*]|localhost):(\d{2,5})\b|\bport\W{1,3}(?:is |number )?(\d{2,5})\b|\btcp/(\d{2,5})\b|\b(\d{2,5})/tcp|-(\d{4,5})[\"\]]"
 )
 _WORD = when_used(r"(?<![\w./-])[A-Za-z][\w.-]*\w")
 _LINE = when_used(
