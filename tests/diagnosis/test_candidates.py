@@ -65,7 +65,7 @@ def test_words_confirm_a_cause_and_give_its_values(found):
 def test_without_the_words_all_causes_are_open_and_none_is_fixed(found):
     finding = found(failed("gateway", "SSL: certificate verify failed"))
     assert "expired" not in finding.title
-    assert all(words in said(finding, Aspect.OPEN) for words in ("has expired", "issuer", "another name"))
+    assert all(words in said(finding, Aspect.OPEN) for words in ("has expired", "issuer", "different name"))
     assert "Renew" not in " ".join(finding.remedy)
 
 
@@ -94,7 +94,7 @@ def test_each_node_has_its_own_cause(tmp_path):
 def test_a_stopped_server_is_not_asked(found, later, is_asked):
     finding = found(failed("pgsql", NO_QUERY, operation="monitor") + later)
     assert ("SELECT 1" in " ".join(finding.remedy)) is is_asked
-    assert ("Ask the server" in " ".join(finding.remedy)) is is_asked
+    assert ("Query the server" in " ".join(finding.remedy)) is is_asked
     assert any("tail" in step for step in finding.remedy)
 
 

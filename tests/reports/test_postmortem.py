@@ -1,24 +1,22 @@
 """The postmortem, from the files of small incidents."""
 
-from dataclasses import replace
-from ha_report.incident.changes.change import CHANGED, SETTING, Change
-from ha_report.incident.model import Source
-from ha_report.incident.story.step import Step
-from ha_report.times import microseconds
-from reports.postmortem.sequence import sequence_rows
-from reports.postmortem.subject import Subject
-from tests.reports.incidents import BEGIN_US, NO_ROUTE, nic_none
 import re
+from dataclasses import replace
 
 import pytest
 
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
+from ha_report.incident.changes.change import CHANGED, SETTING, Change
+from ha_report.incident.model import Source
+from ha_report.incident.story.step import Step
 from ha_report.reading import read_incident
+from ha_report.times import microseconds
 from reports.build_report import build_report
 from reports.postmortem.as_markdown import render
-from reports.postmortem.sequence import MOST_LINES
-from tests.reports.incidents import VERSION, quiet
+from reports.postmortem.sequence import MOST_LINES, sequence_rows
+from reports.postmortem.subject import Subject
+from tests.reports.incidents import BEGIN_US, NO_ROUTE, VERSION, nic_none, quiet
 
 CONFIGURATION = """\
 node 1: node01
