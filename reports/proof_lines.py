@@ -27,7 +27,8 @@ _AFTER_HEADER = re.compile(r"(?:: +|\[ |\] +)(?=\S)")
 _MOST_HEADERS = 8
 _ATTRIBUTE = re.compile(r"""([\w-]+)=["']?([^\s"'<>]+)["']?""")
 _WORD = re.compile(r"[\w./-]*\w")
-_SUBSYSTEM = re.compile(r"^\[[A-Z ]{2,6}\] +")  # of corosync
+_SUBSYSTEM = re.compile(r"^\[[A-Z ]{2,6}\] +|^RA output: \(\S+\) +")  # of corosync, and of Heartbeat's executor
+_USAGE = re.compile(r"\s-\w, --\w")  # the help of a program that an agent called with wrong options
 # Messages that say why nodes lost each other, or that they ran apart: they decide wherever they stand in a proof.
 _DECISIVE = re.compile(r"was not scheduled (?:\(\S+\) )?for [\d.]+ ms|Another DC detected")
 # What keeps resources stopped, as configurations and statuses write it.
@@ -67,13 +68,15 @@ def _proof(
     """Return a proof that begins with the first of the `candidates`, lines with their words; else with its own first line."""
     if not evidence:
         return Proof((), (), ())
-    deciding, words = next(iter(candidates), (evidence[0], ""))
+    telling = [line for line in evidence if not _USAGE.search(line.text)] or [*evidence]
+    output = [line for line in telling if _kind(line, events) == _kind(evidence[0], events)]
+    deciding, words = next(iter(candidates), ((output or telling)[0], ""))
     event = events.get(Source(deciding.file, deciding.line))
     marked = _pieces(words, deciding) or _pieces(
         _SUBSYSTEM.sub("", message_text(event.text)) if event else "", deciding
     )
     by_kind: dict[str, Evidence] = {}
-    for line in (deciding, *evidence):
+    for line in (deciding, *telling):
         by_kind.setdefault(_kind(line, events), line)
     by_message: dict[str, Evidence] = {}
     for line in (*by_kind.values(), *evidence):

@@ -74,7 +74,7 @@ def test_without_scripts_the_timeline_is_drawn_and_its_marks_are_links(browser, 
     browser.get(timelines["one failed start"])
     timeline = found(browser, "#timeline")
     assert "02:01:30" in timeline.text
-    assert "A node01" in timeline.text
+    assert found(browser, "#timeline .bar.started text").text == "node01"
     assert found(browser, "#timeline .mark.failed").get_attribute("href") is not None
     assert [button for button in timeline.find_elements(By.TAG_NAME, "button") if button.is_displayed()] == []
 

@@ -2,6 +2,7 @@
 
 import pytest
 
+from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.evidence.lines.original_words import with_clue
 from ha_report.incident.claim import Claim, Topic
@@ -61,6 +62,12 @@ def test_without_a_symptom_a_pause_or_an_obstacle_decides(second, marked):
     finding = NO_ROUTE._replace(evidence=lines("link 0 is down", second), claim=Claim(Topic.HELD_BACK))
     proof = proof_of(finding)
     assert (proof.first[0].text, proof.marked) == (second, (marked,))
+
+
+def test_the_help_text_of_a_program_decides_nothing():
+    with read_incident((str(demo.path("heartbeat")),), None, lambda *_: None) as (read, _):
+        report = build_report(read, findings_of(read), version=VERSION)
+    assert report.proof(report.verdict.evidence).marked == ("No interface found",)
 
 
 def test_a_long_title_loses_its_quotation_or_the_end_of_its_message_and_can_still_be_translated():
