@@ -80,7 +80,7 @@ CASES = {
     "an instance that no node has room for": (
         cib(UNIQUE, states=[running("app:0"), running("app:1", node="node02")]),
         [
-            f"at risk: If {lost} is lost, app:{number} runs nowhere. {other} already has 1 instance of c, and may not have more."
+            f"at risk: If {lost} is lost, app:{number} runs nowhere. {other} already has 1 instance of c, and is not allowed more."
             for number, (lost, other) in enumerate((("node01", "node02"), ("node02", "node01")))
         ],
     ),

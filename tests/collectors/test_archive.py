@@ -147,7 +147,7 @@ def test_a_cut_off_file_keeps_the_time_of_the_archive(unpacked):
 
 def test_a_cut_between_two_members_is_noticed(unpacked):
     first = tar_of(member("a", LOG[:512]))
-    assert "cut off" in unpacked(first[:1024]).damage
+    assert "truncated" in unpacked(first[:1024]).damage
 
 
 def test_an_overwritten_header_in_the_middle_is_noticed(unpacked):

@@ -45,7 +45,7 @@ def test_nothing_tells_of_no_node(reader):
 
 @pytest.mark.parametrize("name", ["-x", "a b", "a;b", "a$b", "a\nb", "", "a'b", "../x", "a" * 300])
 def test_a_name_that_could_do_harm_is_refused(name):
-    with pytest.raises(UserError, match="no name of a node"):
+    with pytest.raises(UserError, match="not a valid node name"):
         ssh.check_name(name)
 
 

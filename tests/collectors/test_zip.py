@@ -44,10 +44,10 @@ def test_files_come_with_their_times(unpacked):
     ("member", "why"),
     [
         (("/ha-report-was-here", b""), "absolute"),
-        (("../evil", b""), "leads out"),
-        (of_windows("..\\evil", b""), "leads out"),
+        (("../evil", b""), "points outside"),
+        (of_windows("..\\evil", b""), "points outside"),
         (("ha-log\nnode99", b""), "control characters"),
-        (link("passwd", "/etc/passwd"), "leads out"),
+        (link("passwd", "/etc/passwd"), "points outside"),
         (link("loop", "loop"), "leads nowhere"),
     ],
 )
@@ -74,7 +74,7 @@ def test_of_a_damaged_archive_the_rest_is_kept(unpacked):
 
 
 def test_an_archive_without_its_end_is_named(unpacked):
-    assert "cut off" in unpacked(zip_of(("ha-log", LOG))[:-30]).damage
+    assert "truncated" in unpacked(zip_of(("ha-log", LOG))[:-30]).damage
 
 
 def test_a_bomb_ends_at_the_limit(unpacked):

@@ -126,7 +126,7 @@ def test_a_volume_group_provides_a_device(found):
     ("more", "before", "fact"),
     [
         ("group g fs db\n", "", "db is configured to start after fs"),
-        ("", result("fs", "start", "ok", second=10), "fs ran on node01 at that time"),
+        ("", result("fs", "start", "ok", second=10), "fs was running on node01 at that time"),
     ],
 )
 def test_a_cause_against_which_a_fact_speaks_is_ruled_out(found, more, before, fact):

@@ -94,7 +94,7 @@ def test_the_nodes_of_the_other_cluster_get_pseudonyms_too(tmp_path):
     (tmp_path / "b").write_text("".join(cluster("heron", "egret")))
     run("analyze", "--anonymize", tmp_path / "a", tmp_path / "b", "-o", tmp_path / "report")
     report = (tmp_path / "report/report.md").read_text()
-    assert ("is left out" in report, "heron" in report, "egret" in report) == (True, False, False)
+    assert ("is not covered here" in report, "heron" in report, "egret" in report) == (True, False, False)
 
 
 def test_the_central_log_from_the_field_shows_the_outage(field, tmp_path):

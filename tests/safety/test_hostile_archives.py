@@ -59,15 +59,15 @@ def window(data):
 
 # What is in the archive, what is said of it, and whether the good file comes out.
 TAKEN = {
-    "hard link to a link": (tar_of(link("s", "/etc/passwd"), link("h", "s", tarfile.LNKTYPE), member("h", b"evil")), "did not come before"),
-    "hard link to itself": (tar_of(link("h", "h", tarfile.LNKTYPE)), "did not come before"),
+    "hard link to a link": (tar_of(link("s", "/etc/passwd"), link("h", "s", tarfile.LNKTYPE), member("h", b"evil")), "not an earlier member"),
+    "hard link to itself": (tar_of(link("h", "h", tarfile.LNKTYPE)), "not an earlier member"),
     "folder swapped for a link": (tar_of(*swapped()), "File exists"),
-    "link out in a pax header": (tar_of(member("x", type=tarfile.SYMTYPE, pax_headers={"linkpath": "/etc/passwd"})), "leads out"),
+    "link out in a pax header": (tar_of(member("x", type=tarfile.SYMTYPE, pax_headers={"linkpath": "/etc/passwd"})), "points outside"),
     "absolute name in a pax header": (tar_of(member("x", b"1", pax_headers={"path": "/tmp/evil"})), "absolute"),  # noqa: S108 - it must not come to be
-    "bytes as a name": (tar_of(member("x", b"1", pax_headers={"hdrcharset": "BINARY", "path": "a/../../x"})), "leads out"),
-    "long GNU name that climbs": (gnu_tar_of(member("a/" * 60 + "../" * 80 + "x", b"1"), GOOD), "leads out"),
-    "long GNU link that climbs": (gnu_tar_of(link("l", "../" * 60 + "etc/passwd"), GOOD), "leads out"),
-    "names of dots": (tar_of(member("...", b"1"), member("..", type=tarfile.DIRTYPE), member("./.", b"1")), "leads out"),
+    "bytes as a name": (tar_of(member("x", b"1", pax_headers={"hdrcharset": "BINARY", "path": "a/../../x"})), "points outside"),
+    "long GNU name that climbs": (gnu_tar_of(member("a/" * 60 + "../" * 80 + "x", b"1"), GOOD), "points outside"),
+    "long GNU link that climbs": (gnu_tar_of(link("l", "../" * 60 + "etc/passwd"), GOOD), "points outside"),
+    "names of dots": (tar_of(member("...", b"1"), member("..", type=tarfile.DIRTYPE), member("./.", b"1")), "points outside"),
     "no name": (by_hand(b"") + tar_of(), "folder of that name"),
     "names that differ in case": (tar_of(member("Log", b"1"), member("LOG", b"2"), member("log", b"3")), None),
     "control characters of C1": (tar_of(member("a\x9b31mx", b"1")), "control characters"),

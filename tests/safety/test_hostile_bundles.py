@@ -64,20 +64,20 @@ def zipped():
 HOSTILE = {
     "absolute name": ([member(EVIL[0])], "absolute"),
     "two slashes": ([member("//var/tmp/ha-report-evil")], "absolute"),
-    "climbing name": ([member("../evil")], "leads out"),
-    "climbing in the middle": ([member("a/../../evil")], "leads out"),
-    "climbing in a pax header": ([member("x", pax_headers={"path": "../../evil"})], "leads out"),
-    "folder that climbs": ([member("../evil", type=tarfile.DIRTYPE)], "leads out"),
-    "symlink out": ([link("passwd", "/etc/passwd")], "leads out"),
-    "symlink up": ([link("passwd", "../../../../../etc/passwd")], "leads out"),
-    "symlink to proc": ([link("mem", "/proc/self/mem")], "leads out"),
+    "climbing name": ([member("../evil")], "points outside"),
+    "climbing in the middle": ([member("a/../../evil")], "points outside"),
+    "climbing in a pax header": ([member("x", pax_headers={"path": "../../evil"})], "points outside"),
+    "folder that climbs": ([member("../evil", type=tarfile.DIRTYPE)], "points outside"),
+    "symlink out": ([link("passwd", "/etc/passwd")], "points outside"),
+    "symlink up": ([link("passwd", "../../../../../etc/passwd")], "points outside"),
+    "symlink to proc": ([link("mem", "/proc/self/mem")], "points outside"),
     "hard link out": ([link("shadow", "/etc/shadow", tarfile.LNKTYPE)], "absolute"),
-    "hard link up": ([link("shadow", "../../etc/shadow", tarfile.LNKTYPE)], "leads out"),
+    "hard link up": ([link("shadow", "../../etc/shadow", tarfile.LNKTYPE)], "points outside"),
     "file through a symlink": ([link("d", EVIL[1][:4]), member("d/ha-report-evil", b"x")], None),
     "folder replaced by a symlink": ([member("d/a", b"x"), link("d", "..")], "folder of that name"),
     "two symlinks that lead out together": ([member("a/b/x"), link("a/b/up", "../.."), link("a/out", "b/up/../..")], "leads"),
     "symlink to itself": ([link("circle", "circle")], "leads nowhere"),
-    "symlink loop of folders": ([link("d/loop", ".")], "holds it"),
+    "symlink loop of folders": ([link("d/loop", ".")], "parent folders"),
     "character device": ([member("null", type=tarfile.CHRTYPE, devmajor=1, devminor=3)], "no file"),
     "block device": ([member("sda", type=tarfile.BLKTYPE, devmajor=8)], "no file"),
     "fifo": ([member("pipe", type=tarfile.FIFOTYPE)], "no file"),
@@ -174,5 +174,5 @@ def test_a_link_in_a_folder_that_leads_out_is_not_read(tmp_path):
     assert "r_private" not in (tmp_path / "out/report.json").read_text()
     assert "ha-log" in (tmp_path / "out/report.json").read_text()
     done = CliRunner().invoke(main, ["redact", str(tmp_path / "bundle"), str(tmp_path / "clean")])
-    assert "leads out" in done.stderr
+    assert "points outside" in done.stderr
     assert not (tmp_path / "clean/node02/ha-log").exists()
