@@ -1,17 +1,18 @@
 """Finds the anchors of all messages in a block of a log.
 
 Hyperscan (Vectorscan) finds all of them in one pass, whatever their number.  Without it ha_report.literal_search is used:
-ahocorasick_rs takes five times as long, as it is fast only up to 64 literals; the standard library takes 200 times as
-long.  All give the same candidate lines.
+ahocorasick_rs takes five times as long, as it is fast only up to 64 literals.  The standard library would take 200 times
+as long, so it searches only lines of a new shape.  All give the same candidate lines.
 """
 
 from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable
+from itertools import accumulate
 from typing import Any
 
-from ha_report.literal_search import literal_finder
+from ha_report import literal_search
 from parsers.logs.newlines import Buffer, Hits
 
 try:
@@ -20,12 +21,16 @@ except ImportError:  # it is in the extra `fast`, and has no wheel for every mac
     hyperscan = None  # type: ignore[assignment]  # checked in `finder`
 
 LITERALS = 64  # that are searched together
+_DIGITS = b"0123456789"
+_MOST_SHAPES, _LONGEST_SHAPE = 50_000, 500  # that are remembered, and the bytes of one
 Finder = Callable[[Buffer], Hits]
 
 
 def finder(anchors: list[bytes]) -> Finder:
     """Return the fastest available function that finds `anchors`; it names them by their index."""
-    return in_groups(anchors) if hyperscan is None else in_one_pass(anchors)
+    if hyperscan is not None:
+        return in_one_pass(anchors)
+    return in_groups(anchors) if literal_search.is_fast() else by_shape(anchors)
 
 
 def in_one_pass(anchors: list[bytes]) -> Finder:
@@ -51,11 +56,11 @@ def in_one_pass(anchors: list[bytes]) -> Finder:
     return find
 
 
-def in_groups(anchors: list[bytes]) -> Finder:
+def in_groups(anchors: list[bytes], size: int = LITERALS) -> Finder:
     """Return a finder that searches groups of anchors; with each anchor it also names those that the hit may hide."""
     hidden = overlaps(anchors)
     searches = [
-        (start, literal_finder(anchors[start : start + LITERALS])) for start in range(0, len(anchors), LITERALS)
+        (start, literal_search.literal_finder(anchors[start : start + size])) for start in range(0, len(anchors), size)
     ]
 
     def find(block: Buffer) -> Hits:
@@ -65,6 +70,42 @@ def in_groups(anchors: list[bytes]) -> Finder:
             for anchor, _, end in search(block)
             for other in hidden[start + anchor]
         )
+
+    return find
+
+
+def by_shape(anchors: list[bytes]) -> Finder:
+    """Return a finder that remembers which anchors a line can have by its shape: its text without digits.
+
+    Most lines of a log differ from an earlier one only in their numbers.
+    """
+    shapes_of_anchors = [anchor.translate(None, _DIGITS) for anchor in anchors]
+    if not all(shapes_of_anchors):  # a site's own anchor may be a number
+        return in_groups(anchors, len(anchors))
+    numbers: dict[bytes, list[int]] = defaultdict(list)
+    for number, shape in enumerate(shapes_of_anchors):
+        numbers[shape].append(number)
+    distinct = [*numbers]
+    search = in_groups(distinct, len(distinct))
+    known: dict[bytes, tuple[int, ...]] = {}
+
+    def possible_in(shape: bytes) -> tuple[int, ...]:
+        hinted = {distinct[found] for _, found in search(shape)}
+        possible = tuple(sorted(number for part in hinted if part in shape for number in numbers[part]))
+        if len(known) >= _MOST_SHAPES:
+            known.clear()
+        if len(shape) <= _LONGEST_SHAPE:
+            known[shape] = possible
+        return possible
+
+    def find(block: Buffer) -> Hits:
+        text, hits = bytes(block), Hits()
+        lines, shapes = text.split(b"\n"), text.translate(None, _DIGITS).split(b"\n")
+        ends = accumulate(map(len, lines))  # without the newlines
+        for count, (line, shape, end) in enumerate(zip(lines, shapes, ends, strict=True)):
+            if possible := known[shape] if shape in known else possible_in(shape):
+                hits += [(end + count, number) for number in possible if anchors[number] in line]
+        return hits
 
     return find
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import cache
 
 _STEP = 1 << 12  # bytes that are searched at a time from the end
 
@@ -14,8 +15,13 @@ def count(buffer: bytes | bytearray | memoryview, byte: bytes, begin: int, end: 
 
 def find(buffer: bytes | bytearray | memoryview, byte: bytes, begin: int) -> int:
     """Return the first place of `byte` from `begin` on; -1 if there is none."""
-    found = re.compile(re.escape(byte)).search(buffer, begin)
+    found = _expression(byte).search(buffer, begin)
     return found.start() if found else -1
+
+
+@cache
+def _expression(byte: bytes) -> re.Pattern[bytes]:
+    return re.compile(re.escape(byte))
 
 
 def rfind(buffer: bytes | bytearray | memoryview, byte: bytes, begin: int, end: int) -> int:

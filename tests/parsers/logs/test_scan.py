@@ -68,6 +68,19 @@ def test_every_line_with_an_anchor_is_found_whatever_the_size_of_the_blocks(find
     assert scanner.lines == data.count(b"\n") + (data[-1:] not in (b"", b"\n"))
 
 
+@pytest.mark.parametrize("anchors", [[b"rc=7 ", b"rc=1 ", b"lost"], [b"404", b"lost"]])
+def test_lines_that_differ_only_in_digits_are_told_apart(found, anchors):
+    data = b"a rc=0 404\na rc=7 200\na rc=1 201\nlo5st\na rc=2 404\nlost"
+    assert [(hit.number, hit.text) for hit in found(data, anchors)] == naive(data, anchors)
+
+
+def test_the_standard_library_searches_lines_of_one_shape_once(monkeypatch):
+    searched = []
+    monkeypatch.setattr(literal_search, "literal_finder", lambda _literals: lambda text: searched.append(text) or ())
+    assert not by_standard_library(ANCHORS)(b"\n".join(b"cron[%d]: job %d" % (n, n) for n in range(1000)))
+    assert searched == [b"cron[]: job "]
+
+
 def test_more_anchors_than_one_automaton_takes(found):
     anchors = [f"anchor-{number:03}-".encode() for number in range(anchor_search.LITERALS * 2 + 5)]
     data = b"\n".join(b"a line with " + anchor for anchor in anchors)
