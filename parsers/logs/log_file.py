@@ -25,7 +25,7 @@ from parsers.logs.newlines import Buffer, Candidate
 from parsers.logs.operation_records import ctime_stamp
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.scan import blocks_of
-from parsers.logs.statements import DAEMONS, OF_AGENTS, is_own_line, kind_of
+from parsers.logs.statements import DAEMONS, OF_AGENTS, ROUTINE_MONITOR, is_own_line, kind_of
 from parsers.logs.time_samples import PROBED_SIZE, Sampler
 from parsers.system import sudo_lines
 from parsers.text.plain_text import plain
@@ -141,7 +141,8 @@ class _CandidateReader:
                 watched = self.context.watch(watched)
             for candidates in scan.candidates(watched, first):
                 for candidate in candidates:
-                    self.take(candidate)
+                    if not ROUTINE_MONITOR.search(candidate.text):
+                        self.take(candidate)
         finally:
             entry.lines += scan.lines
             self.log.places.passed = scan.passed

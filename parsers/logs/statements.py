@@ -31,6 +31,13 @@ ANCHORS = (
     b" fence_", b"/fence_", b"; COMMAND=",
 )  # fmt: skip
 
+# At the level debug the executor logs each run of each monitor.  One that succeeded within a second tells nothing.
+ROUTINE_MONITOR = re.compile(
+    rb"debug: +(?:\w+:\s+)?(?:\S+_monitor_[1-9]\d*\[\d+\] exited with status 0\b"
+    rb"|\S+ monitor \(call \d+, PID \d+\) exited with status 0 \(execution time (?:\d{1,3}ms|0s)"
+    rb"|finished - rsc:\S+ action:monitor call_id:\d+ pid:\d+ exit-code:0 exec-time:\d{1,3}ms)"
+)
+
 _SEARCHED = 2048  # characters of a message, for a site's symptoms
 OF_AGENTS = ("agent-error", "process-signalled")  # kinds of events that are about the resource in the header
 FENCE_AGENT = "fence_"  # how their names begin; they write to syslog without a level (lib/fencing.py of fence-agents)

@@ -17,7 +17,7 @@ from parsers.logs.formats import FORMATS
 from parsers.logs.headers import UNKNOWN, microseconds, parse_header, parse_stamp
 from parsers.logs.operation_records import ctime_stamp, operation_of, plausible, rc_of, record_of
 from parsers.logs.statements import ANCHORS as STATEMENT_ANCHORS
-from parsers.logs.statements import DAEMONS, OF_AGENTS, is_own_line, kind_of
+from parsers.logs.statements import DAEMONS, OF_AGENTS, ROUTINE_MONITOR, is_own_line, kind_of
 from parsers.text.plain_text import plain
 
 PATTERNS = patterns()
@@ -64,7 +64,7 @@ def read_slowly(lines, path="log"):
     """Read lines without their newlines."""
     slow, clock, expected = Slow([], [], [], []), FileClock(), {}
     for number, raw in enumerate(lines, start=1):
-        if CANDIDATE.search(raw):
+        if CANDIDATE.search(raw) and not ROUTINE_MONITOR.search(raw):
             take(slow, clock, expected, number, raw, path)
     return slow
 

@@ -98,3 +98,28 @@ def test_corosync_2_writes_no_time_into_its_own_log_and_pacemakers_next_line_giv
     assert left.time_us == lost.time_us is not None
     assert fault.time_us is None  # nothing answers to that, so the next line may be from much later
     assert {event.program for event in (left, fault)} == {"corosync"}
+
+
+@pytest.mark.parametrize(
+    ("message", "is_event"),
+    [
+        ("debug: r_ip_monitor_5000[250] exited with status 0", False),
+        ("debug: r_ip monitor (call 11, PID 250) exited with status 0 (execution time 63ms)", False),
+        (
+            "debug: finished - rsc:r_ip action:monitor call_id:11 pid:250 exit-code:0 exec-time:63ms queue-time:0ms",
+            False,
+        ),
+        (
+            "debug: finished - rsc:r_ip action:monitor call_id:11 pid:250 exit-code:0 exec-time:9063ms queue-time:0ms",
+            True,
+        ),
+        ("debug: r_ip monitor (call 11, PID 250) exited with status 0 (execution time 9.063s)", True),
+        ("debug: r_ip monitor (call 11, PID 250) exited with status 7 (execution time 63ms)", True),
+        ("debug: r_ip_monitor_5000[250] exited with status 7", True),
+        ("debug: r_ip_start_0[250] exited with status 0", True),
+        ("info: r_ip monitor (call 11, PID 250) exited with status 0 (execution time 63ms)", True),
+    ],
+)
+def test_a_quick_good_monitor_in_a_debug_log_is_no_event(read, message, is_event):
+    log = read(f"Nov 23 02:01:35.047 node01 pacemaker-execd     [92] (log_finished) \t{message}")
+    assert (len(log.events), log.input.undecoded_count) == (is_event, 0)
