@@ -19,10 +19,11 @@ _NEXT_LINE = when_used(
 )
 _WRITER = when_used(r"^(?:.{0,40}?\d\d:\d\d:\d\d\S* )?(?:[\w.-]{1,80} )?[\w./-]{1,80}\[\d+\]: ")
 _LEVEL = when_used(
+    r"(?=[\[:=<]|\b[ACDEFHINPSWdefinpw])(?:"  # how they all begin; to ask that first is three times as fast
     r"(?P<fatal>\b(?:FATAL|PANIC|EMERG|ALERT|CRIT(?:ICAL)?|SEVERE)\b|[\[:=<](?:emerg|alert|crit|fatal)\b|\b(?:[Ff]atal(?: error)?|panic):)"
     r"|(?P<error>\bERR(?:OR)?\b|[\[:=<](?:err|error|Error)\b|\b[Ee]rror:)"
     r"|(?P<low>\b(?:WARN(?:ING)?|NOTICE|INFO|DEBUG|HINT|DETAIL|STATEMENT|CONTEXT)\b|[\[:=<](?i:warn(?:ing)?|note|notice|info|debug)\b"
-    r"|\b(?i:warning|notice|info|debug):)"
+    r"|\b(?i:warning|notice|info|debug):))"
 )
 # The usual form of an error in Unix: what could not be done, a colon, and why.
 _ACTION_AND_REASON = when_used(
@@ -79,7 +80,7 @@ def clause_of(text: str) -> str:
     """Return a message without its time and tags; of several lines in one, the first grave one."""
     lines = _NEXT_LINE.split(_WRITER.sub("", clean(without_traceback(text)))[:_SEARCHED])
     grave = (line for line in lines if level_of(line) >= Level.ERROR or clarity(line) >= Clarity.REASON)
-    words = _TAGS.sub("", _STAMP.sub("", next(grave, " ".join(lines))))
+    words = _TAGS.sub("", _STAMP.sub("", next(grave, " ".join(lines)) if len(lines) > 1 else lines[0]))
     words = "; ".join(dict.fromkeys(words.split("; ")))  # an agent's output can repeat a line many times
     return (words if len(words) <= _LONGEST else words[:_LONGEST].rsplit(" ", 1)[0] + " …").rstrip(".! ")
 

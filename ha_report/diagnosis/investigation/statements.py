@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 from enum import IntEnum
+from functools import lru_cache
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -101,6 +102,7 @@ def statements_in(incident: Incident, failure: Failure, node: str | None, period
     return [*found, *system_statements(incident, node, period, service_names(incident, failure))]
 
 
+@per_incident  # the failures of a resource share its good periods
 def system_statements(incident: Incident, node: str | None, period: Period, names: frozenset[str]) -> list[Statement]:
     """Return the lines of the system log, without those of the cluster and its agents; `names` are those of the service."""
     found = []
@@ -169,6 +171,7 @@ def _origin(incident: Incident, names: frozenset[str], program: str, text: str) 
     return Origin.BYSTANDER
 
 
+@lru_cache(maxsize=1024)
 def _is_one_of(program: str, names: frozenset[str]) -> bool:
     """Say whether a program has one of `names`, also as a daemon (food) or with a suffix (foo-server, foo/smtpd)."""
     stem = re.split(r"[-_/@.\d]", program)[0]

@@ -73,6 +73,7 @@ class Quotes:
         self._passed: dict[str, list[tuple[int, int]]] = {}  # of files without places, as far as they were read
         self._ahead: dict[tuple[str, int, int], tuple[str, ...]] = {}
         self._lines = lru_cache(maxsize=4096)(self._read)
+        self._around = lru_cache(maxsize=16)(self._read_around)  # several rules search the same lines
         self._page = lru_cache(maxsize=4 * _MOST_PAGES)(self._read_page)
         self._matched: dict[Source, Evidence] = {}  # the last matches, which are quoted next
 
@@ -104,7 +105,7 @@ class Quotes:
         self._matched = {Source(file, line): Evidence(file, line, text) for line, text in lines if pattern.search(text)}
         return list(self._matched.values())
 
-    def _around(self, source: Source, before: int, after: int) -> list[_Numbered]:
+    def _read_around(self, source: Source, before: int, after: int) -> list[_Numbered]:
         """Return the numbered lines around `source`; for each routine line among them, one more from further away."""
         file, first, last = source.file, max(source.line - before, 1), source.line + after
         texts = self._lines(file, first, last)
@@ -188,7 +189,12 @@ class Quotes:
 
 
 def _without_routine(texts: Iterable[str], first: int) -> list[_Numbered]:
-    return [(number, text) for number, text in enumerate(texts, first) if not ROUTINE.search(text)]
+    return [(number, text) for number, text in enumerate(texts, first) if not _is_routine(text)]
+
+
+@lru_cache(maxsize=2048)  # the lines near one event are also near the next
+def _is_routine(text: str) -> bool:
+    return ROUTINE.search(text) is not None
 
 
 def _pages(line: int, step: int) -> range:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect_left, bisect_right, insort
 from collections.abc import Iterator
+from heapq import merge
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
@@ -16,7 +17,8 @@ class ExecutionsByRecord:
 
     def __init__(self, reach_us: int) -> None:
         self._reach_us = reach_us  # records of one execution are never farther apart
-        self._times: list[tuple[int, int]] = []  # of a record, and the number of its execution
+        self._times: list[int] = []  # of the records, in order, each once
+        self._numbers: dict[int, list[int]] = {}  # time -> the executions with a record at that time, in order
         self._executions: dict[int, Execution] = {}
         self._untimed: dict[int, Execution] = {}
 
@@ -24,7 +26,9 @@ class ExecutionsByRecord:
         """Note that `record` was added to `execution`."""
         self._executions[execution.number] = execution
         if record.time_us is not None:
-            insort(self._times, (record.time_us, execution.number))
+            if record.time_us not in self._numbers:
+                insort(self._times, record.time_us)
+            insort(self._numbers.setdefault(record.time_us, []), execution.number)
             self._untimed.pop(execution.number, None)
         elif all(known.time_us is None for known in execution.records):
             self._untimed[execution.number] = execution
@@ -33,33 +37,27 @@ class ExecutionsByRecord:
         """Return the nearest execution that `record` can belong to; one without times if no other fits."""
         if record.time_us is None:
             return _first_that_takes(record, self._executions)
-        best: Execution | None = None
-        least = 0
         for distance, number in self._outwards(record.time_us):
             execution = self._executions[number]
-            if best is not None and (distance > least or number > best.number):
-                if distance > least:
-                    return best
-                continue
             if execution.reaches(record, distance) and execution.takes(record):
-                best, least = execution, distance
-        return best or _first_that_takes(record, self._untimed)
+                return execution
+        return _first_that_takes(record, self._untimed)
 
     def _outwards(self, time_us: int) -> Iterator[tuple[int, int]]:
-        """Yield distance and number of the executions within reach, the nearest first, each once."""
-        after = bisect_left(self._times, (time_us, -1))
+        """Yield distance and number of the executions within reach, each once: the nearest first, then the first found."""
+        after = bisect_left(self._times, time_us)
         before, seen = after - 1, set[int]()
         while True:
-            to_before = time_us - self._times[before][0] if before >= 0 else self._reach_us + 1
-            to_after = self._times[after][0] - time_us if after < len(self._times) else self._reach_us + 1
+            to_before = time_us - self._times[before] if before >= 0 else self._reach_us + 1
+            to_after = self._times[after] - time_us if after < len(self._times) else self._reach_us + 1
             distance = min(to_before, to_after)
             if distance > self._reach_us:
                 return
-            place, before, after = (before, before - 1, after) if to_before <= to_after else (after, before, after + 1)
-            number = self._times[place][1]
-            if number not in seen:
-                seen.add(number)
-                yield distance, number
+            before, after = before - (to_before == distance), after + (to_after == distance)
+            for number in merge(*(self._numbers.get(at, ()) for at in {time_us - distance, time_us + distance})):
+                if number not in seen:
+                    seen.add(number)
+                    yield distance, number
 
 
 def _first_that_takes(record: OperationRecord, executions: dict[int, Execution]) -> Execution | None:

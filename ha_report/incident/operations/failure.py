@@ -22,6 +22,10 @@ class Failure:
     of_remote_node: bool = False  # its resource is the connection to a Pacemaker Remote node
     has_result: bool = True  # False: only the agent's messages are known, and the operation may have succeeded
 
+    def __hash__(self) -> int:
+        """Hash the first run only: a failure is the key of many results, and can have thousands of runs."""
+        return hash(self.operations[:1])
+
     @property
     def first(self) -> FailedOperation:
         """Return the first failed run."""

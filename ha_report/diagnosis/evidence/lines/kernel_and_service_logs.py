@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from bisect import bisect_left
 from collections.abc import Iterator
+from functools import lru_cache
 from itertools import groupby
 from typing import TYPE_CHECKING
 
@@ -219,6 +220,7 @@ def _read_ahead(incident: Incident) -> None:
             incident.quotes.read_ahead(file, missing)
 
 
+@lru_cache(maxsize=2048)  # the lines near one failure are also near the next
 def clock_of(text: str) -> int | None:
     """Return the second of the day in the header of a line."""
     found = _CLOCK.search(text[:60])

@@ -120,7 +120,10 @@ def _explained(incident: Incident, findings: Sequence[Finding]) -> set[str]:
     quoted = {Source(line.file, line.line) for finding in findings for line in finding.evidence}
     quoted |= {source for failure in failures(incident) for source in failure.sources}
     agents = {_shape(event) for failure in failures(incident) for event in lines_of_agent(incident, failure)}
-    ends = {_shape(event) for event in _errors(incident) if _is_of_problem(event, findings)}
+    symptoms: dict[str | None, set[str]] = defaultdict(set)
+    for finding in findings:
+        symptoms[finding.node].update(filter(None, [finding.symptom]))
+    ends = {_shape(event) for event in _errors(incident) if _is_of_problem(event, symptoms[event.writer])}
     errors = [finding for finding in findings if finding.resource and finding.severity == "error"]
     subjects = {base_name(finding.resource or "") for finding in errors}
     solved = {base_name(finding.resource or "") for finding in errors if finding.confidence == "certain"}
@@ -137,9 +140,8 @@ def _explained(incident: Incident, findings: Sequence[Finding]) -> set[str]:
     )
 
 
-def _is_of_problem(event: Event, findings: Sequence[Finding]) -> bool:
-    """Say whether a message is another wording of a problem that a finding reports for its node, or follows from one."""
-    reported = {finding.symptom for finding in findings if finding.symptom and finding.node == event.writer}
+def _is_of_problem(event: Event, reported: set[str]) -> bool:
+    """Say whether a message is another wording of a symptom that is `reported` for its node, or follows from one."""
     rows = [row for row in daemon_symptoms() if row.id in reported] if reported else []
     known = symptom_of(event.program, event.text[:LONGEST]) if rows else None
     return known is not None and any(row is known[0] or explains(row, known[0]) for row in rows)

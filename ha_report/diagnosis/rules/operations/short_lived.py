@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
@@ -75,22 +76,29 @@ def _has_ended(incident: Incident, failure: Failure) -> bool:
 
 def _short_runs(incident: Incident, resource: str, found: list[Failure]) -> Iterator[ShortRun]:
     """Yield the short runs, each start once."""
-    starts = [event for event in results_of(incident, resource) if event.operation == "start" and event.rc == OcfRc.OK]
+    starts: dict[str | None, list[Event]] = defaultdict(list)
+    for event in sorted(results_of(incident, resource), key=_time_us):
+        if event.operation == "start" and event.rc == OcfRc.OK:
+            starts[event.node].append(event)
     used: set[tuple[str | None, int | None]] = set()
     for failure in found:
         for operation in failure.operations:
             end_us = None if operation.time is None else microseconds(operation.time)
-            start = _last_start(starts, failure.node, end_us)
+            start = _last_start(starts[failure.node], end_us)
             if start is not None and end_us is not None and (start.node, start.time_us) not in used:
                 used.add((start.node, start.time_us))
                 yield ShortRun(start, end_us, failure)
 
 
-def _last_start(starts: list[Event], node: str | None, end_us: int | None) -> Event | None:
+def _last_start(starts: list[Event], end_us: int | None) -> Event | None:
     if end_us is None:
         return None
-    near = [event for event in starts if event.node == node and 0 <= end_us - (event.time_us or 0) <= _SOON]
-    return near[-1] if near else None
+    place = bisect_right(starts, end_us, key=_time_us)
+    return starts[place - 1] if place and end_us - _time_us(starts[place - 1]) <= _SOON else None
+
+
+def _time_us(event: Event) -> int:
+    return event.time_us or 0
 
 
 def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding:

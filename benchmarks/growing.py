@@ -1,0 +1,160 @@
+"""Makes bundles that grow in one direction: failures, incidents, inputs of the scheduler, nodes, or a debug log.
+
+python benchmarks/growing.py failures 10000 /tmp/bundle
+"""
+
+import argparse
+import bz2
+from datetime import datetime, timedelta, timezone
+from itertools import count
+from pathlib import Path
+
+BEGIN = datetime(2026, 9, 1, tzinfo=timezone.utc)
+MINUTE = timedelta(minutes=1)
+CONTROLLER, SCHEDULER = "pacemaker-controld[96]", "pacemaker-schedulerd[95]"
+SAVED = " notice: Calculated transition {0}, saving inputs in /var/lib/pacemaker/pengine/pe-input-{0}.bz2"
+# What one run of a monitor, and one client of the CIB, leave in a debug log.
+DEBUG_LINES = (
+    "execd     [93] (recurring_action_timer) \tdebug: Scheduling another invocation of r_0_monitor_10000",
+    "execd     [93] (log_op_output) \tdebug: r_0_monitor_10000[{pid}] exited with status 0",
+    "execd     [93] (log_finished) \tdebug: r_0 monitor (call 12, PID {pid}) exited with status 0 (execution time {ms}ms)",
+    "based     [91] (handle_new_connection) \tdebug: IPC credentials authenticated (/dev/shm/qb-91-{pid}-12-kqXbWd/qb)",
+    "based     [91] (qb_ipcs_shm_connect) \tdebug: connecting to client [{pid}]",
+    "based     [91] (qb_rb_open_2) \tdebug: shm size:524301; real_size:528384; rb->word_size:132096",
+    "based     [91] (qb_ipcs_dispatch_connection_request) \tdebug: HUP conn (/dev/shm/qb-91-{pid}-12-kqXbWd/qb)",
+    "based     [91] (qb_ipcs_disconnect) \tdebug: qb_ipcs_disconnect(/dev/shm/qb-91-{pid}-12-kqXbWd/qb) state:2",
+)
+
+
+class Cluster:
+    """A cluster whose resources fail on demand, and the bundle of it.  The first node is the DC."""
+
+    def __init__(self, folder, nodes=2, resources=1):
+        self.folder, self.now, self.transition = folder, BEGIN, 0
+        self.logs = {f"node{number:02}": [] for number in range(1, nodes + 1)}
+        self.dc, names = "node01", [*self.logs]
+        self.places = {f"r_{number}": names[number % nodes] for number in range(resources)}
+        for node in names:
+            (folder / node / "pengine").mkdir(parents=True)
+            for member in names:
+                self.log(node, CONTROLLER, f" notice: Node {member} state is now member")
+        for resource, node in self.places.items():
+            self.log(node, CONTROLLER, f" notice: Result of start operation for {resource} on {node}: ok")
+
+    def log(self, node, program, text, after_ms=0):
+        """Add a line to the syslog of a node."""
+        time = self.now + timedelta(milliseconds=after_ms)
+        self.logs[node].append(f"{time.isoformat(timespec='microseconds')} {node} {program}: {text}\n")
+
+    def fail(self, times, pause=MINUTE):
+        """Let the resources fail in turn, each after a pause; the cluster restarts them."""
+        resources = [*self.places]
+        for number in range(times):
+            self.now += pause
+            self._recover(resources[number % len(resources)], number // len(resources))
+
+    def _recover(self, resource, earlier):
+        node, dc = self.places[resource], self.dc
+        result = f" notice: Result of {{}} operation for {resource} on {node}: {{}}"
+        counted = f" notice: Setting fail-count-{resource}#monitor_10000[{node}]: {earlier} -> {earlier + 1}"
+        recorded = f" warning: Unexpected result (not running) was recorded for monitor of {resource} on {node}"
+        self.transition += 1
+        self.log(node, f"Dummy({resource})[{2000 + self.transition}]", "ERROR: no process is left")
+        self.log(node, CONTROLLER, result.format("monitor", "not running"), 4)
+        self.log(dc, "pacemaker-attrd[94]", counted, 8)
+        self.log(dc, SCHEDULER, f"{recorded} at {self.now:%b %d %H:%M:%S %Y}", 10)
+        self.log(dc, SCHEDULER, f" notice: Actions: Recover    {resource}    ( {node} )", 11)
+        self.log(dc, SCHEDULER, SAVED.format(self.transition), 12)
+        for operation, ms in (("stop", 50), ("start", 1100)):
+            self.log(
+                dc, CONTROLLER, f" notice: Initiating {operation} operation {resource}_{operation}_0 on {node}", ms
+            )
+            requested = f" notice: Requesting local execution of {operation} operation for {resource} on {node}"
+            self.log(node, CONTROLLER, requested, ms + 2)
+            self.log(node, CONTROLLER, result.format(operation, "ok"), ms + 950)
+        self.log(node, CONTROLLER, result.format("monitor", "ok"), 2100)
+
+    def schedule(self, times):
+        """Let the scheduler save an input each quarter of an hour."""
+        for _ in range(times):
+            self.now += 15 * MINUTE
+            self.transition += 1
+            self.log(self.dc, SCHEDULER, SAVED.format(self.transition))
+            path = self.folder / self.dc / f"pengine/pe-input-{self.transition}.bz2"
+            path.write_bytes(bz2.compress(self.cib().encode()))
+
+    def debug(self, size):
+        """Write a debug log of `size` bytes in which nothing fails."""
+        with (self.folder / self.dc / "pacemaker.log").open("w") as file:
+            for pid in count(5000):
+                self.now += timedelta(seconds=10)
+                head = f"{self.now:%b %d %H:%M:%S}.{pid % 1000:03} {self.dc} pacemaker-"
+                size -= file.write("".join(f"{head}{line}\n" for line in DEBUG_LINES).format(pid=pid, ms=pid % 60))
+                if size <= 0:
+                    return
+
+    def cib(self):
+        """Return the CIB as it is now."""
+        nodes = [*enumerate(self.logs, 1)]
+        return "\n".join(
+            [
+                f'<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.1" admin_epoch="0" epoch="5" num_updates="{self.transition}"',
+                f' have-quorum="1" dc-uuid="1" execution-date="{self.now.timestamp():.0f}"><configuration><crm_config/><nodes>',
+                *(f'<node id="{number}" uname="{node}"/>' for number, node in nodes),
+                "</nodes><resources>",
+                *(f'<primitive id="{name}" class="ocf" provider="heartbeat" type="Dummy"><operations>'
+                  f'<op id="{name}-monitor" name="monitor" interval="10s"/></operations></primitive>' for name in self.places),
+                "</resources><constraints/></configuration><status>",
+                *(f'<node_state id="{number}" uname="{node}" in_ccm="true" crmd="online" join="member" expected="member">'
+                  f'<lrm id="{number}"><lrm_resources>{self._history(node)}</lrm_resources></lrm></node_state>' for number, node in nodes),
+                "</status></cib>\n",
+            ]
+        )  # fmt: skip
+
+    def _history(self, node):
+        results = ((name, *(("start", 0) if place == node else ("monitor", 7))) for name, place in self.places.items())
+        return "".join(
+            f'\n<lrm_resource id="{name}" class="ocf" provider="heartbeat" type="Dummy"><lrm_rsc_op id="{name}_last_0"'
+            f' operation_key="{name}_{operation}_0" operation="{operation}" transition-key="2:1:{rc}:4863814a" on_node="{node}"'
+            f' call-id="9" rc-code="{rc}" op-status="0" interval="0" last-rc-change="{self.now.timestamp():.0f}"/></lrm_resource>'
+            for name, operation, rc in results
+        )
+
+    def write(self):
+        """Write the log and the CIB of each node."""
+        self.now += timedelta(seconds=5)
+        cib = self.cib()
+        for node, lines in self.logs.items():
+            (self.folder / node / "messages").write_text("".join(lines))
+            (self.folder / node / "cib.xml").write_text(cib)
+
+
+def make(kind, number, folder):
+    """Write a bundle with `number` of what `kind` names; for "debug" it is bytes."""
+    if kind == "nodes":
+        cluster = Cluster(folder, nodes=number, resources=3 * number)
+    else:
+        cluster = Cluster(folder, resources=8 if kind == "incidents" else 1)
+    if kind == "incidents":
+        cluster.fail(number, timedelta(days=90) / number)
+    else:
+        cluster.fail(number if kind in ("failures", "nodes") else 3)
+    if kind == "inputs":
+        cluster.schedule(number)
+    if kind == "debug":
+        cluster.debug(number)
+    cluster.write()
+
+
+def main():
+    """Make one bundle."""
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("kind", choices=("failures", "incidents", "inputs", "nodes", "debug"))
+    parser.add_argument("number", type=int, help="of a debug log, its bytes")
+    parser.add_argument("folder", type=Path)
+    given = parser.parse_args()
+    make(given.kind, given.number, given.folder)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,84 @@
+"""Counts the lines of code that a report runs, which unlike seconds are the same on every machine."""
+
+import sys
+from collections import Counter
+from contextlib import contextmanager
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from benchmarks import growing
+from ha_report.diagnosis.engine import findings_of
+from ha_report.incident.model import OperationRecord, Source
+from ha_report.incident.operations.failed_operations import failed_operations
+from ha_report.incident.operations.failures import failures
+from reports.build_report import build_report
+from tests.incident.test_failed_operations import BASE, SYSLOG
+from tests.rules.incidents import incident_of
+
+OURS = tuple(f"{Path(__file__).parents[1] / name}/" for name in ("ha_report", "parsers", "reports"))
+CACHED = ("clock_of", "_is_routine")
+
+
+@contextmanager
+def lines_run():
+    """Give how many lines each of our functions runs; a loop counts once for each turn."""
+    counts, before = Counter(), sys.gettrace()
+
+    def count(frame, _event, _value):
+        counts[frame.f_code] += 1
+        return count
+
+    sys.settrace(lambda frame, _event, _value: count if frame.f_code.co_filename.startswith(OURS) else None)
+    try:
+        yield counts
+    finally:
+        sys.settrace(before)
+
+
+def work_of(kind, number, folder):
+    growing.make(kind, number, folder)
+    with lines_run() as counts, incident_of(folder) as incident:
+        build_report(incident, findings_of(incident), version="0")
+    return counts
+
+
+def faster_than_linear(few, many):
+    """Return the functions that run more than nine times as many lines for four times the input.
+
+    What ran less for the smaller input, as it was cached or a small file needs none of it, is left out.
+    """
+    return {
+        code: lines
+        for code, lines in many.items()
+        if lines > 9 * few[code] + 1000 and "/parsers/logs/" not in code.co_filename and code.co_name not in CACHED
+    }
+
+
+# The most lines for one more of each; it takes a fifth less.
+@pytest.mark.parametrize(("kind", "most"), [("failures", 8400), pytest.param("incidents", 26_000, marks=pytest.mark.long)])
+def test_each_further_failure_takes_the_same_work(kind, most, tmp_path):
+    work_of(kind, 8, tmp_path / "first")  # fills the caches of the process
+    few, many = work_of(kind, 30, tmp_path / "few"), work_of(kind, 120, tmp_path / "many")
+    assert faster_than_linear(few, many) == {}
+    assert 100 < (many.total() - few.total()) / 90 <= most
+
+
+def test_equal_failures_in_one_second_are_merged_without_comparing_each_with_all():
+    def work(count):
+        changes = [{"call": call, "source": Source("pacemaker.log", call)} for call in range(count)]
+        records = [OperationRecord(**BASE | change) for change in (*changes, *[SYSLOG] * count)]
+        with lines_run() as counts:
+            assert len(failed_operations(records, {})) == count
+        return counts
+
+    assert faster_than_linear(work(50), work(200)) == {}
+
+
+def test_a_failure_with_many_runs_is_hashed_by_one(tmp_path):
+    growing.make("failures", 3, tmp_path)
+    with incident_of(tmp_path) as incident:
+        [failure] = failures(incident)
+    unhashable = [[]] * 2
+    assert hash(failure) == hash(replace(failure, operations=(failure.first, *unhashable)))
