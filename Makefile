@@ -36,7 +36,7 @@ help:
 	@echo 'make findings         record what findings and reports say on small cases (read the diff before you commit it)'
 	@echo 'make screenshots      take the pictures of README and docs anew (needs chromium)'
 	@echo 'make system-packages  install what the tests of a real cluster and browser need (root, Debian)'
-	@echo 'make bench            measure how fast it is'
+	@echo 'make bench            measure how fast it is beside earlier commits; AGAINST=HEAD names another'
 	@echo 'make mutants          put mistakes into functions, and say which of them the tests catch'
 	@echo 'make venv             only set up .venv, with all tools; PYTHON=python3.10 for another version'
 	@echo 'make locked           the same with the very versions of requirements-dev.txt, proved by their hashes'
@@ -123,8 +123,7 @@ mutants: $(TOOLS)
 	$(BIN)/python -m tests.mutants $(ARGS)
 
 bench: $(TOOLS)
-	$(BIN)/python benchmarks/run.py
-	$(BIN)/python benchmarks/page.py
+	$(BIN)/python benchmarks/table.py $(or $(AGAINST),ceafe9d 0401759) $(ARGS)
 
 locked:
 	@$(PYTHON) -m venv --clear $(VENV)

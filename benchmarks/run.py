@@ -1,8 +1,7 @@
-"""How fast ha-report is, as ratios measured in one run: the same machine, the same files, turn by turn.
+"""How fast ha-report is beside other programs, as ratios measured in one run: the same machine, the same files, turn by turn.
 
-make bench                      logs of 100 MB and 1 GB; `--sizes 100M,1G,4G` for others, `--quick` for small ones
+python benchmarks/run.py        logs of 100 MB and 1 GB; `--sizes 100M,1G,4G` for others, `--quick` for small ones
 python benchmarks/run.py --only sparse,memory --keep /tmp/logs
-python benchmarks/run.py --only checkouts --against ../before     before and after a change, on typical reports
 
 What ha-report is held against looks for the same anchors in the same files: Debian's ripgrep, grep, and naive Python
 (tests/parsers/logs/slow_reader.py: line by line, the same rows, nothing remembered).  Medians of alternating rounds.
@@ -15,7 +14,6 @@ import lzma
 import platform
 import resource
 import shutil
-import subprocess
 import sys
 import tempfile
 import time
@@ -41,7 +39,6 @@ READS = (
     "with read_incident(sys.argv[1:], None, print) as (incident, _): print(len(incident.event_rows))"
 )
 FILES, FILE_BYTES = (1, 10, 40), 10 << 20
-BUNDLE_LOG = "47M"  # of a typical bundle
 DEMO = ROOT / "ha_report/demo/nic"
 # Resources that the generated logs name and the demo's configuration does not: crm history looks for the names it knows.
 PRIMITIVES = "".join(
@@ -60,9 +57,8 @@ UNPACK = {"gz": "zcat", "zst": "zstd -dcq", "xz": "xz -dc", "bz2": "bzip2 -dc"}
 class Bench:
     """The files, and what was measured."""
 
-    def __init__(self, folder, sizes, rounds, against=None):
+    def __init__(self, folder, sizes, rounds):
         self.folder = folder
-        self.against = against
         self.sizes = sizes
         self.rounds = rounds
         self.anchors = folder / "anchors"
@@ -280,33 +276,7 @@ def imports(bench):
         bench.compare(f"a small report with {modules} / without", ">= 1.0", commands)
 
 
-def checkouts(bench):
-    """The same reports by this checkout and the one of `--against`, turn by turn."""
-    if bench.against is None:
-        return
-    log, size = bench.log("syslog", BUNDLE_LOG), bench.sizes[-1]
-    bundle = bundle_with(log, bench.folder / "bundle-typical")
-    packed = bench.folder / "bundle.tar.bz2"
-    subprocess.run(["tar", "-cjf", packed, "-C", bundle.parent, bundle.name], check=True)
-    reports = {
-        "help": (["--help"], "<= 1.1"),
-        "a small bundle": (bench.ours(DEMO)[3:], "<= 1.1"),
-        f"a bundle with {BUNDLE_LOG} of logs": (bench.ours(bundle)[3:], "<= 1.1"),
-        "the same as .tar.bz2": (bench.ours(packed)[3:], "<= 1.1"),
-        f"{size} of syslog": (bench.ours(bench.log("syslog", size))[3:], "<= 1.25"),
-        f"{size} of syslog as .gz": (bench.ours(bench.compressed(size, "gz"))[3:], "<= 1.25"),
-    }
-    for name, (arguments, bar) in reports.items():
-        commands = {where: of_checkout(root, arguments) for where, root in (("here", ROOT), ("there", bench.against))}
-        bench.compare(f"{name}, this checkout / {bench.against.name}", bar, commands)
-
-
-def of_checkout(root, arguments):
-    """Return the command that runs the program of a checkout; `-m` looks into the folder where it starts first."""
-    return ["env", "-C", str(root), f"PYTHONPATH={root}", sys.executable, "-m", "ha_report", *arguments]
-
-
-PARTS = (startup, imports, sparse, searchers, naive, compressed, window, memory, growth, peers, checkouts)
+PARTS = (startup, imports, sparse, searchers, naive, compressed, window, memory, growth, peers)
 
 
 def report(bench):
@@ -331,18 +301,19 @@ def main():
     parser.add_argument("--sizes", default="100M,1G", help="of the logs, the smallest first")
     parser.add_argument("--rounds", type=int, default=5)
     parser.add_argument("--only", help=", ".join(part.__name__ for part in PARTS))
-    parser.add_argument("--against", type=lambda text: Path(text).resolve(), help="another checkout, for `checkouts`")
     parser.add_argument("--keep", type=Path, help="folder for the logs, which stay there for the next run")
     given = parser.parse_args()
     sizes, rounds = (["20M", "100M"], 1) if given.quick else (given.sizes.split(","), given.rounds)
+    parts = [part for part in PARTS if not given.only or part.__name__ in given.only.split(",")]
+    if not shutil.which("rg") and {sparse, compressed} & set(parts):
+        sys.exit("The parts sparse and compressed need ripgrep. Install it, or choose others with --only.")
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     with tempfile.TemporaryDirectory() as scratch:
         folder = given.keep or Path(scratch)
         folder.mkdir(parents=True, exist_ok=True)
-        bench = Bench(folder, sizes, rounds, given.against)
-        for part in PARTS:
-            if not given.only or part.__name__ in given.only.split(","):
-                part(bench)
+        bench = Bench(folder, sizes, rounds)
+        for part in parts:
+            part(bench)
         report(bench)
 
 

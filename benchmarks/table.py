@@ -1,0 +1,235 @@
+"""Prints the table of docs/performance.md: the same reports by this checkout and by earlier commits, turn by turn.
+
+python benchmarks/table.py ceafe9d 0401759
+python benchmarks/table.py HEAD --only small,debug
+python benchmarks/table.py HEAD --scale 0.005      tiny inputs and one round, to see that it works
+
+All commits run with the packages of this environment.  The inputs take 2 GB in the temporary folder.
+"""
+
+import argparse
+import os
+import platform
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+from statistics import median
+from typing import NamedTuple
+
+from measure import ROOT, environment
+
+MB, GB = 10**6, 10**9
+HERE = "this version"
+DEMO = ROOT / "ha_report/demo/nic"
+FAST = ("ahocorasick_rs", "hyperscan", "indexed_bzip2", "isal", "lzma_mt", "stringzilla")
+PROGRAM = "import sys; sys.modules.update(dict.fromkeys({})); from ha_report.__main__ import main; main()"
+ANCHORS = "from parsers.logs.message_matching import pattern_table; print(b'\\n'.join(pattern_table()[0]).decode())"
+PACK = """
+import shutil, sys
+from ha_report.files.compression import bz2, gzip, lzma, zstd
+packer, options = {
+    "gz": (gzip, {"compresslevel": 6}), "zst": (zstd, {}), "xz": (lzma, {"preset": 1}), "bz2": (bz2, {})
+}[sys.argv[2].rpartition(".")[2]]
+with open(sys.argv[1], "rb") as plain, packer.open(sys.argv[2], "wb", **options) as packed:
+    shutil.copyfileobj(plain, packed, 1 << 20)
+"""
+WINDOW = ("--from", "2026-09-01T00:30:00Z", "--to", "2026-09-01T00:40:00Z", "--timezone", "UTC")
+
+
+class Cost(NamedTuple):
+    """What a command took."""
+
+    wall: float
+    processor: float
+    megabytes: float  # of its largest process
+
+
+def cost_of(command, root):
+    """Return what a command takes in a checkout; None if it fails, as an earlier commit may."""
+    began = time.perf_counter()
+    options = {"cwd": root, "env": environment() | {"PYTHONPATH": str(root)}, "stdin": subprocess.DEVNULL}
+    with tempfile.TemporaryFile() as output:  # grep ends at its first hit when its output is /dev/null
+        running = subprocess.Popen([*map(str, command)], stdout=output, stderr=output, **options)
+        _, status, used = os.wait4(running.pid, 0)
+        running.returncode = os.waitstatus_to_exitcode(status)
+        if running.returncode and root == ROOT:
+            output.seek(0)
+            sys.exit(f"{' '.join(map(str, command))}\n{output.read().decode(errors='replace')}")
+    cost = Cost(time.perf_counter() - began, used.ru_utime + used.ru_stime, used.ru_maxrss * 1024 / MB)
+    return None if running.returncode else cost
+
+
+def python(*arguments):
+    """Return the output of a script.  Inputs are made this way: a command's peak memory includes that of its parent."""
+    command = [sys.executable, *map(str, arguments)]
+    return subprocess.run(command, check=True, cwd=ROOT, env=environment(), stdout=subprocess.PIPE).stdout
+
+
+class Table:
+    """The checkouts and the inputs; prints each row once it is measured."""
+
+    def __init__(self, folder, commits, scale):
+        self.folder, self.scale = folder, scale
+        self.roots = {HERE: ROOT} | {name: self._checkout(name, number) for number, name in enumerate(commits)}
+
+    def _checkout(self, commit, number):
+        root = self.folder / f"commit-{number}"
+        root.mkdir()
+        packed = subprocess.run(["git", "archive", commit], check=False, cwd=ROOT, capture_output=True)
+        if packed.returncode:
+            sys.exit(f"{commit} is no commit of this repository.")
+        subprocess.run(["tar", "-xf", "-", "-C", root], check=True, input=packed.stdout)
+        return root
+
+    def scaled(self, number):
+        """Return how large an input is at this scale."""
+        return max(round(number * self.scale), 1)
+
+    def named(self, size):
+        """Return the size of an input at this scale, in words."""
+        size = self.scaled(size)
+        return f"{size / GB:g} GB" if size >= GB else f"{size / MB:g} MB"
+
+    def log(self, layout, size):
+        """Return a log of generate.py."""
+        path = self.folder / f"{layout}-{size}"
+        if not path.exists():
+            python("benchmarks/generate.py", layout, self.scaled(size), path)
+        return path
+
+    def bundle(self, kind, number):
+        """Return a bundle of growing.py; `number` is already scaled."""
+        path = self.folder / f"{kind}-{number}"
+        if not path.exists():
+            python("benchmarks/growing.py", kind, number, path)
+        return path
+
+    def report(self, *arguments, without=()):
+        """Return the command for a whole report, as if the packages `without` were not installed."""
+        options = ("--quiet", "--force", "--output", self.folder / "report")
+        return [sys.executable, "-c", PROGRAM.format(without), "analyze", *options, *arguments]
+
+    def measure(self, command, rounds, others=None, *, only_here=False):
+        """Return the median costs of a command in each checkout, and of `others` in this one."""
+        runs = {name: (command, root) for name, root in self.roots.items() if name == HERE or not only_here}
+        runs |= {name: (other, ROOT) for name, other in (others or {}).items()}
+        costs = {name: [] for name in runs}
+        for _ in range(rounds if self.scale >= 1 else 1):
+            for name, run in runs.items():
+                shutil.rmtree(self.folder / "report", ignore_errors=True)
+                costs[name].append(cost_of(*run))
+        return {name: Cost(*map(median, zip(*found, strict=True))) for name, found in costs.items() if all(found)}
+
+    def row(self, work, wanted, costs, field="wall"):
+        """Print the cost in this checkout, and its ratios to the others."""
+        figures = {name: getattr(cost, field) for name, cost in costs.items()}
+        own = figures.pop(HERE)
+        ratios = {name: f"{own / figure:.2f}" for name, figure in figures.items()}
+        of_commits = [ratios.pop(name, "") for name in self.roots if name != HERE]
+        others = ", ".join(f"{ratio} × {name}" for name, ratio in ratios.items())
+        print_row(work, f"{own:.0f} MB" if field == "megabytes" else f"{own:.1f} s", *of_commits, others, wanted)
+
+
+def print_row(*cells):
+    """Print a row of a table in Markdown."""
+    print(f"| {' | '.join(cells)} |", flush=True)
+
+
+def syslog(table):
+    """A machine's log with few lines of the cluster, and ripgrep's count of the same anchors."""
+    path, anchors, others = table.log("syslog", GB), table.folder / "anchors", {}
+    if shutil.which("rg"):
+        anchors.write_bytes(python("-c", ANCHORS))
+        others["`rg -c`"] = ["rg", "--count", "--fixed-strings", "--file", anchors, path]
+    else:
+        print("ripgrep is not installed, so nothing is compared with it.", file=sys.stderr)
+    costs = table.measure(table.report(path), 3, others)
+    table.row(f"{table.named(GB)} of syslog", "below `rg -c`; at most 0401759", costs)
+
+
+def small(table):
+    """The sample incident."""
+    table.row("a small bundle, processor time", "at most 0401759", table.measure(table.report(DEMO), 7), "processor")
+
+
+def dense(table):
+    """Pacemaker's own log, of which 8 % are events."""
+    costs = table.measure(table.report(table.log("detail", 250 * MB)), 1)
+    table.row(f"{table.named(250 * MB)} of dense `pacemaker.log`", "0.33 × ceafe9d", costs)
+
+
+def debug(table):
+    """A debug log in which nothing fails."""
+    costs = table.measure(table.report(table.bundle("debug", table.scaled(200 * MB))), 1)
+    table.row(f"{table.named(200 * MB)} of debug log", "0.33 × ceafe9d", costs)
+    table.row("the same, peak memory", "250 MB", costs, "megabytes")
+
+
+def growth(table):
+    """Ten times as much of one thing."""
+    for kind, most, words in (
+        ("failures", 10_000, "failures of one resource"),
+        ("incidents", 1000, "incidents"),
+        ("inputs", 4000, "inputs of the scheduler"),
+        ("nodes", 32, "nodes"),
+    ):
+        many = max(table.scaled(most), 10)
+        few = {f"{many // 10:,}": table.report(table.bundle(kind, many // 10))}
+        costs = table.measure(table.report(table.bundle(kind, many)), 1, few, only_here=True)
+        table.row(f"{many:,} {words}", "11 × a tenth", costs)
+
+
+def window(table):
+    """Ten minutes of a large log."""
+    costs = table.measure(table.report(table.log("syslog", GB), *WINDOW), 3, {"a small bundle": table.report(DEMO)})
+    table.row(f"ten minutes of {table.named(GB)} (`--from`, `--to`)", "1.3 × a small bundle", costs)
+
+
+def compressed(table):
+    """Syslog in each compression."""
+    for ending, size in (("gz", 500 * MB), ("zst", 500 * MB), ("xz", 100 * MB), ("bz2", 100 * MB)):
+        path = table.folder / f"syslog.{ending}"
+        python("-c", PACK, table.log("syslog", size), path)
+        shutil.copystat(table.log("syslog", size), path)  # tells the year of its lines
+        costs = table.measure(table.report(path), 2)
+        table.row(f"{table.named(size)} of syslog as `.{ending}`", "at most ceafe9d", costs)
+
+
+def plain(table):
+    """With the standard library alone."""
+    for name, size, path in (
+        ("syslog", 100 * MB, table.log("syslog", 100 * MB)),
+        ("debug log", 20 * MB, table.bundle("debug", table.scaled(20 * MB))),
+    ):
+        costs = table.measure(table.report(path, without=FAST), 1)
+        table.row(f"{table.named(size)} of {name} without `fast`", "0.33 × ceafe9d", costs)
+
+
+PARTS = {part.__name__: part for part in (syslog, small, dense, debug, growth, window, compressed, plain)}
+
+
+def main():
+    """Measure all rows, or the parts named."""
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("commits", nargs="*", help="with which this checkout is compared")
+    parser.add_argument("--only", type=lambda text: text.split(","), default=[*PARTS], help=", ".join(PARTS))
+    parser.add_argument("--scale", type=float, default=1, help="of the inputs; below 1 there is one round")
+    given = parser.parse_args()
+    if unknown := set(given.only) - set(PARTS):
+        parser.error(f"no such part: {', '.join(sorted(unknown))}")
+    with tempfile.TemporaryDirectory() as folder:
+        table = Table(Path(folder), given.commits, given.scale)
+        table.measure(table.report(DEMO), 1)  # compiles the modules and the templates
+        print(f"Python {platform.python_version()}, {os.cpu_count()} cores.\n")
+        heads = ("work", HERE, *(f"× {commit}" for commit in given.commits), "compared with", "wanted")
+        print_row(*heads)
+        print(f"|{'---|' * len(heads)}")
+        for name in given.only:
+            PARTS[name](table)
+
+
+if __name__ == "__main__":
+    main()
