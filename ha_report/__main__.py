@@ -8,9 +8,8 @@ import os
 import signal
 import sys
 
-ROWS_BETWEEN_COLLECTIONS = (
-    100_000  # with Python's 700, the garbage collector looks through a million rows again and again
-)
+# With Python's 700, the garbage collector looks through a million rows again and again.  A small report stays below this.
+ROWS_BETWEEN_COLLECTIONS = 300_000
 
 # Nothing here multiplies matrices; numpy's library for it would start a thread for each core, and they spin.
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")

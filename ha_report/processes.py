@@ -6,8 +6,6 @@ import os
 import signal
 import sys
 from collections.abc import Callable, Iterator, Sequence
-from concurrent.futures.process import BrokenProcessPool, ProcessPoolExecutor
-from multiprocessing import active_children, get_context, parent_process
 from threading import Thread, active_count
 from typing import TypeVar
 
@@ -35,6 +33,10 @@ def map_in_processes(
 
     What a killed process leaves undone, as happens where memory is short, is done here.
     """
+    # Only large inputs need them, and they load 25 modules.
+    from concurrent.futures.process import BrokenProcessPool, ProcessPoolExecutor  # noqa: PLC0415
+    from multiprocessing import active_children, get_context  # noqa: PLC0415
+
     others = active_children()  # a notebook may have some
     pool = ProcessPoolExecutor(processes, get_context("fork"), initializer=_begin_worker)
     try:
@@ -62,6 +64,8 @@ def _begin_worker() -> None:
 
 
 def _end_with_first_process() -> None:
+    from multiprocessing import parent_process  # noqa: PLC0415
+
     first = parent_process()
     if first is not None:
         first.join()

@@ -18,7 +18,7 @@ import time
 from datetime import datetime, timedelta, timezone, tzinfo
 from typing import TYPE_CHECKING, Any
 
-from dateutil import parser, tz
+from dateutil import tz
 from dateutil.relativedelta import relativedelta
 
 if TYPE_CHECKING:
@@ -74,6 +74,8 @@ def _ago(now: datetime, number: int, unit: str, text: str) -> datetime:
 
 
 def _moment(text: str, now: datetime) -> datetime:
+    from dateutil import parser  # noqa: PLC0415 - only for --from and --to
+
     found = _TWO_WAYS.search(text)
     if found and int(found["one"]) <= MONTHS and int(found["other"]) <= MONTHS and found["one"] != found["other"]:
         raise ValueError(f"{text!r} is ambiguous; write the year first, as in 2007/9/5")

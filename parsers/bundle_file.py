@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from pathlib import Path
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import CLUSTER_STOPPED, InputFile
 from parsers import layouts
 from parsers.bundles import Bundle, FoundFile
@@ -39,8 +40,8 @@ from parsers.text.restored_text import RestoredText, restore
 
 OWN_REPORT = "written by ha-report"
 HTML = "HTML: give the text or XML output of crm_mon (crm_mon -1, crm_mon --output-as=xml)"
-_DATE_SECTION = re.compile(r"^# (?:\S*/)?date\n(.*)", re.MULTILINE)  # of supportconfig
-_LINE = re.compile(r"(?:(?<=^not read to its end: line )|(?<=the rest begins on line ))\d+")  # at which reading ended
+_DATE_SECTION = when_used(r"^# (?:\S*/)?date\n(.*)", re.MULTILINE)  # of supportconfig
+_LINE = when_used(r"(?:(?<=^not read to its end: line )|(?<=the rest begins on line ))\d+")  # at which reading ended
 _ABOUT_ITS_HOST = {"ip-addr", "ip-route", "ip-neigh", "ifconfig", "ping", "date", "versions"}  # formats
 
 

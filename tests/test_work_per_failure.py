@@ -57,7 +57,9 @@ def faster_than_linear(few, many):
 
 
 # The most lines for one more of each; it takes a fifth less.
-@pytest.mark.parametrize(("kind", "most"), [("failures", 8400), pytest.param("incidents", 26_000, marks=pytest.mark.long)])
+@pytest.mark.parametrize(
+    ("kind", "most"), [("failures", 8400), pytest.param("incidents", 26_000, marks=pytest.mark.long)]
+)
 def test_each_further_failure_takes_the_same_work(kind, most, tmp_path):
     work_of(kind, 8, tmp_path / "first")  # fills the caches of the process
     few, many = work_of(kind, 30, tmp_path / "few"), work_of(kind, 120, tmp_path / "many")

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from fnmatch import fnmatchcase
 from typing import NamedTuple
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.phrases import clean, without_loose_end
 from ha_report.knowledge.base import cached_by_site, site, symptoms
 from ha_report.knowledge.model import OF_FAMILY, OF_ONE_AGENT, Symptom
@@ -14,18 +15,18 @@ from ha_report.translation import Phrase
 
 SEARCHED = 2048  # characters of a message: longer than a stack trace; only a crafted line is longer
 # An error of the shell begins with the script that it runs: an OCF agent, or one of haresources or init.d.
-_SHELL_ERROR = re.compile(r"/(?:resource\.d/+(?:[\w.-]+/+)?|init\.d/+)([\w.-]+): (?:line )?\d+: ")
+_SHELL_ERROR = when_used(r"/(?:resource\.d/+(?:[\w.-]+/+)?|init\.d/+)([\w.-]+): (?:line )?\d+: ")
 _SHORTEST_MATCH = 10  # characters: if the agent is not known, less can be the words of any program
 # Errors of the C library (strerror(3)): every program writes them, so they do not tell whose row is meant.
-_OF_ANY_PROGRAM = re.compile(
+_OF_ANY_PROGRAM = when_used(
     r"\W*(?:permission denied|no such (?:file or directory|device|process)|no such device or address|invalid argument|timed? ?out"
     r"|connection (?:refused|timed out|reset by peer|aborted)|operation (?:not permitted|not supported|timed out|failed)|input/output error"
     r"|no route to host|host is down|network is unreachable|broken pipe|file exists|not found|access denied|authentication failed)\W*",
     re.IGNORECASE,
 )
-_STEM = re.compile(r"[A-Za-z]+")
+_STEM = when_used(r"[A-Za-z]+")
 _SHORTEST_STEM = 5
-_GROUP_NUMBER = re.compile(r"_\d+$")  # of a group for a value that can be in several places
+_GROUP_NUMBER = when_used(r"_\d+$")  # of a group for a value that can be in several places
 
 
 class FoundSymptom(NamedTuple):

@@ -8,7 +8,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ha_report.files.safe_regex import always_has, from_run_start, needed
+from ha_report.files.safe_regex import always_has, from_run_start, needed, when_used
 from ha_report.knowledge.base import commands
 from ha_report.knowledge.model import INDEXED, Symptom, symptom_from
 from ha_report.knowledge.schema import Place, departures, suggestion
@@ -41,11 +41,11 @@ _KEYS = {
     "event": frozenset("severity candidates values beside_status succeeded of_itself".split()),
 }
 _SHORTEST_ANCHOR = 3
-_ROW = re.compile(r"\s*\[\[\s*symptom\s*\]\]")
-_CANDIDATE = re.compile(r"\s*\[\[\s*symptom\.candidates\s*\]\]")
-_POSITION = re.compile(r" \(at (?:line (\d+), column \d+|end of document)\)$")
-_QUOTED = re.compile(r"""\\.|'([^']*)'|"((?:[^"\\]|\\.)*)"|`([^`]*)`""")
-_NAME = re.compile(r"\{\w+[|}]")
+_ROW = when_used(r"\s*\[\[\s*symptom\s*\]\]")
+_CANDIDATE = when_used(r"\s*\[\[\s*symptom\.candidates\s*\]\]")
+_POSITION = when_used(r" \(at (?:line (\d+), column \d+|end of document)\)$")
+_QUOTED = when_used(r"""\\.|'([^']*)'|"((?:[^"\\]|\\.)*)"|`([^`]*)`""")
+_NAME = when_used(r"\{\w+[|}]")
 
 
 class Remark(NamedTuple):

@@ -15,6 +15,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import NamedTuple
 
+from ha_report.files.safe_regex import when_used
 from parsers.text.plain_text import plain
 
 RESOURCES = ("primitive", "rsc_template", "group", "clone", "ms", "master", "bundle")
@@ -53,15 +54,15 @@ SECTIONS = frozenset(
     }
 )
 
-_PROMPT = re.compile(r"(?:[#$>]\s+)?(?:crm\([^)\s]*\)\S*[#>]\s*|crm\s+configure\s+)")
-_QUOTED = re.compile(r"(?P<name>[^\s=\"']*=)?(?:\"(?P<double>(?:\\.|[^\"\\])*)\"?|'(?P<single>[^']*)'?)")
-_WORD = re.compile(rf"{re.sub(r'[?]P<[a-z]+>', '?:', _QUOTED.pattern)}|\S+")
-_CHATTER = re.compile(r"(?:WARNING|INFO|NOTICE)\b")
+_PROMPT = when_used(r"(?:[#$>]\s+)?(?:crm\([^)\s]*\)\S*[#>]\s*|crm\s+configure\s+)")
+_QUOTED = when_used(r"(?P<name>[^\s=\"']*=)?(?:\"(?P<double>(?:\\.|[^\"\\])*)\"?|'(?P<single>[^']*)'?)")
+_WORD = when_used(rf"{re.sub(r'[?]P<[a-z]+>', '?:', _QUOTED.pattern)}|\S+")
+_CHATTER = when_used(r"(?:WARNING|INFO|NOTICE)\b")
 
 _DATE_WORDS = frozenset(
     "start end hours monthdays weekdays yearsdays yeardays months weeks years weekyears moon seconds minutes days".split()
 )
-_COMPARISON = re.compile(r"(?:(?:string|version|number|integer):)?(?:lt|gt|lte|gte|eq|ne)")
+_COMPARISON = when_used(r"(?:(?:string|version|number|integer):)?(?:lt|gt|lte|gte|eq|ne)")
 
 
 class Word(NamedTuple):

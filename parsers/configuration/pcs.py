@@ -6,10 +6,10 @@ first of several sets of a resource's parameters.  Older versions do not mark va
 Sources: pcs 0.9.100, 0.9.169, 0.10.8, 0.11.1 config.py and resource.py; 0.11.9, 0.12.3 pcs/cli/resource/output.py.
 """
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Configuration
 from parsers.configuration.builder import ConfigurationBuilder, ResourceDraft, Settings, operation
 from parsers.configuration.pcs_constraints import ConstraintSection
@@ -35,19 +35,19 @@ _SECTIONS = {
     "Node Attributes": _ATTRIBUTES,
     **dict.fromkeys(("Fencing Levels", "Corosync Nodes", "Alerts", "Tags", "Quorum", "Cluster UIDs/GIDs"), _NOT_KEPT),
 }
-_HEADING = re.compile(r"(?P<name>[A-Z][A-Za-z/]*(?: [A-Z][A-Za-z/]*)*):(?: (?P<id>\S+))?")
-_CONSTRAINTS = re.compile(r"(?P<kind>Location|Ordering|Order|Colocation|Ticket)(?: Set)? Constraints:")
+_HEADING = when_used(r"(?P<name>[A-Z][A-Za-z/]*(?: [A-Z][A-Za-z/]*)*):(?: (?P<id>\S+))?")
+_CONSTRAINTS = when_used(r"(?P<kind>Location|Ordering|Order|Colocation|Ticket)(?: Set)? Constraints:")
 _KINDS = {"Resource": "primitive", "Group": "group", "Clone": "clone", "Master": "master", "Bundle": "bundle"}
-_RESOURCE = re.compile(rf"(?P<kind>{'|'.join(_KINDS)}): (?P<id>\S+)(?: \((?P<more>.*)\))?")
-_BLOCK = re.compile(
+_RESOURCE = when_used(rf"(?P<kind>{'|'.join(_KINDS)}): (?P<id>\S+)(?: \((?P<more>.*)\))?")
+_BLOCK = when_used(
     r"(?P<name>Attributes|Meta Attrs|Meta Attributes|Operations|Utilization|Description|Docker|Podman|Rkt|Network"
     r"|Port Mapping|Storage Mapping|Secret \w[\w ]*):(?: (?P<rest>.*))?"
 )
-_OLDER_OPERATION = re.compile(r"(?P<name>[\w-]+)(?P<settings>(?: .*)?) \([^()]*\)")
-_LATER_OPERATION = re.compile(r"(?P<name>[\w-]+):(?: \S+)?")
-_OLDER_SETTING = re.compile(r"(?P<name>[^\s:=]+): (?P<value>.*)")
+_OLDER_OPERATION = when_used(r"(?P<name>[\w-]+)(?P<settings>(?: .*)?) \([^()]*\)")
+_LATER_OPERATION = when_used(r"(?P<name>[\w-]+):(?: \S+)?")
+_OLDER_SETTING = when_used(r"(?P<name>[^\s:=]+): (?P<value>.*)")
 _EMPTY_SECTIONS = ("No defaults set", "No alerts defined", "No tags defined")
-_CHATTER = re.compile(r"(?:Deprecation )?Warning: |CIB has been upgraded to ")
+_CHATTER = when_used(r"(?:Deprecation )?Warning: |CIB has been upgraded to ")
 
 
 @dataclass

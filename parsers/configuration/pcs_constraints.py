@@ -13,18 +13,19 @@ Sources: pcs 0.9.169, 0.10.8 and 0.11.1 constraint.py, rule.py; 0.12.3 pcs/cli/c
 import re
 from dataclasses import dataclass, field
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Constraint
 from ha_report.incident.model import Source
 from parsers.configuration.builder import full_score
 from parsers.configuration.pcs_syntax import Line, pairs
 
-_NOTE = re.compile(r"\((?P<name>[a-z-]+): ?(?P<value>[^()]*)\)")
-_QUOTED = re.compile(r"'([^']*)'")
-_PREFERS = re.compile(r"(?P<verb>prefers|avoids) node '(?P<node>[^']*)' with score (?P<score>\S+)")
-_NODE = re.compile(r"(?:(?:En|Dis)abled on: |Node: )(?P<node>[^\s(]+) \(score:")
-_LABEL = re.compile(r"(?:Enabled|Disabled) on:")
-_CONSTRAINT = re.compile(r"Constraint(?: \([^()]*\))?: (?P<id>\S+)(?P<more>.*)")
-_SUBJECT = re.compile(r"Resource(?P<pattern> pattern)?:(?: (?P<name>\S+))?")
+_NOTE = when_used(r"\((?P<name>[a-z-]+): ?(?P<value>[^()]*)\)")
+_QUOTED = when_used(r"'([^']*)'")
+_PREFERS = when_used(r"(?P<verb>prefers|avoids) node '(?P<node>[^']*)' with score (?P<score>\S+)")
+_NODE = when_used(r"(?:(?:En|Dis)abled on: |Node: )(?P<node>[^\s(]+) \(score:")
+_LABEL = when_used(r"(?:Enabled|Disabled) on:")
+_CONSTRAINT = when_used(r"Constraint(?: \([^()]*\))?: (?P<id>\S+)(?P<more>.*)")
+_SUBJECT = when_used(r"Resource(?P<pattern> pattern)?:(?: (?P<name>\S+))?")
 _PLAIN = {
     "colocation": re.compile(r"(?P<first>\S+) with (?P<then>\S+)(?: \(|$)"),
     "order": re.compile(r"(?:\S+ )?(?P<first>\S+) then (?:[a-z_]+ (?=[^\s(]))?(?P<then>\S+)(?: \(|$)"),

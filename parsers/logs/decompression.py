@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 from parsers.logs.scan import BLOCK
@@ -14,6 +13,8 @@ Readinto = Callable[[memoryview], int]  # fills a buffer and returns how far; 0 
 @contextmanager
 def one_block_ahead(fill: Readinto) -> Iterator[Readinto]:
     """Give a function that does what `fill` does, for buffers of at least BLOCK bytes."""
+    from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - only for large logs
+
     block = memoryview(bytearray(BLOCK))
     with ThreadPoolExecutor(1) as thread:
         coming = thread.submit(fill, block)

@@ -9,7 +9,6 @@ The events are filtered exactly later, with the true year and zone.
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
-from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta, timezone, tzinfo
 from itertools import accumulate, pairwise
 from pathlib import Path
@@ -81,6 +80,8 @@ def _in_year(moment: Moment, years: int) -> Moment:
 
 def count_lines_before(path: Path, end: int, threads: int) -> int:
     """Return how many lines stand before the byte `end` of a file."""
+    from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - only for large logs
+
     borders = [end * part // threads for part in range(threads + 1)]
     with ThreadPoolExecutor(threads) as pool:
         return sum(pool.map(_count_newlines, [path] * threads, borders, borders[1:]))

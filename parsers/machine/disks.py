@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import FileSystem, MachineFacts
 from ha_report.incident.model import Source
 
-_ROW = re.compile(r"^\S+(?:\s+\S+){3,4}\s+(?P<used>\d{1,3})%\s+(?P<mount>/.*?)\s*$")
-_INODES = re.compile(r"^Filesystem\s+(?:Type\s+)?Inodes")
-_HEADING = re.compile(r"^Filesystem\s")
+_ROW = when_used(r"^\S+(?:\s+\S+){3,4}\s+(?P<used>\d{1,3})%\s+(?P<mount>/.*?)\s*$")
+_INODES = when_used(r"^Filesystem\s+(?:Type\s+)?Inodes")
+_HEADING = when_used(r"^Filesystem\s")
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:

@@ -5,17 +5,17 @@ Sources: drbd_seq_show() of DRBD 8; resource_status() of user/v9/drbdsetup.c in 
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import DrbdConnection, MachineFacts
 from ha_report.incident.lines.shell_prompt import command_in
 from ha_report.incident.model import Source
 
-_PROC = re.compile(r"^\s*(?P<device>\d+): cs:(?P<state>\w+)(?: (?:ro|st):(?P<role>\w+)/\S+)?(?: ds:(?P<disk>\w+)/\S+)?")
-_RESOURCE = re.compile(r"^(?P<name>[^\s:]+) (?:node-id:\d+ )?role:(?P<role>\w+)")
-_DISK = re.compile(r"^\s+(?:volume:\d+ )?(?:minor:\d+ )?disk:(?P<disk>\w+)")
-_PEER = re.compile(r"^\s+[^\s:]+ (?:node-id:\d+ )?(?:connection:(?P<state>\w+)|role:\w+)")
+_PROC = when_used(r"^\s*(?P<device>\d+): cs:(?P<state>\w+)(?: (?:ro|st):(?P<role>\w+)/\S+)?(?: ds:(?P<disk>\w+)/\S+)?")
+_RESOURCE = when_used(r"^(?P<name>[^\s:]+) (?:node-id:\d+ )?role:(?P<role>\w+)")
+_DISK = when_used(r"^\s+(?:volume:\d+ )?(?:minor:\d+ )?disk:(?P<disk>\w+)")
+_PEER = when_used(r"^\s+[^\s:]+ (?:node-id:\d+ )?(?:connection:(?P<state>\w+)|role:\w+)")
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:

@@ -5,19 +5,19 @@ In sbd.txt of a bundle, the watchdogs of the node stand before these outputs.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import MachineFacts, SbdHeader, SbdSlot
 from ha_report.incident.model import Source
 from ha_report.incident.system_facts import Setting
 
-_SLOT = re.compile(
+_SLOT = when_used(
     r"^\d{1,3}\s+(?P<node>[\w.-]+)\s+(?P<message>clear|test|reset|off|exit|crashdump)(?:\s+(?P<sender>[\w.-]+))?\s*$"
 )
-_DISK = re.compile(r"(?:^==>|^==Dumping header on disk|\bsbd -d) (?P<disk>/\S+)")
-_TIMEOUT = re.compile(r"Timeout \((?P<name>watchdog|msgwait)\) *: *(?P<seconds>\d{1,6})\s*$")
-_WATCHDOG = re.compile(r"(?P<device>/dev/watchdog\d{1,3}) identity: (?P<driver>.*)")
+_DISK = when_used(r"(?:^==>|^==Dumping header on disk|\bsbd -d) (?P<disk>/\S+)")
+_TIMEOUT = when_used(r"Timeout \((?P<name>watchdog|msgwait)\) *: *(?P<seconds>\d{1,6})\s*$")
+_WATCHDOG = when_used(r"(?P<device>/dev/watchdog\d{1,3}) identity: (?P<driver>.*)")
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import shutil
-import subprocess
 from pathlib import Path
 
 from ha_report.errors import UserError
@@ -46,6 +45,8 @@ def convert(path: Path, into: Path | None) -> tuple[Path | None, str | None]:
 
 def _run(command: list[str], text: Path) -> str | None:
     """Write the output of journalctl to `text`; return its last complaint."""
+    import subprocess  # noqa: PLC0415 - few inputs are binary journals
+
     environment = {**os.environ, "LC_ALL": "C.UTF-8", "SYSTEMD_COLORS": "0"}
     with text.open("xb") as output:
         try:

@@ -1,13 +1,15 @@
 """The program answers at once: what is heavy is loaded by the commands that need it."""
 
+import json
 import shlex
 import subprocess
 import sys
+from pathlib import Path
 
 import click
 import pytest
 
-from ha_report import __version__
+from ha_report import __version__, demo
 from ha_report.commands.main import COMMANDS, main
 from tests.long_cases import first_is_quick
 
@@ -54,6 +56,32 @@ def test_an_output_that_takes_nothing_is_told_in_one_line(command, output, statu
     line = f"{shlex.quote(sys.executable)} -m ha_report {command.format(shlex.quote(str(log)))} {output}"
     done = subprocess.run(["bash", "-c", line], check=False, capture_output=True, text=True)
     assert (done.returncode, done.stderr) == (status, said)
+
+
+# Only large or rare inputs need them.
+LATE = {"multiprocessing", "concurrent.futures", "logging", "subprocess", "dateutil.parser", "email.parser"}
+MOST_OWN_MODULES, MOST_EXPRESSIONS = 650, 820  # a small report has a fifteenth less; each costs up to a millisecond
+COUNTED = """
+import atexit, json, re, sys
+compiled, compile = [], re._compile
+re._compile = lambda *arguments: compiled.append(arguments) or compile(*arguments)
+atexit.register(lambda: print(json.dumps([[*sys.modules], len(set(compiled))])))
+from ha_report.__main__ import main
+main()
+"""
+
+
+def test_a_small_report_loads_and_compiles_no_more_than_it_did(tmp_path):
+    command = [sys.executable, "-c", COUNTED, "demo", "--quiet", tmp_path / "report"]
+    modules, expressions = json.loads(subprocess.run(command, check=True, capture_output=True).stdout.splitlines()[-1])
+    own = [name for name in modules if name.partition(".")[0] in ("ha_report", "parsers", "collectors", "reports")]
+    assert not LATE & set(modules)
+    assert 100 < len(own) <= MOST_OWN_MODULES
+    assert 100 < expressions <= MOST_EXPRESSIONS
+
+
+def test_show_loads_no_template_engine():
+    assert "jinja2" not in loaded_for("show", Path(demo.__file__).with_name("nic"))
 
 
 def test_a_report_loads_nothing_heavy(tmp_path):

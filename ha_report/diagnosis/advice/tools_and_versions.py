@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Literal
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import VersionFacts
 from ha_report.incident.configuration_lookups import configurations
@@ -18,7 +19,7 @@ _RED_HAT = re.compile(r"\.(?:el[7-9]|el\d\d|fc\d)|Red Hat|CentOS|AlmaLinux|Rocky
 _SUSE = re.compile(r"SUSE|SLES", re.IGNORECASE)
 _DEBIAN = re.compile(r"Debian|Ubuntu|[+~]deb\d", re.IGNORECASE)
 # Releases before Red Hat's 7, SUSE's 12, Debian 8 and Ubuntu 15.04.
-_BEFORE_SYSTEMD = re.compile(
+_BEFORE_SYSTEMD = when_used(
     r"\.el[56]|(?:Red Hat|CentOS|Oracle Linux|Scientific)\D*[56]\b|(?:SUSE Linux Enterprise|SLES)\D*1[01]\b"
     r"|Debian\D*[5-7]\b|Ubuntu 1[0-4]\."
 )

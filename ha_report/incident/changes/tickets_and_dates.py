@@ -6,8 +6,6 @@ from collections import defaultdict
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from dateutil.parser import isoparse
-
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.change import RULE, TICKET, Change
 from ha_report.incident.configuration_lookups import configurations
@@ -95,6 +93,8 @@ def passed_dates(incident: Incident) -> Iterator[Change]:
     begin_us, end_us = incident.window_us
     for constraint in _constraints(incident) if begin_us and end_us else ():
         for found in _DATE.finditer(constraint.text):
+            from dateutil.parser import isoparse  # noqa: PLC0415 - few configurations have dates
+
             try:
                 date = isoparse(f"{found['day']}T{found['clock'] or '00:00'}{found['zone'] or ''}")
                 time_us = microseconds(date if date.tzinfo else date.replace(tzinfo=incident.zone))

@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import between, distinct_events, events_of
 from ha_report.incident.model import Event
@@ -23,7 +24,7 @@ LISTED = "crm_mon"  # the program of results that only snapshots list
 _NO_DEVICE = re.compile(r"[Nn]o such device|No fence device")
 _TIMED_OUT = re.compile(r"[Tt]imed? ?out|TIMEOUT|Timer expired|did not complete within")
 # The client that requested it, as in: for pacemaker-controld.95@node01, on behalf of stonith_admin.1940, client=crmd.95.
-_CLIENT = re.compile(
+_CLIENT = when_used(
     r"(?:\bfor (?:client )?|on behalf of |client=|by client )(?P<program>[\w-]+)\.\d+(?:@(?P<node>[^\s.:,]+))?"
 )
 # "stonith-api" is the name under which the lock manager asks: stonith_api_kick() in lib/fencing/st_client.c.

@@ -10,8 +10,6 @@ from collections.abc import Iterable
 from datetime import datetime, timedelta, timezone
 from typing import TYPE_CHECKING
 
-from dateutil import parser as date_parser
-
 if TYPE_CHECKING:
     from typing_extensions import Self
 
@@ -117,6 +115,8 @@ def moment(text: str | None) -> datetime | None:
     """Return the time that an ISO 8601 text means, also one with the day of the year; UTC if it names no zone."""
     if not text:
         return None
+    from dateutil import parser as date_parser  # noqa: PLC0415 - few configurations have dates
+
     try:
         ordinal = _ORDINAL.fullmatch(text.strip())
         if ordinal:

@@ -7,7 +7,6 @@ import re
 from binascii import Error, a2b_base64, a2b_uu
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from email.parser import Parser
 from io import BytesIO
 from typing import TYPE_CHECKING
 
@@ -38,6 +37,8 @@ def _is_mail(head: str) -> bool:
 
 def _texts_of(lines: Lines) -> Iterator[Line]:
     """Yield the lines of all texts in a mail."""
+    from email.parser import Parser  # noqa: PLC0415 - few inputs are mails
+
     raw = list(lines)
     whole = joined(raw).replace("\r\n", "\n")
     begin = 0

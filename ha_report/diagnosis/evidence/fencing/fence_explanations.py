@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -12,6 +11,7 @@ from ha_report.diagnosis.investigation.candidates import Verdict
 from ha_report.diagnosis.rules.fencing.fencing_by_others import PASSES_ON, steps_in_pacemaker
 from ha_report.diagnosis.symptom_match import FoundSymptom, symptom_in_messages
 from ha_report.diagnosis.symptom_search import cause_of, examined, names_of, references_of
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import agent_of, agent_type
 from ha_report.incident.lines.message_clarity import clearest_message
 from ha_report.incident.model import Event
@@ -28,7 +28,7 @@ from ha_report.translation import Phrase
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-_HEAD = re.compile(r"^(?:\d{4}/\d\d/\d\d_[\d:]+\s+|Failed: |ERROR:? |\w+: (?=cannot|could)|external_\w+: )+")
+_HEAD = when_used(r"^(?:\d{4}/\d\d/\d\d_[\d:]+\s+|Failed: |ERROR:? |\w+: (?=cannot|could)|external_\w+: )+")
 _UNREACHABLE = (
     "fence-login",
     "fence-timed-out",

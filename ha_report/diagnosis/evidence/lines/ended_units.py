@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import MachineFacts
 from ha_report.incident.configuration_lookups import configurations
@@ -15,8 +16,8 @@ from ha_report.incident.model import Event
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-_UNIT = re.compile(r"(?<![\w@.:\\-])([\w.:\\-]+)(?:@[\w.:\\-]*)?\.(?:service|socket|mount|target)\b")
-_OF_THE_CLUSTER = re.compile(
+_UNIT = when_used(r"(?<![\w@.:\\-])([\w.:\\-]+)(?:@[\w.:\\-]*)?\.(?:service|socket|mount|target)\b")
+_OF_THE_CLUSTER = when_used(
     r"(?i)corosync|pacemaker|heartbeat|pcsd|booth|csync2|hawk|resource-agents|crm_mon|\b(?:sbd|dlm|drbd|cman|lvmlockd|clvmd)\b"
 )
 

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.evidence.lines.ended_units import is_about_other_unit
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.claim import Topic
 from ha_report.incident.event_lookups import events_of
@@ -27,28 +28,28 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import InputFile
 
-_WARNING = re.compile(r"(?<!\S)(?i:warn(?:ing)?):\s")
-_NO_TROUBLE = re.compile(
+_WARNING = when_used(r"(?<!\S)(?i:warn(?:ing)?):\s")
+_NO_TROUBLE = when_used(
     r"fail[- ]?count|failure-timeout|on-fail|^\s*(?:Hint|Loaded|Active|Process|Main PID): |(?:errors?|failures?|failed)[=: ]+0\b|\bno errors?\b|0 errors|^\s*Failed (?:\w+ )?actions:|^\W*\w*OFFLINE: \[|disables this message|\[<[0-9a-f]{8,16}>\] ",
     re.IGNORECASE,
 )
-_SCRIPT_ERROR = re.compile(r"/(?:\S+/)?(?:resource\.d|init\.d)/\S+: (?:line )?\d+: ")
+_SCRIPT_ERROR = when_used(r"/(?:\S+/)?(?:resource\.d|init\.d)/\S+: (?:line )?\d+: ")
 # Commands that print a state, a setting or a file: words such as "failed" and "missing" in it are no messages.
-_SHOWS_STATE = re.compile(
+_SHOWS_STATE = when_used(
     r"^(?:crm_mon|cibadmin|cat|[ef]?grep|tail|head|less|more|vim?|sed|ls|ps|ip|ss|netstat|df|journalctl|dmesg|corosync-\w+tool)\b"
     r"|^(?:pcs|crm) (?:\w+ )?(?:property|constraint|resources?|stonith|nodes|list|describe)(?: +[-|]|$)|\b(?:status|show|config)\b"
 )
-_PROGRAM = re.compile(r"(?:sudo +)?(?:/\S{0,200}/)?(?P<command>(?P<program>[a-z][\w.-]*)(?: .*|$))")
+_PROGRAM = when_used(r"(?:sudo +)?(?:/\S{0,200}/)?(?P<command>(?P<program>[a-z][\w.-]*)(?: .*|$))")
 _PRINT_FILES = ("cat", "tail", "head", "less", "more", "grep", "egrep")
-_LOG_FILE = re.compile(r"(?<![\w.-])([\w.-]{1,80}[._](?:log|err|out|trc)|messages|syslog|ha-log|errorlog)(?![\w/-])")
+_LOG_FILE = when_used(r"(?<![\w.-])([\w.-]{1,80}[._](?:log|err|out|trc)|messages|syslog|ha-log|errorlog)(?![\w/-])")
 # A time near the beginning makes a line one of a log, whatever its format; a status has words before its times.
-_OWN_TIME = re.compile(r"(?!\s*(?:[*+]|Last |last-|Active: |Current )).{0,32}?(?<!\d)\d\d:\d\d:\d\d")
-_LEVEL_INSIDE = re.compile(r"\b(?:ERROR|FATAL|PANIC|ALERT|CRIT(?:ICAL)?)\b|\[(?:error|emerg|crit|alert)\]")
-_DETAILS = re.compile(r" \| \w+=.*")  # which Pacemaker adds in its own log: " | nodeid=1 previous=unknown"
-_BELOW_WARNING = re.compile(r"[:)]\s+(?:notice|info|debug|trace): ")
+_OWN_TIME = when_used(r"(?!\s*(?:[*+]|Last |last-|Active: |Current )).{0,32}?(?<!\d)\d\d:\d\d:\d\d")
+_LEVEL_INSIDE = when_used(r"\b(?:ERROR|FATAL|PANIC|ALERT|CRIT(?:ICAL)?)\b|\[(?:error|emerg|crit|alert)\]")
+_DETAILS = when_used(r" \| \w+=.*")  # which Pacemaker adds in its own log: " | nodeid=1 previous=unknown"
+_BELOW_WARNING = when_used(r"[:)]\s+(?:notice|info|debug|trace): ")
 # What an agent printed, or its result.
-_PASSED_ON = re.compile(r"output|std(?:err|out)| \[ (?!input=)|: (?:error|Timed Out)")
-_OF_DMESG = re.compile(r"\[ *\d{1,9}\.\d{6}\] |\[\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}\] ")
+_PASSED_ON = when_used(r"output|std(?:err|out)| \[ (?!input=)|: (?:error|Timed Out)")
+_OF_DMESG = when_used(r"\[ *\d{1,9}\.\d{6}\] |\[\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}\] ")
 
 
 class PastedLine(NamedTuple):

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import system_lines
 from ha_report.diagnosis.evidence.lines.pasted_lines import open_lines
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import Evidence
 from ha_report.translation import Phrase
 
@@ -43,12 +44,12 @@ _FAULTS: tuple[tuple[re.Pattern[str], Callable[[str], Phrase]], ...] = (
         lambda card: Phrase("{card} lost its link", card=card),
     ),
 )
-_DEAD_BOND = re.compile(r"\b(?P<bond>[\w.@-]+): now running without any active interface")
+_DEAD_BOND = when_used(r"\b(?P<bond>[\w.@-]+): now running without any active interface")
 _OF_KERNEL = re.compile(
     r"\bkernel: .*(?:" + "|".join((_DEAD_BOND.pattern, *(words.pattern for words, _ in _FAULTS))) + ")"
 )
 # "e1000e 0000:02:00.0 eth0: ...", "NETDEV WATCHDOG: eth0 (tg3): ...", "eth0: Link is down", "for interface eth1".
-_NIC = re.compile(
+_NIC = when_used(
     r"NETDEV WATCHDOG: (?P<watched>[\w.@-]+)|for interface (?P<bonded>[\w.@-]+)|\b[0-9a-f]{4}:[0-9a-f]{2}:\S+ (?P<named>[a-z][\w.@-]*): "
     r"|kernel: (?!.*for interface )(?:\[ *[\d.]+\] )?(?:\w+: )?(?P<first>(?:e[nmt]|ib|nic|bond|p\d)[\w.@-]*)[: ]"
 )

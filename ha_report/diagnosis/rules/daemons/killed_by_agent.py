@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import set_parameter, start_cluster, system, watch
 from ha_report.diagnosis.rule import Rule
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
@@ -26,7 +27,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _DAEMONS = (*PACEMAKER, "corosync", "heartbeat", "sbd", "dlm_controld")
-_COMMAND = re.compile(
+_COMMAND = when_used(
     rf"(?:\s|/)(?P<daemon>{'|'.join(map(re.escape, sorted(_DAEMONS, key=len, reverse=True)))})(?=[\s:]|$)"
 )
 _SOON = 30 * SECOND  # a daemon logs the signal at once, and may log its last line later

@@ -6,7 +6,6 @@ Pacemaker, for processes that survive SIGKILL.
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
@@ -15,6 +14,7 @@ from ha_report.diagnosis.advice import cluster_daemons, node_command, reset_hung
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_search import symptom_of_failure
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim
 from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.finding import Finding
@@ -36,9 +36,9 @@ _SEVERAL = 2
 _MOST_NAMED = 5
 _TRACE = 70  # lines of a kernel's report after its first
 _JUST_BEFORE = 600 * SECOND
-_FUNCTION = re.compile(r"(?<!\? )(?<![\w.])(?P<function>[A-Za-z_][\w.]*)\+0x[0-9a-f]+/0x[0-9a-f]+ \[(?P<module>\w+)\]")
-_PLACE = re.compile(r"\b(?:RIP|EIP|pc)\b.*?(?P<function>[A-Za-z_][\w.]*)\+0x[0-9a-f]+/0x[0-9a-f]+")
-_PROCESS = re.compile(r"\b[Cc]omm: (?P<name>\S+)")
+_FUNCTION = when_used(r"(?<!\? )(?<![\w.])(?P<function>[A-Za-z_][\w.]*)\+0x[0-9a-f]+/0x[0-9a-f]+ \[(?P<module>\w+)\]")
+_PLACE = when_used(r"\b(?:RIP|EIP|pc)\b.*?(?P<function>[A-Za-z_][\w.]*)\+0x[0-9a-f]+/0x[0-9a-f]+")
+_PROCESS = when_used(r"\b[Cc]omm: (?P<name>\S+)")
 
 
 class Frame(NamedTuple):
