@@ -149,8 +149,12 @@ def _step_block(steps: Sequence[RemedyStep], remedies: int, terminal: Terminal) 
 
 
 def _other_findings(report: Report, terminal: Terminal) -> Iterator[list[str]]:
-    """Yield the rows of the first other errors; where no finding leads, of any other findings."""
-    others = [found for found in report.other_findings if found.severity == "error" or not report.verdict.finding]
+    """Yield the rows of the first other errors; where no finding leads, of any others on what happened."""
+    others = [
+        found
+        for found in report.other_findings
+        if found.severity == "error" or not (report.verdict.finding or found.claim.is_about_future)
+    ]
     for finding in others[:MOST_OTHERS]:
         text = terminal.say("{label}: {text}", label=Phrase("Also found"), text=short_title(finding.title))
         yield _cut(text, _FIRST_ROWS, terminal, later="  ")

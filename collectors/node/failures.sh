@@ -29,6 +29,10 @@ failed_output() {
 paths_of_failures() {
     failed_output | latest_paths
     troubles_of_services | latest_paths
+    # While it was well, a service may have named the folders in which it works.
+    [ ! -s "$work/service_logs.txt" ] || latest_paths <"$work/service_logs.txt" | while IFS= read -r used_path; do
+        printf '?%s\n' "${used_path%/*}"
+    done
     # "./NAME" is in the folder in which the service works, which a parameter may name.
     { failed_output; troubles_of_services; } | tr -cs 'A-Za-z0-9._+/-' '\n' | matching '^\./[A-Za-z0-9_]' | sort -u | head -n 10 |
         while IFS= read -r relative_name; do

@@ -263,3 +263,18 @@ def test_a_constraint_on_a_misspelt_node_is_named(tmp_path):
         <status><node_state id="1" uname="birch" in_ccm="true" crmd="online" join="member" expected="member"/></status></cib>"""
     )
     assert diagnosed(tmp_path)[0].remedy[0] == "In the constraint l_books, replace brich with birch."
+
+
+def test_a_folder_in_which_the_service_cannot_create_its_file_is_named(examine):
+    closed = paths("/var/spool/tally drwxr-xr-x root", "/var/spool/tally/7.jnl")
+    account = "# ha-report: accounts\nclerk\tuid=731(clerk) gid=731(clerk)\n"
+    said = "cannot write /var/spool/tally/7.jnl: Permission denied"
+    finding = examine(said, "user=clerk", paths=(closed, closed), accounts=(account, account))
+    assert first_command(finding)[0] == "chown clerk /var/spool/tally"
+
+
+def test_an_error_without_a_path_leads_to_the_folder_of_the_service_that_differs(examine):
+    finding = examine(
+        "bind: Permission denied", paths=(paths("/srv/tally drwxr-x--- clerk"), paths("/srv/tally dr-xr-x--- clerk"))
+    )
+    assert (first_command(finding), finding.confidence) == (("chmod 750 /srv/tally", "node02"), "likely")

@@ -177,3 +177,14 @@ def test_a_banner_is_quoted_with_the_lines_below_it(tmp_path):
     said = ("*** FATAL ERROR IN SETTINGS ***", ">>> colr red")
     printed = ((89, f"pacemaker-execd[9]:  notice: books_start_0[70] error output [ {text} ]") for text in said)
     assert "colr red" in first_finding(tmp_path, start("error", *printed)).title
+
+
+def test_a_folder_that_is_named_after_the_service_does_not_make_each_file_its_log(tmp_path):
+    (folder := tmp_path / "haproxy-outage").mkdir()
+    log = start("error", (89, "backup[5]: the tape failed to rewind"))
+    first_finding(folder, log, crm_configure="node 1: node01\nprimitive books lsb:haproxy\n")
+    assert "messages says" not in diagnosed(tmp_path)[0].title
+
+
+def test_nobody_is_told_to_search_a_log_that_was_read(tmp_path):
+    assert not any("grep" in step for step in first_finding(tmp_path, start("error")).remedy)

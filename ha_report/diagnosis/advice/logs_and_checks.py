@@ -15,6 +15,7 @@ from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, has_systemd, is_1_0, is_debian, is_heartbeat
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
+from ha_report.incident.lines.whole_text import whole_text
 from ha_report.incident.phrases import clock
 from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
@@ -64,20 +65,24 @@ def _only_looks(incident: Incident, resource: str) -> bool:
 
 
 def look_closer(incident: Incident, resource: str, node: str | None, time_us: int | None) -> Iterator[str]:
-    """Yield how to see more about a failed operation."""
+    """Yield how to see more about a failed operation than the files have."""
     checks = (*validate(incident, resource), *check(incident, resource))
     if checks:
         yield Phrase("Run the agent's own checks on {node}:", node=node or Phrase("the node"))
         yield from (command.on(node) for command in checks)
-    yield Phrase(
-        "Search the log of {node} for {resource}{at}:",
-        node=node or Phrase("the node"),
-        resource=resource,
-        at=Phrase(" at {time}", time=clock(time_us)) if time_us is not None else "",
-    )
-    yield agent_log(incident, resource).on(node)
+    is_read = any(entry.node == node and entry.logs(time_us) for entry in incident.inputs) and not whole_text(incident)
+    if not is_read:
+        yield Phrase(
+            "Search the log of {node} for {resource}{at}:",
+            node=node or Phrase("the node"),
+            resource=resource,
+            at=Phrase(" at {time}", time=clock(time_us)) if time_us is not None else "",
+        )
+        yield agent_log(incident, resource).on(node)
     kind, _, unit = (agent_of(incident, resource) or "").partition(":")
     if kind == "systemd":
+        if is_read:
+            yield Phrase("Read the journal of its unit on {node}:", node=node)
         yield journal(incident, time_us, "--unit", unit).on(node)
 
 

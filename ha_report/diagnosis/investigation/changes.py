@@ -48,7 +48,7 @@ if TYPE_CHECKING:
 
 _MOST_TOLD, _MOST_ASKED, _MOST_RESOURCES = 3, 2000, 20
 _AT_ONCE = 10 * SECOND  # from a change of the configuration to a daemon's complaint
-_OPEN_TO_ALL = "root:root 0755"  # as nearly all folders of the system are: setting that locks nobody out
+_OPEN_TO_ALL = " 0755"  # as nearly all folders on the way to a file are: that locks nobody out
 _MINUTES, _DAY = 600 * SECOND, 86400 * SECOND  # before the trouble of a node: for commands, and for all else
 _WORD, _PATH = when_used(r"[a-z]{3,}"), when_used(r"(?<![\w.])/[\w.@+-]+(?:/[\w.@+-]+)+")
 _ADDRESS = when_used(r"\b\d{1,3}(?:\.\d{1,3}){3}\b")
@@ -210,8 +210,8 @@ def _touch(subject: _Subject, change: Change, time_us: int) -> _Touch:
         return _Touch.NOT
     if change.kind in (BOOT, KERNEL):
         return _Touch.SURROUNDINGS
-    if change.kind == FILE and (change.effect, change.after) == (CHANGED, _OPEN_TO_ALL):
-        return _Touch.NOT
+    if change.kind == FILE and change.effect == CHANGED and (change.after or "").endswith(_OPEN_TO_ALL):
+        return _Touch.NAMED if change.subject in subject.paths else _Touch.NOT
     if change.kind == PACKAGE:
         return _touch_of_package(subject, change.subject)
     return _touch_of_path(subject, change.subject) if change.kind == FILE else _touch_of_command(subject, change)

@@ -29,6 +29,7 @@ _LEVEL = when_used(
 _ACTION_AND_REASON = when_used(
     r"(?i)(?:\b(?:could ?n[o']t|can(?:no|')t|unable to|failed to|error \w+ing) .{3,200}?|\w.{0,200}? failed)(?:: | \(\d+: )[^\W\d_]{2,}\S* \S"
 )
+_AT_LINE = when_used(r"/[\w.-]+\W{1,3}line \d")  # of a file that the program read
 # Errors of the C library (strerror(3)) and the like: they do not say what failed.
 _GENERAL = when_used(
     r"(?i)\W*(?:permission denied|no such (?:file or directory|device(?: or address)?|process)|invalid argument"
@@ -100,7 +101,7 @@ def weight_of(words: str, level: Level) -> Weight:
         return Weight.REASON
     if is_restating(words) or _ONLY_FAILED.search(words):
         return Weight.NOTHING
-    if level is Level.FATAL or _ACTION_AND_REASON.search(words):
+    if level is Level.FATAL or _ACTION_AND_REASON.search(words) or (_AT_LINE.search(words) and is_complaint(words)):
         return Weight.REASON
     is_trouble = clarity(words) >= Clarity.EVENT or (clarity(words) >= Clarity.TROUBLE and names_something(words))
     return Weight.TROUBLE if is_trouble or level is Level.ERROR else Weight.NOTHING

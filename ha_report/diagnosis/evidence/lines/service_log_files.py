@@ -63,7 +63,7 @@ _HEADING = when_used(r"^(?:==> |# )(?P<path>/\S+)(?: <==| - Last \d+ Lines)?$|^\
 _LOG_PATH = when_used(r"/var/log/[\w.@+~/-]+")
 _TROUBLE = when_used(
     r"\[(?:\w+:)?(?:error|emerg|alert|crit)\]|\b(?:ERROR|FATAL|PANIC|SEVERE|ALERT|CRITICAL)\b|[Ff]atal|[Ee]rror\b|[Ff]ailed|[Cc]an(?:'t|not)\b"
-    r"|[Cc]ould not|[Dd]enied|[Uu]nknown|[Ii]nvalid|in use"
+    r"|[Cc]ould not|[Dd]enied|[Uu]n(?:known|recogni[sz]ed)|[Ii]nvalid|in use"
 )
 _CLOCK = when_used(r"(?<![\d:])(\d{1,2}):(\d\d):(\d\d)(?![\d:])")
 _MONTHS = {name: number for number, name in enumerate("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(), 1)}
@@ -158,7 +158,11 @@ def _sections(incident: Incident, node: str | None) -> tuple[_Section, ...]:
 
 
 def _may_hold(file: str) -> bool:
-    return file.endswith(COLLECTED) or any(re.search(path, file) for path in set(_PATHS.values()))
+    """Say whether a file can be a service's log, by the end of its path: a bundle may be named after the service, too."""
+    name = file.rpartition("/log/" if "/log/" in file else "/")[2]
+    return file.endswith(COLLECTED) or any(
+        re.search(path, file if "/" in path else name) for path in set(_PATHS.values())
+    )
 
 
 def _parted(incident: Incident, file: str, count: int) -> Iterator[_Section]:

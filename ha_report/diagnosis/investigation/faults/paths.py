@@ -30,7 +30,7 @@ _OF_KERNEL = ("/dev", "/proc", "/sys")  # agents create these by activating stor
 # An error in one of these is most often about what the program was given.
 _OF_PROGRAMS, _SCRIPTS = ("/usr/lib", "/usr/lib64", "/usr/share", "/etc/init.d"), (".py", ".sh", ".pl", ".rb")
 _OF_ONE_NODE = (".key", ".crt", ".pem", ".csr", ".keytab", "/debian.cnf")  # such files often differ on purpose
-_SHARED_FOLDERS = ("/", "/etc", "/etc/default", "/etc/sysconfig")
+_SHARED_FOLDERS = {"/etc", "/etc/default", "/etc/sysconfig"}
 
 
 def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
@@ -46,9 +46,16 @@ def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
         named = {
             path: bearing for bearing, text in reversed([*inquiry.texts(*errors)]) for path in _paths_in(inquiry, text)
         }
+        named = dict.fromkeys(_paths_of_service(inquiry), Bearing.NEARBY) | named
         if inquiry.reports(*errors) and not any(_paths_in(inquiry, message) for message in inquiry.messages):
-            named = dict.fromkeys(named, Bearing.NAMED)  # the message has a relative name, or none
-        for path, bearing in (dict.fromkeys(_configuration_files(inquiry), Bearing.NEARBY) | named).items():
+            # The message has a relative name, or none.  Another node must then show that the path is not as it should be.
+            compared = (
+                path
+                for path in named
+                if find is _full or _on_peer(inquiry, path) or path in inquiry.parameters.values()
+            )
+            named |= dict.fromkeys(compared, Bearing.NAMED)
+        for path, bearing in named.items():
             if not is_below(path, *_OF_KERNEL):
                 yield find(inquiry, path, bearing)
     yield from (_wrong_line(inquiry, *place) for message in inquiry.messages for place in message.lines)
@@ -79,12 +86,13 @@ def _wrong_line(inquiry: Inquiry, path: str, line: int) -> Fault | None:
     return Fault(Bearing.NAMED, path, "", (), inquiry.here(step, repairs.SHOW_LINE.given(line=str(line), path=path)))
 
 
-def _configuration_files(inquiry: Inquiry) -> Iterator[str]:
-    """Yield the known paths below the folders of the files that parameters name, and those named after the service."""
+def _paths_of_service(inquiry: Inquiry) -> Iterator[str]:
+    """Yield the known paths below the folders of the files in /etc that parameters name, and those named after the service."""
     folders = {posixpath.dirname(value) for value in inquiry.parameters.values() if value.startswith("/etc/")}
-    names = filter(None, (*inquiry.service_names, inquiry.failure.agent_type))
-    folders = (folders | {f"{folder}/{name}" for name in names for folder in _SHARED_FOLDERS[1:]}) - {*_SHARED_FOLDERS}
-    return (path for path in statuses_of(inquiry.incident, inquiry.node) if is_below(path, *folders))
+    names = {*inquiry.service_names, inquiry.failure.agent_type or inquiry.failure.resource}
+    for path in statuses_of(inquiry.incident, inquiry.node):
+        if is_below(path, *folders - _SHARED_FOLDERS) or not names.isdisjoint(path.split("/")):
+            yield path
 
 
 def _on_peer(inquiry: Inquiry, path: str) -> tuple[str, PathStatus] | None:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
-from ha_report.diagnosis.investigation.lookups import ENTER, READ, WRITE, account_of, is_allowed
+from ha_report.diagnosis.investigation.lookups import ENTER, READ, WRITE, account_of, first_missing, is_allowed
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.nodes.node_paths import (
     from_the_top,
@@ -37,7 +37,9 @@ def wrong_rights(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
         if (status := status_of(inquiry.incident, inquiry.node, part)) and status.exists and rights_of(status)
     ]
     account = service_account(inquiry)
-    closed = next(((status, bits) for status in way if (bits := _lacking(account, status, path))), None)
+    is_new = is_volatile(path) or first_missing(inquiry.incident, inquiry.node, path) is not None
+    lacking = ((status, _lacking(account, status, path, is_new=is_new)) for status in way)
+    closed = next(((status, bits) for status, bits in lacking if bits), None)
     for status in [closed[0]] if closed else reversed(way):
         if fault := _unlike_peer(inquiry, status, bearing):
             return fault
@@ -58,8 +60,8 @@ def service_account(inquiry: Inquiry) -> Account | None:
     return next((account for account in found if account and account.exists), None)
 
 
-def _lacking(account: Account | None, status: PathStatus, path: str) -> int:
-    """Return the permissions that the service needs on the way to `path`, and lacks."""
+def _lacking(account: Account | None, status: PathStatus, path: str, *, is_new: bool = False) -> int:
+    """Return the permissions that the service needs on the way to `path`, and lacks; with `is_new` it has to create that."""
     if status.kind == "file" and is_program(path):
         is_closed = not (status.mode or 0) & _ANYBODY_RUNS or (account and not is_allowed(account, status, ENTER))
         return ENTER if is_closed else 0
@@ -68,8 +70,8 @@ def _lacking(account: Account | None, status: PathStatus, path: str) -> int:
     needed = [ENTER] if status.kind == "directory" else []
     if status.path == path:
         needed += [READ] if has_fixed_content(path) else [READ, WRITE]
-    elif status.path == posixpath.dirname(path) and not has_fixed_content(path) and status.owner != account.name:
-        needed += [WRITE] if is_volatile(path) or status.mode == 0 else []
+    elif is_new and status.path == posixpath.dirname(path) and not has_fixed_content(path):
+        needed.append(WRITE)
     return sum(bit for bit in needed if is_allowed(account, status, bit) is False)
 
 
