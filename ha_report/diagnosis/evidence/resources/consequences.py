@@ -124,7 +124,7 @@ def _add_whereabouts(incident: Incident, failure: Failure, aftermath: Aftermath)
     places = whereabouts(incident, failure.resource)
     if places.running:
         started = last_start(incident, failure.resource, failure.time_us, places.running[0])
-        since = Phrase(" since {time}", time=clock(started.time_us)) if started is not None else ""
+        since = Phrase(" (since {time})", time=clock(started.time_us)) if started is not None else ""
         aftermath.sentences.append(
             Phrase(
                 "{resource} runs on {nodes}{since}.",
