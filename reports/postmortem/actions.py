@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 MOST_REPAIRS = 3
 _LOOKS = re.compile(r"(?:Read|Look|Find|There is nothing|[A-Z_]+ stands for)\b")  # a step that repairs nothing
-_CONDITIONAL = re.compile(r"(?:If|Or|A workaround|Otherwise|Else|Without|Where)\b")
+_CONDITIONAL = re.compile(r"(?:If|Or|(?:As a|A) workaround|Otherwise|Else|Without|Where)\b")
 
 
 def actions_now(subject: Subject) -> list[str]:

@@ -36,7 +36,7 @@ MOST_FACTS = 2  # sentences on the cause
 MOST_OTHERS = 3  # further errors
 # Sentences on the cluster's reaction, which the other sections tell already.
 _REACTION = re.compile(
-    r"\} moved\b|was fenced at|waited in vain|is blocked on|of downtime|kept running but|fenced it|was lost at|UNCLEAN|token"
+    r"\} moved\b|was fenced at|waited in vain|is blocked on|of downtime|kept running but|fenced it|was lost at|UNCLEAN"
 )
 _PRONOUN = re.compile(r"^its?\b|\bthat it\b")  # for which a cause needs its title
 _EXPLAINING = (Aspect.SAID, Aspect.DIFFERS, Aspect.CHANGED)
@@ -204,7 +204,12 @@ def _facts_of_cause(finding: Finding) -> Iterator[str]:
             for sentence in _sentences(part.sentence):
                 template = sentence.template or ""
                 is_one = ". " not in template  # a paragraph with a name in it is stock text, too
-                if "{" in template and is_one and template not in stock and not _REACTION.search(template):
+                if (
+                    "{" in template
+                    and is_one
+                    and template not in stock
+                    and not (_REACTION.search(template) or "token" in sentence)
+                ):
                     yield sentence
 
 
