@@ -19,9 +19,11 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
+from ha_report.audit.play import is_tie
 from ha_report.audit.stage import Stage, instances_of
 from ha_report.placement import what_if
 from ha_report.placement.cib.fail_counts import base_name
+from ha_report.placement.model import Kind
 from parsers.configuration import cib_tree
 
 # An older crm_simulate refuses the schemas and feature sets of later versions, and ignores the names that options have in 3.0.2.
@@ -78,7 +80,7 @@ def cached(folder, path, node):
 
 
 def differences(stage, node, expected):
-    """Return the services on which the two differ, with what only the rehearsal has and what only crm_simulate has."""
+    """Return the services on which the two differ: whether the audit says that it is not sure, and what only each has."""
     after = stage.decide(what_if.without_node(stage.root, node))
     found = {}
     for top in after.moment.resources:
@@ -87,7 +89,10 @@ def differences(stage, node, expected):
             ours = Counter((base_name(i.resource.id), i.node.name, i.promoted) for i in instances_of(after, top))
             theirs = Counter(tuple(row) for row in expected if row[0] in names)
             if ours != theirs:
-                found[top.id] = [*(ours - theirs)], [*(theirs - ours)]
+                is_named = top.id in stage.unsettled or any(
+                    is_tie(after, i) for i in instances_of(after, top)[:1] if top.kind < Kind.CLONE
+                )
+                found[top.id] = is_named, [*(ours - theirs)], [*(theirs - ours)]
     return found
 
 
@@ -99,7 +104,7 @@ def compare(paths, folder, show):
         for node in [] if stage.is_assumed else stage.members:
             expected = cached(folder, path, node.name)
             different = {} if expected is None else differences(stage, node, expected)
-            is_named = different.keys() <= set(stage.unsettled)
+            is_named = all(named for named, *_ in different.values())
             result = "agree" if not different else "differ and are named as not known" if is_named else "differ"
             result = "refused by crm_simulate" if expected is None else result
             counts[result] += 1

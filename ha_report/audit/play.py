@@ -107,7 +107,7 @@ def fate_of(stage: Stage, starts: Starts, played: Played, service: str) -> Fate 
         return Fate(service, Ending.PROMOTED, _hosts(promoted), start=start)
     if before[0].resource.outermost.kind >= Kind.CLONE and set(_hosts(before)) & set(_hosts(after)):
         return Fate(service, Ending.CONTINUES, _hosts(after), start=start)
-    return Fate(service, Ending.MOVES, _hosts(after), start=start, is_tie=_is_tie(played.after, after[0]))
+    return Fate(service, Ending.MOVES, _hosts(after), start=start, is_tie=is_tie(played.after, after[0]))
 
 
 def _places(instances: list[Instance]) -> Counter[tuple[str, str, bool]]:
@@ -140,7 +140,7 @@ def doubts_of(stage: Stage, starts: Starts, played: Played, service: str) -> Ite
         yield from starts.obstacles(instance.name, instance.node) or ()
 
 
-def _is_tie(after: Situation, instance: Instance) -> bool:
+def is_tie(after: Situation, instance: Instance) -> bool:
     """Return whether only the load or the names of the nodes decided where a resource goes."""
     best = after.score(instance.resource, instance.node)
     others = (node for node in after.moment.nodes if node is not instance.node and node.is_available)

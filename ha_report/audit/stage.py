@@ -111,7 +111,9 @@ class Stage:
 def _is_settled(top: Resource, instances: list[Instance]) -> bool:
     primitives = [part for part in top.walk() if part.kind == Kind.PRIMITIVE]
     now = {(part, node, part.role == Role.PROMOTED) for part in primitives for node in part.active_on}
-    return now == set(instances) and not any(part.failed or part.pending_action for part in primitives)
+    connections = [instance.node.connection for instance in instances if instance.node.connection is not None]
+    is_busy = any(part.failed or part.pending_action or part.migration_target for part in (*primitives, *connections))
+    return now == set(instances) and not is_busy
 
 
 def _started(root: Element, now: datetime | None) -> Element:

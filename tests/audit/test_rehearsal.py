@@ -197,6 +197,13 @@ def test_a_promotion_needs_a_score_which_the_agent_may_still_set(tmp_path):
     )
 
 
+def test_without_quorum_the_policy_demote_leaves_no_instance_promoted(tmp_path):
+    states = [promoted("app", "node01", **{"master-app": "10"}), running("app", node="node02", **{"master-app": "5"})]
+    text = cib(PROMOTABLE, states=states, no_quorum_policy="demote")
+    found = rehearsed(tmp_path, text, {"node01/corosync.conf": corosync_conf("")})
+    assert fates(found, "node02") == {"c": "is promoted nowhere node01"}
+
+
 def test_the_failure_of_a_resource_takes_its_dependents_along(tmp_path):
     found = rehearsed(tmp_path, cib(constraints=WITH_APP, **WEB_AND_APP))
     assert fates(found, resource="app") == {"app": "moves node02", "web": "moves node02"}

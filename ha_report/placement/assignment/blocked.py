@@ -77,7 +77,7 @@ def find_blocks(moment: Moment) -> Blocks:
                     blocks.starts[resource] = block
                     has_changed = True
             if resource.next_role == Role.PROMOTED and resource not in blocks.promotions:
-                block = next(_by_orders(blocks, orders, resource, "promote"), None)
+                block = next(_promotion_blocks(moment, blocks, orders, resource), None)
                 if block is not None:
                     blocks.promotions[resource] = block
                     has_changed = True
@@ -90,8 +90,7 @@ def _start_blocks(
 ) -> Iterator[Block]:
     """Yield what keeps a resource from starting."""
     if _lacks_quorum(moment, resource):
-        line = line_of(option(moment.options, "no-quorum-policy")) or moment.document.root.line  # it has have-quorum
-        yield Block("no-quorum", line=line)
+        yield _no_quorum(moment)
     yield from _by_orders(blocks, orders, resource, "start")
     yield from _by_nesting(blocks, resource)
     yield from _by_fencing(moment, resource)
@@ -103,6 +102,20 @@ def _start_blocks(
             if is_mandatory and is_possible and _is_blocked(blocks, colocation.primary):
                 yield Block("colocation", colocation.primary, colocation, colocation.line)
         holder = holder.parent
+
+
+def _promotion_blocks(
+    moment: Moment, blocks: Blocks, orders: dict[Resource, list[Order]], resource: Resource
+) -> Iterator[Block]:
+    """Yield what keeps an instance from the promoted role."""
+    if not moment.quorate and moment.no_quorum_policy == "demote":
+        yield _no_quorum(moment)
+    yield from _by_orders(blocks, orders, resource, "promote")
+
+
+def _no_quorum(moment: Moment) -> Block:
+    line = line_of(option(moment.options, "no-quorum-policy")) or moment.document.root.line  # it has have-quorum
+    return Block("no-quorum", line=line)
 
 
 def _is_blocked(blocks: Blocks, resource: Resource) -> bool:
