@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import re
+from itertools import takewhile
 from typing import TYPE_CHECKING
 
 from ha_report.incident.claim import Topic
@@ -22,8 +22,6 @@ if TYPE_CHECKING:
     from reports.remedy_steps import RemedyStep
 
 MOST_REPAIRS = 3
-_LOOKS = re.compile(r"(?:Read|Look|Find|There is nothing|[A-Z_]+ stands for)\b")  # a step that repairs nothing
-_CONDITIONAL = re.compile(r"(?:If|Or|(?:As a|A) workaround|Otherwise|Else|Without|Where)\b")
 
 
 def actions_now(subject: Subject) -> list[str]:
@@ -72,20 +70,22 @@ def _on_cause(subject: Subject, finding: Finding | None, *, is_lasting: bool) ->
 
 
 def _repairs(subject: Subject, finding: Finding) -> list[RemedyStep]:
-    """Return the steps that change something; one with a condition only where the cluster holds a service back."""
-    steps = [step for step in all_steps(finding, subject.report.node_names)[0] if _is_repair(step)]
-    if finding.claim.topic is not Topic.HELD_BACK:
-        steps = [step for step in steps if not _CONDITIONAL.match(step.sentence or "")]
-    return steps[:MOST_REPAIRS]
+    """Return the steps before the clean-up that change something, if the fault is known; its first step is the fix."""
+    is_certain = finding.confidence == "certain"
+    if not (is_certain or finding.claim.faulty):
+        return []
+    steps = list(takewhile(lambda step: not _cleans_up(step), all_steps(finding, subject.report.node_names)[0]))
+    repairs = [step for step in steps if _is_repair(step)] or [step for step in steps[:1] if not step.commands]
+    return repairs[: MOST_REPAIRS if finding.claim.faulty or finding.claim.topic is Topic.HELD_BACK else 1]
+
+
+def _cleans_up(step: RemedyStep) -> bool:
+    return any(CLEANS_UP.search(command.text) for command in step.commands)
 
 
 def _is_repair(step: RemedyStep) -> bool:
-    if not step.commands:
-        return not _LOOKS.match(step.sentence or "")
     is_change = any(command.effect not in ("reads", "side effects") for command in step.commands)
-    return is_change and not any(
-        command.blanks or "`" in command.text or CLEANS_UP.search(command.text) for command in step.commands
-    )
+    return is_change and not any(command.blanks or "`" in command.text for command in step.commands)
 
 
 def _with_commands(step: RemedyStep) -> str:

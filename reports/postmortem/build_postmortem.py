@@ -10,7 +10,6 @@ from ha_report.incident.claim import Topic
 from ha_report.incident.finding import Aspect
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.model import Cause
-from ha_report.knowledge.base import daemon_symptoms, lone_reports, symptoms
 from ha_report.times import TimeWord, microseconds
 from ha_report.translation import Phrase
 from reports.finding_parts import without_clue
@@ -34,10 +33,6 @@ if TYPE_CHECKING:
 MOST_SERVICES = 12  # rows of the table
 MOST_FACTS = 2  # sentences on the cause
 MOST_OTHERS = 3  # further errors
-# Sentences on the cluster's reaction, which the other sections tell already.
-_REACTION = re.compile(
-    r"\} moved\b|was fenced at|waited in vain|is blocked on|of downtime|kept running but|fenced it|was lost at|UNCLEAN"
-)
 _PRONOUN = re.compile(r"^its?\b|\bthat it\b")  # for which a cause needs its title
 _EXPLAINING = (Aspect.SAID, Aspect.DIFFERS, Aspect.CHANGED)
 
@@ -196,26 +191,8 @@ def _why(title: str) -> str:
 
 
 def _facts_of_cause(finding: Finding) -> Iterator[str]:
-    """Yield the sentences on the cause that have values of this incident, and are not the stock text of a symptom."""
-    rows = (*symptoms(), *daemon_symptoms(), *lone_reports()) if finding.symptom else ()
-    stock = {row.cause for row in rows if row.id == finding.symptom}
-    for part in finding.parts:
-        if part.aspect is Aspect.CAUSE:
-            for sentence in _sentences(part.sentence):
-                template = sentence.template or ""
-                is_one = ". " not in template  # a paragraph with a name in it is stock text, too
-                if (
-                    "{" in template
-                    and is_one
-                    and template not in stock
-                    and not (_REACTION.search(template) or "token" in sentence)
-                ):
-                    yield sentence
-
-
-def _sentences(text: str) -> Iterator[Phrase]:
-    if isinstance(text, Phrase):
-        yield from [text] if text.template else (sentence for part in text.parts for sentence in _sentences(part))
+    """Yield the sentences on the cause that a line proves; the others hold for any such incident."""
+    return (part.sentence for part in finding.parts if part.aspect is Aspect.CAUSE and part.proof)
 
 
 def _unknowns(subject: Subject) -> Iterator[str]:

@@ -132,6 +132,10 @@ def _short(text: str) -> str:
 
 def _object(change: Change) -> Phrase:
     before, after = (_statement(change, text) for text in (change.before, change.after))
+    if change.kind == CONSTRAINT and change.effect == ADDED:
+        return Phrase('The constraint "{statement}" was added', statement=after)
+    if change.kind == CONSTRAINT and change.effect == DELETED:
+        return Phrase('The constraint "{statement}" was deleted', statement=before)
     if change.effect == ADDED:
         return Phrase("{statement} was added", statement=after)
     if change.effect == DELETED:
