@@ -105,9 +105,9 @@ def _pieces(words: str, line: Evidence) -> tuple[str, ...]:
 
 
 def _quotations(finding: Finding, symptom: Symptom | None) -> Iterator[tuple[Evidence, str]]:
-    """Yield the lines that the finding quotes as a program's words; within them, a symptom knows which words decide."""
+    """Yield the lines that the finding quotes as a program's words; a symptom that gives the cause knows which decide."""
     said = [(line, part.words or "") for part in finding.parts if part.aspect is Aspect.SAID for line in part.proof]
-    yield from _matches([line for line, _ in said], symptom)
+    yield from _matches([line for line, _ in said], None if finding.claim.faulty else symptom)
     yield from said
 
 

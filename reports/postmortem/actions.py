@@ -72,11 +72,11 @@ def _on_cause(subject: Subject, finding: Finding | None, *, is_lasting: bool) ->
 def _repairs(subject: Subject, finding: Finding) -> list[RemedyStep]:
     """Return the steps before the clean-up that change something, if the fault is known; its first step is the fix."""
     is_certain = finding.confidence == "certain"
-    if not (is_certain or finding.claim.faulty):
+    if not (is_certain or finding.claim.faulty or finding.claim.topic is Topic.FENCING):
         return []
     steps = list(takewhile(lambda step: not _cleans_up(step), all_steps(finding, subject.report.node_names)[0]))
-    repairs = [step for step in steps if _is_repair(step)] or [step for step in steps[:1] if not step.commands]
-    return repairs[: MOST_REPAIRS if finding.claim.faulty or finding.claim.topic is Topic.HELD_BACK else 1]
+    repairs = [step for step in steps if _is_repair(step)] or steps[: 1 if finding.claim.faulty else 2]
+    return repairs[: 1 if finding.claim.topic is Topic.FENCING else MOST_REPAIRS]
 
 
 def _cleans_up(step: RemedyStep) -> bool:
@@ -101,7 +101,5 @@ def preventions(subject: Subject, factors: Iterable[Factor]) -> list[str]:
     if Aspect.DIFFERS in aspects:
         found.insert(0, Phrase("Apply each change to all nodes, so that they do not drift apart again."))
     if Aspect.CHANGED in aspects:
-        found.insert(0, Phrase("Review why the change named under “Root cause” was made, and how it was checked."))
-    if not found and not (subject.finding and subject.report.verdict.confidence == "certain"):
-        return [Phrase("These depend on the cause, which has yet to be confirmed.")]
-    return found or [Phrase("The records suggest no measure beyond correcting the cause.")]
+        found.insert(0, Phrase("Review how the changes under “Root cause” were approved and tested."))
+    return found

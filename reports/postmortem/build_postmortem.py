@@ -141,7 +141,11 @@ def _root_cause(subject: Subject) -> Iterator[Block]:
         return
     facts = () if finding.claim.is_cause_unknown else islice(_facts_of_cause(finding), MOST_FACTS)
     yield from _paragraph([_conclusion(subject, finding), *facts])
-    yield from _quotation(finding, subject.report.proof(finding.evidence).marked)
+    marked = subject.report.proof(finding.evidence).marked
+    yield from _quotation(finding, marked)
+    if finding.symptom and marked and not any(part.aspect is Aspect.SAID for part in finding.parts):
+        yield from _paragraph([Phrase("{speaker|The log} reported:")])
+        yield Block("quotation", (("; ".join(marked),),))
     for aspect in (Aspect.DIFFERS, Aspect.CHANGED, Aspect.RULED_OUT):
         yield from _paragraph(part.sentence for part in finding.parts if part.aspect is aspect)
     # What failed for the same reason adds nothing.

@@ -5,6 +5,7 @@ from __future__ import annotations
 from itertools import groupby
 from typing import TYPE_CHECKING
 
+from ha_report.incident.changes.change import CONSTRAINT
 from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.finding import Aspect
 from ha_report.incident.story.order import FAILURES, PLANS
@@ -37,7 +38,7 @@ def sequence_rows(subject: Subject) -> list[tuple[str, str]]:
 
 
 def _relevant(subject: Subject) -> Iterator[Step]:
-    """Yield the steps of the incident; of the changes those just before it, and those that its finding names."""
+    """Yield the steps of the incident; of the changes the requests just before it, and those that its finding names."""
     parts = subject.finding.parts if subject.finding else ()
     named = {(line.file, line.line) for part in parts if part.aspect is Aspect.CHANGED for line in part.proof}
     stopped = set[str | None]()
@@ -45,11 +46,18 @@ def _relevant(subject: Subject) -> Iterator[Step]:
         key = step.sentence_key
         is_in_time = subject.covers(step.time_us, SECOND) or (key in _BEFORE_ONSET and subject.covers(step.time_us))
         if key == "changed":
-            if step.source in named or 0 <= (subject.onset_us or 0) - (step.time_us or 0) <= JUST_BEFORE_US:
+            is_just_before = 0 <= (subject.onset_us or 0) - (step.time_us or 0) <= JUST_BEFORE_US
+            if step.source in named or (is_just_before and _moves_services(subject, step)):
                 yield from _as_request(subject, step)
         elif is_in_time and _adds_something(subject, step, stopped):
             stopped = stopped | {step.resource} if key == "stopped" else stopped - {step.resource}
             yield step
+
+
+def _moves_services(subject: Subject, step: Step) -> bool:
+    """Say whether a change tells the cluster to start, stop or move something."""
+    changes = (change for change in subject.report.changes if step.source in change.sources)
+    return any(change.kind == CONSTRAINT or (change.name or "").endswith("target-role") for change in changes)
 
 
 def _as_request(subject: Subject, step: Step) -> Iterator[Step]:

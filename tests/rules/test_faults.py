@@ -205,7 +205,7 @@ def test_a_file_of_other_content_leaves_the_title_to_the_message(examine):
 
 @pytest.mark.parametrize(("said", "is_taken"), [("port 7420 is spoken for", True), ("no answer on port 7420", False)])
 def test_the_process_on_a_port_is_named_unless_the_service_is_its_client(examine, said, is_taken):
-    assert ("in use by relay (pid 77)" in examine(said, sockets=("", SOCKETS)).title) is is_taken
+    assert ("in use by relay" in examine(said, sockets=("", SOCKETS)).title) is is_taken
 
 
 @pytest.mark.parametrize(("name", "is_misspelt"), [("sealfle", True), ("sealfile", False), ("colour", False)])

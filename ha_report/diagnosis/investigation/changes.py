@@ -60,6 +60,7 @@ _OF_STACK = when_used(
     r"|^(?:reboot|shutdown|poweroff|halt|ip6?tables|nft|firewall-cmd|ufw|ifdown|nmcli|date|timedatectl|hostnamectl)(?: |$)"
     r"|^systemctl (?:reboot|poweroff)|^ip .*\b(?:set|del|flush)\b|^(?:crm|pcs) (?:cluster|node|stonith) "
 )
+_OF_ROUTES = ("ip ", "route ", "nmcli ", "ifdown ")
 _UNRESOLVED = when_used(r"(?i)resol[vu]|name or service|host ?name|unknown host|host not found")
 _UNREACHABLE = when_used(r"(?i)unreachable|no route")
 _OF_FENCING = when_used(r"property (?:stonith|fencing|priority-fencing|startup-fencing|no-quorum)")
@@ -85,6 +86,7 @@ class _Subject(NamedTuple):
     agents: tuple[str, ...]  # how the names of the agents' packages begin
     paths: frozenset[str]  # in the parameters
     message: str
+    faulty: str | None  # the thing that is proved to be the cause
 
 
 def with_changes(incident: Incident, finding: Finding) -> Finding:
@@ -193,10 +195,13 @@ def _subject(incident: Incident, finding: Finding) -> _Subject:
         else ("resource-agents",) * agent.startswith("ocf:heartbeat:"),
         paths=frozenset(_PATH.findall(values)),
         message="\n".join(said),
+        faulty=finding.claim.faulty if finding.confidence == "certain" else None,
     )
 
 
 def _touch(subject: _Subject, change: Change, time_us: int) -> _Touch:
+    if subject.faulty and change.kind not in (PACKAGE, BOOT, KERNEL) and not _may_break(subject, change):
+        return _Touch.NOT
     if change.kind not in OF_NODE:
         is_answer = not subject.resources and subject.topic is Topic.MESSAGE and time_us - change.time_us <= _AT_ONCE
         is_answer &= change.kind != SETTING
@@ -215,6 +220,14 @@ def _touch(subject: _Subject, change: Change, time_us: int) -> _Touch:
     if change.kind == PACKAGE:
         return _touch_of_package(subject, change.subject)
     return _touch_of_path(subject, change.subject) if change.kind == FILE else _touch_of_command(subject, change)
+
+
+def _may_break(subject: _Subject, change: Change) -> bool:
+    """Say whether a change can have made the fault that is proved; other changes to the service would mislead."""
+    text = " ".join(filter(None, (change.subject, change.name, change.before, change.command)))
+    if "/etc/hosts" in text or text.startswith(_OF_ROUTES):
+        return True
+    return (subject.faulty or "") in text or (change.name or "").startswith("params ")
 
 
 def _touch_in_cluster(subject: _Subject, change: Change) -> _Touch:
@@ -276,7 +289,7 @@ def _touch_of_command(subject: _Subject, change: Change) -> _Touch:
     command = change.command or ""
     if any(_has_word(subject.message, address) for address in _ADDRESS.findall(command)):
         return _Touch.NAMED
-    is_of_route = command.startswith(("ip ", "route ", "nmcli ", "ifdown ")) and _UNREACHABLE.search(subject.message)
+    is_of_route = command.startswith(_OF_ROUTES) and _UNREACHABLE.search(subject.message)
     is_named = not subject.resources.isdisjoint(command.split()) or _is_of_service(subject, command)
     of_paths = (_touch_of_path(subject, path) for path in _PATH.findall(command))
     return max((_Touch.SERVICE if is_named or is_of_route else _Touch.NOT, *of_paths))

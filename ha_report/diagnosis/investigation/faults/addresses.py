@@ -67,8 +67,10 @@ def _port_taken(inquiry: Inquiry, port: int, bearing: Bearing) -> Fault | None:
         Phrase("Stop {process} on {node}, or give it another port. To identify it:", **words),
         system.PROCESS.filled({"pid": str(holder.pid or "")}) or networking.LISTENERS,
     )
-    verify = inquiry.here(Phrase("Before the clean-up, port {port} must be free:", **words), networking.LISTENERS)
-    title = Phrase("its port {port} is already in use by {process}", **words)
+    verify = inquiry.here(
+        Phrase("Only the service itself may be listening on port {port}:", **words), networking.LISTENERS
+    )
+    title = Phrase("its port {port} is already in use by {process}", port=port, process=holder.process)
     return Fault(bearing, str(port), title, (inquiry.fact(fact, holder.source),), fix, verify)
 
 
@@ -107,7 +109,7 @@ def _not_local(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
             title = Phrase("it listens on {address} before the node has that address, and {name} is 0", **words)
             differs = Phrase("{name} is 1 on {peer}, and 0 on {node}.", peer=peer, **words)
             fix = inquiry.here(
-                Phrase("Set {name} on {node}, and put the setting into /etc/sysctl.d so that it lasts:", **words),
+                Phrase("Set {name} on {node}, and add it to /etc/sysctl.d to make it persistent:", **words),
                 repairs.SET_SYSCTL.given(setting=f"{name}=1"),
             )
             return Fault(Bearing.PROVED, name, title, (inquiry.difference(differs, own.source, good.source),), fix)
@@ -183,5 +185,5 @@ def _route_as(inquiry: Inquiry, good: Route) -> tuple[str, ...]:
     words = {"node": inquiry.node, "network": good.destination}
     if good.gateway is None:
         return (Phrase("Set up an address in {network} on {node}, as on the other node.", **words),)
-    step = Phrase("Add the route on {node}, and put it into the network configuration so that it lasts:", **words)
+    step = Phrase("Add the route on {node}, and put it in the network configuration to make it persistent:", **words)
     return inquiry.here(step, repairs.ADD_ROUTE.given(network=good.destination, gateway=good.gateway))

@@ -67,8 +67,16 @@ def with_faults(incident: Incident, failures: list[Failure], why: Conclusion) ->
     why = why._replace(
         parts=(*_quotation(first, why, cause, parts), *cause.parts, *_also_on(cause, others), *beside[:_MOST_BESIDE])
     )
-    why = why._replace(also_on=(*why.also_on, *others))
-    fix = tuple(_for_all_nodes({first.node: cause, **others}))
+    # A resource can fail for another reason on each node.
+    unlike = {
+        node: own[0]
+        for node, own in found.items()
+        if node != first.node and node not in others and own and own[0].title and own[0].bearing is Bearing.PROVED
+    }
+    of_unlike = (part for fault in unlike.values() for part in fault.parts)
+    why = why._replace(parts=(*why.parts, *of_unlike), also_on=(*why.also_on, *others))
+    fix = tuple(_for_all_nodes({first.node: cause, **others, **unlike}))
+    failures = [failure for failure in failures if failure.node not in unlike]
     rest = why.remedy if why.symptom or not fix else _after_fix(incident, failures, why)
     return _caused_by(incident, failures, why, cause, fix) if cause.title else why._replace(remedy=(*fix, *rest))
 
@@ -94,7 +102,7 @@ def _for_all_nodes(faults: Mapping[str, Fault]) -> Iterator[str]:
     """Yield the fixes, each once with all nodes that need the same commands."""
     nodes_by_commands: dict[tuple[str, ...], list[str]] = defaultdict(list)
     for node, fault in faults.items():
-        nodes_by_commands[tuple(filter(is_command, fault.fix))].append(node)
+        nodes_by_commands[(fault.thing, *filter(is_command, fault.fix))].append(node)
     for first, *others in nodes_by_commands.values():
         for step in faults[first].fix:
             if others and isinstance(step, Command):

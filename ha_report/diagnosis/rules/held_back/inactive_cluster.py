@@ -260,7 +260,7 @@ def no_node_may_run(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         Phrase("No node is left that can run resources."),
         lines,
         (
-            Phrase("Take them out of standby when they are ready:"),
+            Phrase("End the standby once the work there is finished. The cluster then starts the resources:"),
             *(command for node in standby for command in node_command(incident, "unstandby", node)),
         ),
         node=standby[0],

@@ -142,7 +142,9 @@ def _by_hand(incident: Incident, names: list[str], setting: ByHand, dependents: 
                 [
                     Phrase("{name} was stopped by hand: {why}.", name=name, why=setting.why),
                     *(
-                        Phrase("{constraint} holds it back.", constraint=constraint.id or constraint.text)
+                        Phrase(
+                            "The constraint {constraint} holds it back.", constraint=constraint.id or constraint.text
+                        )
                         for constraint in constraints
                     ),
                 ]
@@ -203,7 +205,10 @@ def _banned_by_attribute(incident: Incident, names: list[str]) -> Iterator[Findi
             else ""
         ),
         (*quotes(incident, [ban.constraint.source]), *line_of(incident, ban.attribute, ":")),
-        (Phrase("Bring the ping target back, or ping several hosts:"), watch_attributes(incident))
+        (
+            Phrase("Bring the ping target back, or configure several targets. Then watch the attribute recover:"),
+            watch_attributes(incident),
+        )
         if ban.attribute in pings
         else (Phrase("Check why the attribute has this value:"), watch_attributes(incident)),
     )

@@ -180,6 +180,11 @@ def _died_unwatched(incident: Incident, dead: list[DeadService], end: tuple[str,
             *(line for service in dead for line in service.evidence),
             *line_of(incident, dead[0].resource, "tarted"),
         ),
-        remedy=(Phrase("Turn off maintenance mode so that the cluster restarts it:"), *end),
+        remedy=(
+            Phrase(
+                "Once all maintenance work is finished, turn off maintenance mode. The cluster then restarts the service:"
+            ),
+            *end,
+        ),
         verify=(watch(incident),),
     )
