@@ -102,7 +102,8 @@ def _for_all_nodes(faults: Mapping[str, Fault]) -> Iterator[str]:
     """Yield the fixes, each once with all nodes that need the same commands."""
     nodes_by_commands: dict[tuple[str, ...], list[str]] = defaultdict(list)
     for node, fault in faults.items():
-        nodes_by_commands[(fault.thing, *filter(is_command, fault.fix))].append(node)
+        key = fault.thing, *filter(is_command, fault.fix)
+        nodes_by_commands[key].append(node)
     for first, *others in nodes_by_commands.values():
         for step in faults[first].fix:
             if others and isinstance(step, Command):
