@@ -17,7 +17,7 @@ from ha_report.translation import Phrase
 if TYPE_CHECKING:
     from ha_report.audit.play import Played
     from ha_report.incident.incident import Incident
-    from ha_report.placement.model import Moment
+    from ha_report.placement.cluster_model import Moment
 
 # The agent can set a promotion score at any time, and what is not explained is not proven.
 _UNCERTAIN = ("no-promotion-score", "unexplained", "node-pending", "waits-for-node")

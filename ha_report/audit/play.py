@@ -13,7 +13,8 @@ from ha_report.placement import what_if
 from ha_report.placement.cib.operations import OnFail, on_fail_of
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.model import Kind, Moment, Resource
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Kind, Resource
 
 if TYPE_CHECKING:
     from ha_report.audit.cause import Cause

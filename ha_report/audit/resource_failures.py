@@ -16,7 +16,8 @@ from ha_report.placement.cib.operations import OnFail, on_fail_of
 from ha_report.placement.cib.options import option
 from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.values import boolean, line_of, milliseconds
-from ha_report.placement.model import Kind, Moment, Role
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Kind, Role
 from ha_report.placement.reasons.nodes import node_reasons
 from ha_report.placement.reasons.settings import setting_reasons
 from ha_report.translation import Phrase

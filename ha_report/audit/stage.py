@@ -11,7 +11,8 @@ from ha_report.incident.cib_tree import Element
 from ha_report.placement import what_if
 from ha_report.placement.cib.elements import Document, child, children
 from ha_report.placement.cib.values import is_true
-from ha_report.placement.model import Kind, Moment, Node, Resource, Role
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Kind, Node, Resource, Role
 from ha_report.placement.reasons.reason import Situation, shown_name
 from ha_report.placement.schedule import assign_all, evaluate, read_moment
 

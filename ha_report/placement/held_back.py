@@ -6,7 +6,8 @@ from collections.abc import Iterable, Iterator
 
 from ha_report.placement.assignment.assign import reaches_threshold
 from ha_report.placement.cib.values import INFINITY, is_true
-from ha_report.placement.model import Kind, Moment, Resource
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Kind, Resource
 from ha_report.placement.reasons.reason import holders, shown_name
 from ha_report.placement.reasons.settings import setting_reasons
 

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from datetime import datetime
 from enum import IntEnum
 from typing import TYPE_CHECKING
 
@@ -15,8 +14,6 @@ from ha_report.placement.cib.values import INFINITY, added
 
 if TYPE_CHECKING:
     from ha_report.incident.cib_tree import Element
-    from ha_report.placement.constraint_model import Colocation, Location, Order, TicketConstraint
-from ha_report.placement.cib.elements import Document
 
 
 class Role(IntEnum):
@@ -316,39 +313,55 @@ class Ban:
     rc: int | None = None
 
 
-@dataclass
-class Moment:
-    """The whole cluster at one time."""
+@dataclass(eq=False, slots=True)
+class Colocation:
+    """A dependent resource that goes where a primary one is, or never there."""
 
-    document: Document
-    now: datetime
-    options: dict[str, str] = field(default_factory=dict)
-    nodes: list[Node] = field(default_factory=list)
-    resources: list[Resource] = field(default_factory=list)  # the outermost ones
-    by_id: dict[str, Resource] = field(default_factory=dict)
-    by_history_id: dict[str, Resource] = field(default_factory=dict)
-    templates: dict[str, list[str]] = field(default_factory=dict)
-    tags: dict[str, list[str]] = field(default_factory=dict)
-    tickets: dict[str, dict[str, str]] = field(default_factory=dict)
-    locations: list[Location] = field(default_factory=list)
-    orders: list[Order] = field(default_factory=list)  # only mandatory ones
-    quorate: bool = True
-    has_fencing: bool = False  # there is a fence device
-    no_quorum_policy: str = "stop"
-    histories: dict[tuple[str, str], Element] = field(default_factory=dict)  # lrm_resource by node and id
+    id: str
+    score: int
+    dependent: Resource
+    primary: Resource
+    dependent_role: Role
+    primary_role: Role
+    attribute: str  # of nodes that count as the same place: #uname is the node itself
+    influence: bool  # whether the dependent resource has a say in where the primary one goes
+    explicit: bool  # configured, and not implied by a group or container
+    line: int | None
 
-    def node(self, name: str | None) -> Node | None:
-        """Return the node with a name, whatever the case of letters."""
-        lower = (name or "").lower()
-        return next((node for node in self.nodes if node.name.lower() == lower), None) if lower else None
 
-    def resource(self, name: str | None) -> Resource | None:
-        """Return the resource with an id, also with the id under which a node's history has it."""
-        return self.by_id.get(name or "") or self.by_history_id.get(name or "")
+@dataclass(eq=False, slots=True)
+class Location:
+    """The scores that a location constraint gives a resource on nodes."""
 
-    def set_place_of_all(self, resource: Resource, score: int) -> None:
-        """Add a score for a resource on all nodes."""
-        for node in self.nodes:
-            resource.add_score(node, score)
-        if score <= -INFINITY:
-            resource.assigned_to = None
+    id: str
+    resource: Resource
+    scores: dict[str, int]  # by the node's id
+    nodes: dict[str, Node]
+    role: Role
+    probes: Probes
+    line: int | None
+
+
+@dataclass(eq=False, slots=True)
+class Order:
+    """Resources that have to be in a state before another one starts or is promoted."""
+
+    id: str
+    first: list[Resource]
+    first_action: str
+    then: Resource
+    then_action: str
+    needed: int  # how many of `first` have to be in the state, or how many instances of a clone; 0: each of them
+    symmetrical: bool
+    line: int | None
+
+
+@dataclass(slots=True)
+class TicketConstraint:
+    """A resource that needs a ticket."""
+
+    id: str
+    ticket: str
+    role: Role
+    loss_policy: str
+    line: int | None

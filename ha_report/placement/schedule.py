@@ -23,8 +23,8 @@ from ha_report.placement.cib.orders import read_order
 from ha_report.placement.cib.resources import KINDS, is_connection, read_resource
 from ha_report.placement.cib.rules import Circumstances
 from ha_report.placement.cib.values import INFINITY, added, is_true, score_of, whole_number
-from ha_report.placement.constraint_model import Location
-from ha_report.placement.model import Kind, Moment, Node, Place, Probes, Resource, Role
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Kind, Location, Node, Place, Probes, Resource, Role
 
 _LAST_TIME = 253_402_300_800  # the year 10000, in seconds since 1970
 _LARGE = 10_000  # resources times nodes: from here, the scores that decide nothing take seconds

@@ -11,7 +11,8 @@ from typing import NamedTuple
 from ha_report.incident.cib_tree import Element
 from ha_report.placement.cib.elements import Implied, child, children
 from ha_report.placement.cib.values import whole_number
-from ha_report.placement.model import Kind, Moment, Node, Resource, Role
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Kind, Node, Resource, Role
 
 NO_LINE = 0  # of what stands in no file
 _ONLINE = {"in_ccm": "true", "crmd": "online", "join": "member", "expected": "member"}

@@ -14,7 +14,8 @@ from ha_report.placement.cib.elements import Document
 from ha_report.placement.cib.options import option
 from ha_report.placement.cib.resources import target_role
 from ha_report.placement.cib.values import whole_number
-from ha_report.placement.model import Kind, Moment, Node, Resource, Role
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Kind, Node, Resource, Role
 from ha_report.placement.schedule import read_moment
 from ha_report.times import utc
 from parsers.configuration import cib_history, cib_tree

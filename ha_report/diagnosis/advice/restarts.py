@@ -22,7 +22,7 @@ from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
-    from ha_report.placement.model import Moment
+    from ha_report.placement.cluster_model import Moment
 
 _MOST_NAMED = 8
 _UP = ("start", "promote")

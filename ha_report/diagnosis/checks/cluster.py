@@ -26,7 +26,8 @@ from ha_report.incident.resource_names import base_name
 from ha_report.incident.system_facts import Setting, UnitFile
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY, added, milliseconds, whole_number
-from ha_report.placement.model import Kind, Moment, Resource, Role
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Kind, Resource, Role
 from ha_report.placement.moments import latest
 from ha_report.placement.reasons.reason import holders
 from ha_report.placement.schedule import evaluate

@@ -11,8 +11,7 @@ from enum import Enum
 from ha_report.placement.assignment.colocated_scores import value_of
 from ha_report.placement.assignment.settle import settle, sorted_places
 from ha_report.placement.cib.values import INFINITY, added, is_true
-from ha_report.placement.constraint_model import Colocation
-from ha_report.placement.model import Kind, Node, Places, Resource, Role, any_open, copied
+from ha_report.placement.model import Colocation, Kind, Node, Places, Resource, Role, any_open, copied
 
 
 class Effect(Enum):

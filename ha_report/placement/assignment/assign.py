@@ -18,8 +18,8 @@ from ha_report.placement.cib.colocations import add_colocation, implied
 from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.constraint_model import Colocation
-from ha_report.placement.model import Kind, Moment, Node, Place, Replica, Resource, Role, any_open, copied
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Colocation, Kind, Node, Place, Replica, Resource, Role, any_open, copied
 
 
 class Assigner:

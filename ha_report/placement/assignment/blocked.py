@@ -15,8 +15,8 @@ from ha_report.placement.assignment.order_loops import OrderLoop, order_loop
 from ha_report.placement.cib.nodes import can_fence
 from ha_report.placement.cib.options import option
 from ha_report.placement.cib.values import INFINITY, is_true, line_of
-from ha_report.placement.constraint_model import Colocation, Order
-from ha_report.placement.model import Kind, Moment, Node, Resource, Role
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Colocation, Kind, Node, Order, Resource, Role
 
 
 class Block(NamedTuple):

@@ -12,8 +12,8 @@ from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.assignment.settle import compare_capacities
 from ha_report.placement.cib.options import option
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.constraint_model import Colocation
-from ha_report.placement.model import Kind, Moment, Node, Resource
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Colocation, Kind, Node, Resource
 
 
 def strategy(moment: Moment) -> str:

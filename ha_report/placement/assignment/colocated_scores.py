@@ -9,8 +9,7 @@ from typing import NamedTuple
 
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.cib.values import INFINITY, added
-from ha_report.placement.constraint_model import Colocation
-from ha_report.placement.model import Kind, Node, Places, Resource, any_open, copied
+from ha_report.placement.model import Colocation, Kind, Node, Places, Resource, any_open, copied
 
 _SET_ASIDE = -100 * INFINITY  # a node that would lose its positive score; it keeps a score of 1
 

@@ -10,8 +10,7 @@ from collections.abc import Iterable
 
 from ha_report.placement.cib.colocations import order_by_dependent, order_by_primary
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.constraint_model import Colocation
-from ha_report.placement.model import Kind, Resource
+from ha_report.placement.model import Colocation, Kind, Resource
 
 
 def with_this(resource: Resource) -> list[Colocation]:

@@ -13,7 +13,8 @@ from ha_report.placement.assignment.colocated_scores import Selection, add_score
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.assignment.settle import release
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.model import Moment, Node, Place, Places, Resource, copied
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Node, Place, Places, Resource, copied
 
 
 class Assign(Protocol):

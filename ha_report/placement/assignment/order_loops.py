@@ -10,8 +10,8 @@ from graphlib import CycleError, TopologicalSorter
 from itertools import pairwise
 from typing import NamedTuple
 
-from ha_report.placement.constraint_model import Order
-from ha_report.placement.model import Kind, Moment, Resource
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Kind, Order, Resource
 
 _Step = tuple[Resource, str]  # the "begin" or the "end" of its start
 

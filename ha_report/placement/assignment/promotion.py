@@ -14,8 +14,8 @@ from ha_report.placement.assignment.instances import compare_instances
 from ha_report.placement.cib.constraints import has_ticket
 from ha_report.placement.cib.fail_counts import base_name
 from ha_report.placement.cib.values import INFINITY, added, score_of
-from ha_report.placement.constraint_model import Location
-from ha_report.placement.model import Moment, Node, Place, Resource, Role
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Location, Node, Place, Resource, Role
 
 
 def add_promotion_scores(clone: Resource) -> None:

@@ -9,7 +9,8 @@ from ha_report.placement.assignment.capacity import strategy
 from ha_report.placement.assignment.colocated_scores import Selection, add_scores
 from ha_report.placement.assignment.settle import sorted_places
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.model import Moment, Place, Resource
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Place, Resource
 
 
 def sort_resources(moment: Moment) -> None:

@@ -6,7 +6,8 @@ Source: Pacemaker's lib/pengine/native.c (native_add_running).
 from __future__ import annotations
 
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.model import Ban, Kind, Moment, Node, Place, Resource
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Ban, Kind, Node, Place, Resource
 
 
 def add_active(moment: Moment, resource: Resource, node: Node) -> None:

@@ -12,7 +12,8 @@ from ha_report.placement.cib.elements import Implied, child
 from ha_report.placement.cib.nodes import add_node
 from ha_report.placement.cib.resources import allow_by_default, read_resource, read_settings
 from ha_report.placement.cib.values import INFINITY, count_of
-from ha_report.placement.model import Moment, Place, Probes, Replica, Resource
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Place, Probes, Replica, Resource
 
 _CONTAINERS = ("docker", "podman", "rkt")
 _ADDRESS = re.compile(r"(\d{1,3}\.\d{1,3})\.(\d{1,3})\.(\d{1,3})")

@@ -13,8 +13,8 @@ from ha_report.placement.cib.constraints import constrained, members, resource_s
 from ha_report.placement.cib.elements import Implied, children
 from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.values import INFINITY, boolean, score_of
-from ha_report.placement.constraint_model import Colocation
-from ha_report.placement.model import Kind, Moment, Resource, Role
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Colocation, Kind, Resource, Role
 
 _NODE = "#uname"
 

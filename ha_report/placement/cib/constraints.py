@@ -15,8 +15,8 @@ from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.rules import Circumstances, expanded, is_met
 from ha_report.placement.cib.values import INFINITY, is_true, score_of
-from ha_report.placement.constraint_model import Location, TicketConstraint
-from ha_report.placement.model import Moment, Node, Probes, Resource, Role
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Location, Node, Probes, Resource, Role, TicketConstraint
 
 _PROBES = {"never": Probes.NEVER, "exclusive": Probes.EXCLUSIVE}
 

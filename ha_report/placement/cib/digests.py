@@ -16,7 +16,8 @@ from ha_report.placement.cib.operations import configured_operation, interval_of
 from ha_report.placement.cib.parameters import parameters_on
 from ha_report.placement.cib.rules import Circumstances
 from ha_report.placement.cib.values import milliseconds
-from ha_report.placement.model import Moment, Node, Resource
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Node, Resource
 
 _LEFT_OUT = ("id", "crm_feature_set", "op-digest", "on_node", "on_node_uuid", "pcmk_external_ip")
 _MASKED = re.compile(r"\*+|[<(\[]\w+[>)\]]")  # a secret that the collector took out

@@ -11,7 +11,8 @@ from typing import NamedTuple
 from ha_report.incident.cib_tree import Element
 from ha_report.placement.cib.elements import children
 from ha_report.placement.cib.values import added, line_of, milliseconds, score_of, whole_number
-from ha_report.placement.model import Moment, Node, Resource
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Node, Resource
 
 _INSTANCE = re.compile(r":\d+$")
 _TRANSITION_KEY = re.compile(r"-?\d+:-?\d+:(\d+):")

@@ -26,7 +26,8 @@ from ha_report.placement.cib.options import duration_ms, is_on
 from ha_report.placement.cib.resources import add_instance, read_resource, target_role
 from ha_report.placement.cib.results import apply_result
 from ha_report.placement.cib.values import INFINITY, whole_number
-from ha_report.placement.model import Ban, Kind, Moment, Node, Resource, Role
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Ban, Kind, Node, Resource, Role
 
 
 def read_status(moment: Moment) -> None:

@@ -9,7 +9,8 @@ from ha_report.incident.cib_tree import Element
 from ha_report.placement.cib.activity import add_active
 from ha_report.placement.cib.operations import histories_of, is_newer, newer_across_nodes
 from ha_report.placement.cib.values import whole_number
-from ha_report.placement.model import Moment, Node, Resource, Role
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Node, Resource, Role
 
 _NOT_RUNNING = 7
 _UNKNOWN = 193  # the operation has not ended (include/crm/common/results.h)

@@ -10,7 +10,8 @@ from ha_report.placement.cib.elements import add_settings, children
 from ha_report.placement.cib.options import duration_ms, has_startup_fencing, is_on, option
 from ha_report.placement.cib.rules import Circumstances
 from ha_report.placement.cib.values import INFINITY, boolean, is_true, natural_order, score_of, whole_number
-from ha_report.placement.model import Kind, Moment, Node, Resource, Role
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Kind, Node, Resource, Role
 
 
 def add_node(moment: Moment, name: str, identifier: str, *, is_remote: bool, score: int = 0) -> Node:

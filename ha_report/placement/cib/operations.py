@@ -13,7 +13,8 @@ from ha_report.placement.cib.elements import add_settings, children
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.rules import Circumstances
 from ha_report.placement.cib.values import milliseconds, whole_number
-from ha_report.placement.model import Moment, Resource
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Resource
 
 _MAGIC = re.compile(r"-?\d+:-?\d+;(\d+):(-?\d+):\d+:(\S+)")
 _PROMOTED = ("promoted", "master")

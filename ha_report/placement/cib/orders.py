@@ -13,8 +13,8 @@ from ha_report.incident.cib_tree import Element
 from ha_report.placement.cib.constraints import constrained, members, resource_sets
 from ha_report.placement.cib.elements import children
 from ha_report.placement.cib.values import boolean, score_of, whole_number
-from ha_report.placement.constraint_model import Order
-from ha_report.placement.model import Kind, Moment, Resource
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Kind, Order, Resource
 
 
 def read_order(moment: Moment, element: Element) -> None:

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from ha_report.placement.cib.elements import add_settings
 from ha_report.placement.cib.rules import Circumstances
-from ha_report.placement.model import Moment, Node, Resource
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Node, Resource
 
 
 def parameters_on(moment: Moment, resource: Resource, node: Node) -> dict[str, str]:

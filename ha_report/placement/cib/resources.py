@@ -10,7 +10,8 @@ from ha_report.placement.cib.elements import Implied, add_settings, child, child
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.rules import Circumstances
 from ha_report.placement.cib.values import INFINITY, Setting, count_of, is_true, milliseconds, score_of, whole_number
-from ha_report.placement.model import Kind, Moment, Node, Place, Probes, Resource, Role
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Kind, Node, Place, Probes, Resource, Role
 
 KINDS = {
     "primitive": Kind.PRIMITIVE,

@@ -15,7 +15,8 @@ from ha_report.placement.cib.nodes import can_fence
 from ha_report.placement.cib.operations import OnFail, interval_of, on_fail_of
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY, whole_number
-from ha_report.placement.model import Ban, Moment, Node, Place, Resource, Role
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Ban, Node, Place, Resource, Role
 
 # How an operation ended, as `op-status` has it (include/crm/common/results.h).
 PENDING, DONE, CANCELLED, TIMEOUT, NOT_SUPPORTED, ERROR, HARD, FATAL, NOT_INSTALLED = range(-1, 8)

@@ -9,8 +9,7 @@ from ha_report.placement.assignment.blocked import Block
 from ha_report.placement.assignment.colocated_scores import has_influence
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.constraint_model import Colocation, Order
-from ha_report.placement.model import Kind, Node, Resource, Role
+from ha_report.placement.model import Colocation, Kind, Node, Order, Resource, Role
 from ha_report.placement.reasons.reason import Reason, Situation, holders, shown_name
 from ha_report.translation import Phrase
 

@@ -10,8 +10,8 @@ from ha_report.placement.assignment.capacity import colocated, strategy
 from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.options import is_on, option
 from ha_report.placement.cib.values import INFINITY, line_of
-from ha_report.placement.constraint_model import Location
-from ha_report.placement.model import Kind, Moment, Node, Probes, Resource, Role
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Kind, Location, Node, Probes, Resource, Role
 from ha_report.placement.reasons.reason import Reason, Situation, holders, shown_name, with_words
 from ha_report.translation import Phrase
 

@@ -6,7 +6,8 @@ from collections.abc import Iterator
 
 from ha_report.placement.cib.nodes import can_fence
 from ha_report.placement.cib.values import line_of
-from ha_report.placement.model import Moment, Node
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Node
 from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
 

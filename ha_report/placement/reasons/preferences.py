@@ -6,8 +6,7 @@ from collections.abc import Iterator
 
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.cib.values import INFINITY, line_of
-from ha_report.placement.constraint_model import Colocation, Location
-from ha_report.placement.model import Node, Resource
+from ha_report.placement.model import Colocation, Location, Node, Resource
 from ha_report.placement.reasons.limits import health_reason, locations_of
 from ha_report.placement.reasons.reason import Reason, Situation, shown_name
 from ha_report.translation import Phrase

@@ -8,7 +8,8 @@ from enum import Enum
 from ha_report.placement.assignment.assign import Assigner
 from ha_report.placement.assignment.blocked import Blocks, find_blocks
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.model import Moment, Node, Resource
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Node, Resource
 from ha_report.translation import Phrase
 
 

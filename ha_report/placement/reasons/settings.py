@@ -8,7 +8,8 @@ from ha_report.placement.cib.constraints import has_ticket
 from ha_report.placement.cib.options import is_on, option
 from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.values import is_true, line_of
-from ha_report.placement.model import Ban, Kind, Moment, Resource, Role
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Ban, Kind, Resource, Role
 from ha_report.placement.reasons.reason import Reason, holders, shown_name, with_words
 from ha_report.translation import Phrase
 

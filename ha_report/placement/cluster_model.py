@@ -1,0 +1,52 @@
+"""The whole cluster at one moment: its nodes, resources, constraints and options."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import TYPE_CHECKING
+
+from ha_report.placement.cib.elements import Document
+from ha_report.placement.cib.values import INFINITY
+from ha_report.placement.model import Location, Node, Order, Resource
+
+if TYPE_CHECKING:
+    from ha_report.incident.cib_tree import Element
+
+
+@dataclass
+class Moment:
+    """The whole cluster at one time."""
+
+    document: Document
+    now: datetime
+    options: dict[str, str] = field(default_factory=dict)
+    nodes: list[Node] = field(default_factory=list)
+    resources: list[Resource] = field(default_factory=list)  # the outermost ones
+    by_id: dict[str, Resource] = field(default_factory=dict)
+    by_history_id: dict[str, Resource] = field(default_factory=dict)
+    templates: dict[str, list[str]] = field(default_factory=dict)
+    tags: dict[str, list[str]] = field(default_factory=dict)
+    tickets: dict[str, dict[str, str]] = field(default_factory=dict)
+    locations: list[Location] = field(default_factory=list)
+    orders: list[Order] = field(default_factory=list)  # only mandatory ones
+    quorate: bool = True
+    has_fencing: bool = False  # there is a fence device
+    no_quorum_policy: str = "stop"
+    histories: dict[tuple[str, str], Element] = field(default_factory=dict)  # lrm_resource by node and id
+
+    def node(self, name: str | None) -> Node | None:
+        """Return the node with a name, whatever the case of letters."""
+        lower = (name or "").lower()
+        return next((node for node in self.nodes if node.name.lower() == lower), None) if lower else None
+
+    def resource(self, name: str | None) -> Resource | None:
+        """Return the resource with an id, also with the id under which a node's history has it."""
+        return self.by_id.get(name or "") or self.by_history_id.get(name or "")
+
+    def set_place_of_all(self, resource: Resource, score: int) -> None:
+        """Add a score for a resource on all nodes."""
+        for node in self.nodes:
+            resource.add_score(node, score)
+        if score <= -INFINITY:
+            resource.assigned_to = None
