@@ -182,7 +182,7 @@ def _cut_documents(readings: Readings) -> Iterator[str]:
     documents = {file.file for file in readings.facts}
     for entry in readings.inputs:
         if entry.is_cut_off and entry.path in documents:
-            yield Phrase("{file} is cut off, so it does not prove that anything is absent.", file=entry.path)
+            yield Phrase("{file} is truncated, so something may have happened that it does not show.", file=entry.path)
 
 
 def _compare_manifests(readings: Readings) -> Iterator[str]:

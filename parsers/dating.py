@@ -209,7 +209,7 @@ class BundleDates:
             readings.notes.append(
                 Phrase("The logs have no year. It is guessed from the date of an earlier failure that they mention.")
                 if self._guesses
-                else Phrase("The logs have no year. It is guessed from the time at which the files were last modified.")
+                else Phrase("The logs have no year. The year is inferred from the files' modification times.")
             )
 
 
@@ -251,8 +251,7 @@ def _changes_at(dated: DatedFile, before_us: int, after_us: int) -> list[ClockCh
 def _aligned(moved: Alignment) -> str:
     minutes = abs(moved.shift_s) // 60
     return Phrase(
-        "The logs of {node} are in a different time zone from those of {peer}, or its clock is wrong: its times are"
-        " shifted by {shift}, so that {count} events that both logged coincide.",
+        "The logs from {node} use a different time zone than those from {peer}, or its clock is wrong: its times are shifted by {shift}, so that {count} events that both logged coincide.",
         node=moved.node,
         peer=moved.peer,
         shift=f"{'+' if moved.shift_s > 0 else '-'}{minutes // 60}:{minutes % 60:02} h",

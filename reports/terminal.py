@@ -180,9 +180,7 @@ def cluster(report: Report, terminal: Terminal) -> Iterator[str]:
     say = terminal.say
     yield from terminal.heading(say("Cluster"))
     if not report.snapshot_known:
-        note = say(
-            "No snapshot (crm_mon, CIB) is among the files read, so the state of nodes and resources is not known."
-        )
+        note = say("The files include no snapshot (crm_mon or CIB), so the state of nodes and resources is not known.")
         yield from terminal.wrapped(note, "  ")
     for card in report.cards[:MOST_ROWS]:
         yield from terminal.wrapped(card_text(card, terminal), "  ", "    ")

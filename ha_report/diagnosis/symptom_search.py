@@ -240,7 +240,7 @@ def _waited_in_vain(incident: Incident, failure: Failure) -> Iterator[Phrase]:
         )
         at = Phrase(" at {time}", time=clock(failure.time_us)) if logged and failure.time_us is not None else ""
         yield Phrase(
-            "{resource} waited in vain until its {operation} timed out{at}.",
+            "{resource} kept waiting until its {operation} timed out{at}.",
             resource=failure.resource,
             operation=failure.operation,
             at=at,

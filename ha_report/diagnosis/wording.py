@@ -125,7 +125,7 @@ def _with_card_fault(incident: Incident, finding: Finding) -> Finding | None:
     if card.lines[0] in finding.evidence:
         return finding
     sentence = Phrase(
-        "The kernel of {node|the node} reports a likely cause: {fault}.", node=card.node, fault=card.fault
+        "The kernel on {node|the node} reports a likely cause: {fault}.", node=card.node, fault=card.fault
     )
     parts = (*finding.parts, Part(Aspect.CAUSE, sentence, tuple(card.lines)))
     return finding._replace(parts=parts, remedy=(*finding.remedy, *card.remedy))

@@ -42,6 +42,14 @@ def listed(names: Iterable[str]) -> str:
     return Phrase("{items} and {last}", items=_commas(distinct[:-1]), last=distinct[-1])
 
 
+def alternatives(names: Iterable[str]) -> str:
+    """Return "a", "a or b" or "a, b or c", for a list that follows a negation."""
+    distinct = list(dict.fromkeys(names))
+    if not 1 < len(distinct) <= MOST_LISTED:
+        return listed(distinct)
+    return Phrase("{items} or {final}", items=_commas(distinct[:-1]), final=distinct[-1])
+
+
 def some(names: Sequence[str]) -> str:
     """Return a list of names for a sentence; of many, the first ones and the number of the others."""
     if len(names) <= _MOST_NAMES:

@@ -176,10 +176,10 @@ def _conclusion(subject: Subject, finding: Finding) -> str:
         return Phrase("The cause has not been identified.")
     if cause is not title and not _PRONOUN.search(cause):
         if is_certain:
-            return Phrase("The records confirm the cause: {cause}.", cause=cause)
+            return Phrase("The evidence confirms the cause: {cause}.", cause=cause)
         return Phrase("The records point to this cause, but do not prove it: {cause}.", cause=cause)
     if is_certain:
-        return Phrase("The records confirm the cause given in the summary.")
+        return Phrase("The evidence confirms the cause stated in the summary.")
     is_explained = finding.symptom or any(part.aspect in _EXPLAINING and part.proof for part in finding.parts)
     if not is_explained and any(failure.resource == finding.resource for failure in subject.failures):
         return Phrase("The records show how {resource} failed, but do not prove why.", resource=finding.resource)

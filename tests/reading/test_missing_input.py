@@ -114,7 +114,7 @@ LACKS_ADDRESS = "does not have 192.0.2.50"
 )
 def test_only_a_whole_file_proves_that_an_address_is_absent(tmp_path, files, is_said):
     text = shown(write(tmp_path, NODE | files))[1]
-    assert (LACKS_ADDRESS in text, "ip_addr.txt is cut off" in text) == (is_said, not is_said)
+    assert (LACKS_ADDRESS in text, "ip_addr.txt is truncated" in text) == (is_said, not is_said)
 
 
 def test_the_file_in_which_a_cut_archive_ends_proves_no_absence(tmp_path):

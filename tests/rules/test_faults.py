@@ -190,6 +190,7 @@ def test_a_fault_of_all_nodes_is_repaired_on_all_in_one_step(examine):
     later = failed_start("node01", said, minute=6), ""
     finding = examine(said, "user=clerk", later, paths=(closed, closed), accounts=(account, account))
     assert finding.title.endswith("the permissions of /etc/tally/seal.key deny clerk access")
+    assert "could not start on node02 or node01" in finding.title
     assert finding.remedy[:2] == (
         "Give clerk access to /etc/tally/seal.key on node02 and node01:",
         "$ chmod u+r /etc/tally/seal.key",

@@ -132,7 +132,7 @@ Failed Resource Actions:
 
 def test_after_a_primary_failed_it_is_clear_whether_a_replica_took_over(tmp_path):
     [lost, *_] = findings(tmp_path, *PRIMARY.format("Master", "Slaves").splitlines())
-    assert "No other instance of db is promoted: node02 runs it unpromoted" in lost.cause
+    assert "No other instance of db is promoted: node02 is running it unpromoted" in lost.cause
     assert any(step.startswith("Keep the data of the crashed server") for step in lost.remedy)
     [replaced, *_] = findings(tmp_path, *PRIMARY.format("Slave", "Masters").splitlines())
     assert "db is promoted on node02 and is serving from there" in replaced.cause
@@ -163,7 +163,7 @@ def test_a_primary_without_a_replica_is_a_warning_if_nothing_shows_why(tmp_path)
 def test_an_instance_that_runs_in_another_role_than_the_cluster_gave_it_works(tmp_path):
     line = "* db_monitor_61000 on red 'master' (8): call=30, status='complete', exitreason='', queued=0ms, exec=2899ms"
     [found] = findings(tmp_path, line)
-    assert "runs promoted where the cluster expects it unpromoted" in found.title
+    assert "running as promoted, but the cluster expects it to be unpromoted" in found.title
     assert "$ crm_resource --refresh --resource db" in found.remedy
 
 
@@ -278,7 +278,7 @@ def test_what_ipmitool_answered_explains_a_fencing_of_which_no_result_is_shown(t
     asked = "Nov 23 02:01:35 node01 pacemaker-controld[29]:  notice: Requesting fencing (reboot) targeting node node02"
     found = findings(tmp_path, asked)[0]
     assert (found.rule, found.symptom, found.node) == ("fencing-failed", "fence-power-state", "node02")
-    assert found.title.startswith("node02 could most likely not be fenced")
+    assert found.title.startswith("node02 most likely could not be fenced")
 
 
 def test_a_fencing_that_failed_is_not_said_to_have_worked_in_a_line_without_its_time(tmp_path):

@@ -192,7 +192,7 @@ def test_one_cause_is_one_error_and_says_what_it_is(case, rule, said):
         (
             "positive-unpromoted",
             "error",
-            "No instance of c_st (p_st) is promoted, though it runs on node01 and node02; r_app is waiting for one",
+            "No instance of c_st (p_st) is promoted, although it is running on node01 and node02; r_app is waiting for one",
         ),
     ],
 )
@@ -259,5 +259,5 @@ def test_a_program_that_only_a_probe_missed_is_said_to_matter_only_where_the_res
         shown = folder / "node01" / "crm_mon.txt"
         shown.write_text(shown.read_text().replace("Started node01", "Stopped"))
         [nowhere] = errors(diagnosed(folder))
-    assert "Only a probe failed, and r_my runs on another node." in elsewhere.cause
+    assert "Only a probe failed, and r_my is running on another node." in elsewhere.cause
     assert "resource-discovery=never" not in nowhere.cause

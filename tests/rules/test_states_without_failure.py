@@ -192,4 +192,4 @@ def test_votes_that_are_missing_are_counted(tmp_path):
     )
     [finding] = diagnosed(tmp_path)
     assert (finding.severity, finding.title) == ("error", "No resource is started: this partition has no quorum")
-    assert "corosync expects 4 votes and has 2" in finding.cause
+    assert "corosync expects 4 votes but has 2" in finding.cause

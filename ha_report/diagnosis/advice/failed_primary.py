@@ -27,8 +27,7 @@ def keep_newest_data(incident: Incident, resource: str) -> Iterator[str]:
     look = databases.POSTGRESQL_DATA.filled({"pgdata": configured.get("pgdata", "")}) or databases.POSTGRESQL_DATA
     if new:
         yield Phrase(
-            "Leave {nodes} promoted: new changes are written there. Compare the timeline and the latest checkpoint of all"
-            " nodes:",
+            "Leave {nodes} promoted: new changes are being written there. Compare the timeline and the latest checkpoint of all nodes:",
             nodes=listed(new),
         )
         yield look

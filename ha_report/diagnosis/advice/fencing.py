@@ -117,7 +117,7 @@ def turn_on_fencing(incident: Incident) -> Iterator[str]:
     """Yield how to turn fencing on, after adding a device: without one, the cluster then starts nothing."""
     if not has_fence_device(incident):
         yield from add_fence_devices(incident)
-    yield Phrase("When each node has a working device, turn fencing on:")
+    yield Phrase("Once each node has a working device, turn fencing on:")
     yield from set_property(incident, fencing_property(incident), "true")
 
 

@@ -73,7 +73,7 @@ def look_closer(incident: Incident, resource: str, node: str | None, time_us: in
     is_read = any(entry.node == node and entry.logs(time_us) for entry in incident.inputs) and not whole_text(incident)
     if not is_read:
         yield Phrase(
-            "Search the log of {node} for {resource}{at}:",
+            "Search the log on {node} for {resource}{at}:",
             node=node or Phrase("the node"),
             resource=resource,
             at=Phrase(" at {time}", time=clock(time_us)) if time_us is not None else "",

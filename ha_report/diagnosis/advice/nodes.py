@@ -90,8 +90,7 @@ def grant_ticket(_incident: Incident, ticket: str) -> Iterator[str]:
         yield Phrase("If booth manages the tickets, grant it with booth, on a node of this site:")
         yield Command(f"booth grant {quote(ticket)}", "changes")
         yield Phrase(
-            "Without booth, make sure that no other site runs these resources. If one does, data is destroyed. Only then grant"
-            " the ticket by hand:"
+            "Without booth, make sure that no other site runs these resources. If one does, data will be destroyed. Only then grant the ticket by hand:"
         )
         yield Command(f"crm_ticket --ticket {quote(ticket)} --grant --force", "destroys")
 

@@ -40,7 +40,7 @@ def set_timeout(
     configured = _operation(incident, resource, operation, interval_s)
     pcs = _pcs_timeout(incident, resource, operation, interval_s, seconds) if "pcs" in shells(incident) else None
     if pcs and configured is None:
-        yield Phrase("pcs replaces the whole operation, so list its other options and repeat them:")
+        yield Phrase("pcs replaces the whole operation, so check which other options it has, and specify them again:")
         yield show_resource(incident, resource)
     yield Phrase(
         "If the {operation} of {resource} is merely slow, give it a timeout of at least {seconds} s:",

@@ -129,7 +129,7 @@ def _short_timeouts(incident: Incident) -> Verdicts:
     if short:
         told = listed(
             Phrase(
-                "{operation} of {resource} {seconds} s",
+                "{resource} {operation} ({seconds} s)",
                 operation=operation.name,
                 resource=resource.id,
                 seconds=seconds(operation.timeout_ms or 0),

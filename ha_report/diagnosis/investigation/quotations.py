@@ -38,7 +38,7 @@ def in_passing(line: Statement) -> Phrase:
 def of_statement(incident: Incident, failure: Failure, line: Statement) -> Part:
     """Return the quotation of a line that was written while an operation failed."""
     if line.origin is Origin.PASTE:
-        sentence = Phrase("The clearest line near that time: {words}.", words=line.words)
+        sentence = Phrase("The most relevant line around that time: {words}.", words=line.words)
     elif line.origin is Origin.AGENT:
         sentence = Phrase("The agent also wrote: {lines}.", lines=line.words)
     elif not line.speaker:  # a test of its configuration, or the status of its unit

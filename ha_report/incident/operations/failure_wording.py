@@ -9,7 +9,7 @@ from ha_report.incident.lines.message_clarity import clearest_message, without_t
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message, lines_of_agent
-from ha_report.incident.phrases import listed, shortened
+from ha_report.incident.phrases import alternatives, listed, shortened
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -108,9 +108,17 @@ def failure_title(failures: list[Failure], why: str) -> Phrase:
         "{resource} {attempted}{where}: {why}",
         resource=first.resource,
         attempted=attempted(first),
-        where=where(failures),
+        where=where_attempted(failures),
         why=why,
     )
+
+
+def where_attempted(failures: list[Failure]) -> str:
+    """Return the place that follows `attempted`; after "could not", English joins the nodes with "or"."""
+    if not attempted(failures[0]).startswith("could not"):
+        return where(failures)
+    nodes = alternatives(failure.node for failure in failures if failure.node)
+    return Phrase(" on {nodes}", nodes=nodes) if nodes else ""
 
 
 def where(failures: list[Failure]) -> str:

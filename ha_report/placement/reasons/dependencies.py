@@ -74,7 +74,7 @@ def _needs(colocation: Colocation, resource: Resource, node: Node, explain: Expl
         )  # fmt: skip
     elif places and all(place in colocation.primary.nodes(current=True) for place in places):
         text = Phrase(
-            "{resource} has to run with {other}, which runs on {nodes}",
+            "{resource} has to run with {other}, which is running on {nodes}",
             resource=name,
             other=other,
             nodes=listed(place.name for place in places),

@@ -31,8 +31,7 @@ def join_sides(incident: Incident, partition: Partition, names: list[str]) -> It
     yield stop_cluster(incident, given_up)
     yield from _find_fault(incident)
     yield Phrase(
-        "When the network works again, save or merge what the stopped side has written since {time}, if you need it. DRBD and"
-        " replicated databases there need a resync from the side that you kept, which overwrites it.",
+        "Once the network is working again, save or merge what the stopped side has written since {time}, if you need it. DRBD and replicated databases there need a resync from the side that you kept, which overwrites it.",
         time=clock(partition.begin_us),
     )
     yield (
@@ -54,8 +53,7 @@ def _choose_side(incident: Incident, partition: Partition, names: list[str]) -> 
         if agent_type(agent_of(incident, later.resource)) in ADDRESS_AGENTS:
             # A start announces the address to the network: run_arp_sender in heartbeat/IPaddr2 of resource-agents.
             yield Phrase(
-                "{node} started {resource} last, at {time}, so clients most likely reach {node}. On a client in the"
-                " same network, check which MAC address it uses:",
+                "{node} was the last to start {resource}, at {time}, so clients most likely reach {node}. On a client in the same network, check which MAC address it uses:",
                 node=later.node,
                 resource=later.resource,
                 time=clock(later.begin_us),

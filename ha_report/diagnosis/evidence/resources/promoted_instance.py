@@ -34,8 +34,8 @@ def who_is_promoted(incident: Incident, failure: Failure) -> str | None:
         )
     if replicas:
         return Phrase.counted(
-            "No other instance of {resource} is promoted: {nodes} runs it unpromoted, and has not taken over.",
-            "No other instance of {resource} is promoted: {nodes} run it unpromoted, and have not taken over.",
+            "No other instance of {resource} is promoted: {nodes} is running it unpromoted and has not taken over.",
+            "No other instance of {resource} is promoted: {nodes} are running it unpromoted and have not taken over.",
             len(replicas),
             resource=failure.resource,
             nodes=listed(replicas),

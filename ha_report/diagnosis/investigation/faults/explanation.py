@@ -202,7 +202,7 @@ def _caused_by(
     incident: Incident, failures: list[Failure], why: Conclusion, fault: Fault, fix: tuple[str, ...]
 ) -> Conclusion:
     """Return the conclusion with the texts of its fault."""
-    in_vain = Phrase("The agent waited in vain until the {operation} timed out.", operation=failures[0].operation)
+    in_vain = Phrase("The agent kept waiting until the {operation} timed out.", operation=failures[0].operation)
     parts = (*why.parts, Part(Aspect.IMPACT, in_vain)) if failures[0].timed_out else why.parts
     return why._replace(
         title=failure_title(failures, fault.title),

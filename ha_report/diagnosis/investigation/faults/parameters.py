@@ -54,7 +54,7 @@ def misspelt_parameters(inquiry: Inquiry) -> Iterator[Fault]:
         bearing = Bearing.PROVED if is_named else Bearing.NAMED if failure.rc in _OF_PARAMETERS else Bearing.NEARBY
         words = {"name": name, "meant": meant, "agent": failure.agent, "default": default}
         fact = Phrase("{agent} has no parameter {name}, and ignores it.", **words)
-        instead = Phrase("It uses the default of {meant}, {default}.", **words) if default else ""
+        instead = Phrase("It uses the default for {meant}, {default}.", **words) if default else ""
         fix = (
             Phrase("Set {meant} instead:", **words),
             *set_parameter(incident, resource.id, meant, value),

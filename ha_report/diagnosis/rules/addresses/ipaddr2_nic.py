@@ -86,7 +86,7 @@ def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
             *(_bring_back(incident, nic, lost[0]) if lost else ()),
             *_no_nic_remedy(incident, attempts, nic, interfaces),
         ),
-        verify=(Phrase("On each node this must show the interface as UP:"), networking.INTERFACE.given(nic=nic)),
+        verify=(Phrase("On each node, this must show the interface as UP:"), networking.INTERFACE.given(nic=nic)),
         references=("findif.sh of resource-agents: an interface that does not exist is OCF_ERR_CONFIGURED (6)",),
     )
     return finding_from(incident, [*lost, *failures], why)
@@ -98,7 +98,9 @@ def _no_nic_cause(incident: Incident, attempt: Attempt, nic: str, interfaces: li
         yield Phrase("{node} has {names}.", node=node, names=listed(attempt.network.names()))
     if interfaces:
         yield Phrase(
-            "Its interface in the segment of {address} is {here}.", address=attempt.address, here=listed(interfaces)
+            "Its interface in the network segment of {address} is {here}.",
+            address=attempt.address,
+            here=listed(interfaces),
         )
     having = [network.node for network in last_networks(incident) if nic in network.names()]
     others = [name for name in having if name != attempt.failure.node]

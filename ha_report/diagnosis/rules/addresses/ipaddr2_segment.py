@@ -129,7 +129,7 @@ def _would_fail(incident: Incident, resource: ConfiguredResource, address: str, 
             resource=resource.id,
             nodes=nodes,
             lack=_lack_there(
-                [name for _, name, _ in down], segment or Phrase("the segment of {address}", address=address)
+                [name for _, name, _ in down], segment or Phrase("{address}'s network segment", address=address)
             ),
             unset="cidr_netmask" if resource.parameters.get("nic") else "nic",
         ),
@@ -164,7 +164,7 @@ def _before(resource: str, nodes: str, segment: str | None, down: list[tuple[str
         yield from (Phrase("On {node}:", node=node), networking.SET_UP.given(nic=name).on(node))
     if not down:
         yield Phrase(
-            "Give {nodes} an interface with an address in {segment}, or keep {resource} away from there.",
+            "Give {nodes} an interface with an address in {segment}, or keep {resource} from running there.",
             nodes=nodes,
             segment=segment or Phrase("the segment"),
             resource=resource,
@@ -222,7 +222,7 @@ def _lack(first: Attempt, failures: list[Failure], segment: str | None) -> str:
         "{nodes} have no interface in {segment}",
         len({failure.node for failure in failures}),
         nodes=nodes,
-        segment=segment or Phrase("the segment of {address}", address=first.address or first.failure.resource),
+        segment=segment or Phrase("{address}'s network segment", address=first.address or first.failure.resource),
     )
 
 
@@ -306,7 +306,7 @@ def _no_route_remedy(incident: Incident, attempts: list[Attempt], segment: str |
         Phrase(
             "Give {nodes} an interface with an address in {segment}{like}.",
             nodes=named,
-            segment=segment or Phrase("the segment of the address"),
+            segment=segment or Phrase("the address's network segment"),
             like=like,
         )
     ]

@@ -178,7 +178,7 @@ def _lost(departure: Departure) -> Phrase:
             "{node} was fenced because of this at {time}.", node=departure.node, time=clock(departure.time_us)
         )
     return Phrase(
-        "The other nodes considered {node} lost at {time}, and started its resources on other nodes where possible.",
+        "The other nodes considered {node} lost at {time}, and started its resources elsewhere where possible.",
         node=departure.node,
         time=clock(departure.time_us),
     )

@@ -98,7 +98,9 @@ def _finding(incident: Incident, hit: _Hit) -> Finding:
 def _correction(incident: Incident, hit: _Hit) -> Iterator[str]:
     """Yield the right map if the plugs are the names of the nodes, in another order."""
     if set(hit.plugs) == set(hit.plugs.values()):
-        yield Phrase("Give each node the plug of its own name. The cluster can then fence an unclean node at once:")
+        yield Phrase(
+            "Give each node the plug that matches its name. The cluster can then fence an unclean node at once:"
+        )
         yield from set_parameter(incident, hit.device, _MAP, ";".join(f"{node}:{node}" for node in hit.plugs))
     else:
         yield Phrase("Correct pcmk_host_map of {device}. These are its plugs:", device=hit.device)

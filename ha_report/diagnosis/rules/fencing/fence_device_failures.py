@@ -19,7 +19,7 @@ from ha_report.incident.nodes.fence_devices import agent_statements, program_of,
 from ha_report.incident.nodes.fence_devices import fence_devices as configured_devices
 from ha_report.incident.nodes.fencing import fencings, worked
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failure_wording import answer_text, attempted, where
+from ha_report.incident.operations.failure_wording import answer_text, attempted, where_attempted
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import clock
 from ha_report.times import SECOND, utc
@@ -76,7 +76,7 @@ def _broken(incident: Incident, part: list[tuple[Failure, Explanation]]) -> Conc
             "The fence device {resource} {attempted}{where}: {why}",
             resource=first.resource,
             attempted=attempted(first),
-            where=where(failures),
+            where=where_attempted(failures),
             why=words or result,
         ),
         cause=Phrase.joined(
@@ -184,7 +184,7 @@ def _statement(incident: Incident, program: str | None, node: str | None, lines:
     at = Phrase(" on {nodes}", nodes=node) if node else ""
     request = _open_request(incident)
     if request is not None:
-        title, at = Phrase("{node} could most likely not be fenced", node=request.node), ""
+        title, at = Phrase("{node} most likely could not be fenced", node=request.node), ""
     return Finding(
         rule="fencing-failed",
         severity="warning" if complete else "error",

@@ -42,7 +42,7 @@ def _finding(incident: Incident, fencing: Fencing) -> Finding:
         severity="notice" if fencing.client else "warning",
         confidence=OPEN_CAUSE,
         title=Phrase("{node} was fenced at {time}", node=fencing.node, time=clock(fencing.end_us)),
-        cause=Phrase("The fencing history lists it. No log of that time was read, so the reason is not known."),
+        cause=Phrase("The fencing history lists it. No logs from that time were read, so the reason is not known."),
         node=fencing.node,
         time=utc(fencing.end_us),
         evidence=quotes(incident, fencing.results[:1]),

@@ -153,8 +153,7 @@ def _cause(
         yield Phrase("Fencing was requested at {time}, but no device was found.", time=clock(refused.begin_us))
     if not none_at_all and not unusable:
         yield Phrase(
-            "Either none is configured, or none lists {node} in pcmk_host_list or pcmk_host_map, or the device that should know it"
-            " does not answer.",
+            "There are three possible causes: no fence device is configured; no device lists {node} in pcmk_host_list or pcmk_host_map; or the device responsible for that node does not answer.",
             node=node,
         )
     for event in silent[:2]:
@@ -182,7 +181,7 @@ def _remedy(incident: Incident, *, none_at_all: bool) -> Iterator[str]:
         return
     yield Phrase("Check which devices the cluster can use, and which of them should fence the node:")
     yield fence_devices_now(incident)
-    yield Phrase("Then tell that device which nodes it fences, and under which names it knows them:")
+    yield Phrase("Then tell that device which nodes it fences, and which names it uses for them:")
     yield from set_parameter(incident, "DEVICE", "pcmk_host_map", "NODE:PLUG")
 
 

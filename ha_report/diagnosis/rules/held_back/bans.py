@@ -159,8 +159,8 @@ def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Fi
                 "{name} {what}, because of constraints that an earlier move left behind", name=name, what=listed(what)
             ),
             cause=Phrase.counted(
-                "{constraints} stays until somebody removes it. If no other node is up, {name} is not started.",
-                "{constraints} stay until somebody removes them. If no other node is up, {name} is not started.",
+                "{constraints} remains until someone removes it. If no other node is up, {name} is not started.",
+                "{constraints} remain until someone removes them. If no other node is up, {name} is not started.",
                 len(constraints),
                 constraints=listed(constraint.id or constraint.text for constraint in constraints),
                 name=name,

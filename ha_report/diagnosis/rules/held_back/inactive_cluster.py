@@ -141,7 +141,7 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
                 ),
                 *(
                     Phrase(
-                        "corosync expects {expected} votes and has {total}; it needs more than half.",
+                        "corosync expects {expected} votes but has {total}; it needs more than half.",
                         expected=facts.expected_votes,
                         total=facts.total_votes,
                     )

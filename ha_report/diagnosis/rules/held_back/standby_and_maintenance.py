@@ -172,7 +172,9 @@ def _died_unwatched(incident: Incident, dead: list[DeadService], end: tuple[str,
                 Phrase("{resource} on {node}", resource=service.resource, node=service.node) for service in dead
             ),
         ),
-        cause=Phrase("The node's process list has no process for it. In maintenance, the cluster does not restart it."),
+        cause=Phrase(
+            "The node's process list shows no process for it. In maintenance mode, the cluster does not restart it."
+        ),
         resource=dead[0].resource,
         node=dead[0].node,
         evidence=(

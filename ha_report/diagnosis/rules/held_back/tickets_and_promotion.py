@@ -137,7 +137,9 @@ def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
         ]  # fmt: skip
         yield _waits(
             Phrase(
-                "No instance of {clone} is promoted, though it runs on {nodes}", clone=_named(holder, name), nodes=where
+                "No instance of {clone} is promoted, although it is running on {nodes}",
+                clone=_named(holder, name),
+                nodes=where,
             )
             + _waiting_for_one(following)
             + (

@@ -90,7 +90,7 @@ def unknown_error(lines: list[PastedLine]) -> Finding:
     after = (
         (
             Phrase(
-                "The last error after it: {writer} reports: {words}.",
+                "In the last error after that, {writer} reports: {words}.",
                 writer=_writer(last, _THE_LOG),
                 words=bare_message(last.message),
             ),

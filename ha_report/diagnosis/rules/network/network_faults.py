@@ -134,8 +134,7 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
 def _look_at_network(cut_off: tuple[str, ...]) -> tuple[str, ...]:
     between_nodes = (
         Phrase(
-            "Look at the network between {nodes} and the others (cable, switch, VLAN, firewall). A second link would"
-            " keep the cluster together.",
+            "Check the network between {nodes} and the others (cable, switch, VLAN, firewall). A second link would keep the cluster together.",
             nodes=listed(cut_off),
         )
         if cut_off
@@ -235,7 +234,7 @@ def _shown_without_ping(incident: Incident, name: str, nodes: list[str], others:
         )
         + (Phrase("; {resources} is stopped", resources=listed(stopped)) if stopped else ""),
         cause=Phrase(
-            "The network of {nodes} is down or cut off: {others} can reach the target.",
+            "The network connection of {nodes} is down or cut off: {others} can reach the target.",
             nodes=listed(nodes),
             others=listed(others),
         )
@@ -245,7 +244,7 @@ def _shown_without_ping(incident: Incident, name: str, nodes: list[str], others:
         evidence=line_of(incident, name, ": 0"),
         claim=Claim(resources=tuple(stopped), nodes=tuple(nodes)),
         remedy=(
-            Phrase("Check the network of {nodes}, and the ping targets.", nodes=listed(nodes)),
+            Phrase("Check the network on {nodes}, and the ping targets.", nodes=listed(nodes)),
             networking.INTERFACES,
         ),
         verify=(Phrase("The attribute must be above 0 on every node:"), watch_attributes(incident)),
@@ -299,7 +298,7 @@ def _lost_ping(incident: Incident, lost_ping: Event) -> Finding:
         evidence=quotes(incident, [lost_ping, *links[:2], *(gaps[0].ended_by for _ in gaps[:1])]),
         remedy=(
             Phrase(
-                "Look at the network of {node}: interface, cable, switch, and the ping targets.",
+                "Check the network on {node}: interface, cable, switch, and the ping targets.",
                 node=lost_ping.node,
             ),
             networking.INTERFACES,

@@ -34,7 +34,7 @@ def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
             cause=Phrase.joined(
                 [
                     Phrase(
-                        "The nodes expect {expected} votes and have {total}.",
+                        "The nodes expect {expected} votes but have only {total}.",
                         expected=facts.expected_votes,
                         total=facts.total_votes,
                     )

@@ -91,7 +91,10 @@ def _split_title(partition: Partition, names: list[str], seconds: float | None) 
         "names": listed(names),
     }
     if partition.end_us is None and names and seconds is None:
-        return Phrase("Split brain: {sides} have run as separate clusters since {time}, and both run {names}", **words)
+        return Phrase(
+            "Split brain: {sides} have been running as separate clusters since {time}, and both are running {names}",
+            **words,
+        )
     until = Phrase(" to {time}", time=clock(partition.end_us)) if partition.end_us is not None else ""
     ran = (
         Phrase(", and both ran {names} for {seconds} s", names=listed(names), seconds=f"{seconds:.0f}")
@@ -124,7 +127,7 @@ def _split(incident: Incident, partition: Partition) -> Finding:
             else Phrase("Give the cluster a second link."),
             *(turn_on_fencing(incident) if fencing_is_off(incident) else ()),
             *(() if stops_without_quorum(incident) else require_quorum(incident)),
-            Phrase("Then check the data of {names} for writes on both sides.", names=listed(names))
+            Phrase("Then check the data of {names} for writes made on both sides.", names=listed(names))
             if names
             else Phrase("Check the data for writes on both sides."),
         ),

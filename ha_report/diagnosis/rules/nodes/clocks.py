@@ -51,14 +51,13 @@ def _clock_finding(incident: Incident, node: CollectedNode, difference_s: float)
         severity="error" if abs(difference_s) >= _ERROR_S else "warning",
         confidence="certain",
         title=Phrase(
-            "The clock of {node} is {duration} {direction} the clocks of the other nodes",
+            "The clock on {node} is {duration} {direction} the clocks of the other nodes",
             node=node.name,
             duration=_duration(abs(difference_s)),
             direction=direction,
         ),
         cause=Phrase(
-            "The clocks were compared when the logs were collected. The times in the logs of {node} are also wrong"
-            " from the moment its clock drifted. Time-based rules and failure-timeout do not work as configured.",
+            "The clocks were compared when the logs were collected. The times in the logs from {node} are also wrong from the moment its clock drifted. Time-based rules and failure-timeout do not work as configured.",
             node=node.name,
         ),
         node=node.name,
@@ -98,12 +97,11 @@ def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
                 rule="clock-skew",
                 severity="warning",
                 confidence="likely",
-                title=Phrase("The clock of {node} is {seconds} s behind that of {dc}", **clocks)
+                title=Phrase("The clock on {node} is {seconds} s behind the one on {dc}", **clocks)
                 if middle < 0
-                else Phrase("The clock of {node} is {seconds} s ahead of that of {dc}", **clocks),
+                else Phrase("The clock on {node} is {seconds} s ahead of the one on {dc}", **clocks),
                 cause=Phrase(
-                    "{dc} requested {operations} on {node}, which began that much {sooner} by the clock of {node}. Log"
-                    " lines of the two nodes are therefore in the wrong order.",
+                    "{dc} requested {operations} on {node}, which began that much {sooner} by the clock on {node}. Log lines of the two nodes are therefore in the wrong order.",
                     operations=plural(len(of_pair), "operation"),
                     dc=dc,
                     node=node,

@@ -210,7 +210,7 @@ def _bug(incident: Incident, event: Event) -> Finding:
         severity="error",
         confidence="certain",
         title=Phrase(
-            "The kernel of {node} hit a bug in {part} at {time}", node=node, part=part, time=clock(event.time_us)
+            "The kernel on {node} hit a bug in {part} at {time}", node=node, part=part, time=clock(event.time_us)
         )
         + (Phrase(", in the process {process}", process=process) if process else ""),
         cause=Phrase.joined(

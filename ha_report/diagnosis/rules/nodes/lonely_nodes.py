@@ -101,7 +101,7 @@ def cut_off(incident: Incident, lonely: Lonely) -> Finding:
             [*faults[:1], *first.proof[:2], *(departure.reports[0] for departure in lonely.lost[:2]), lonely.quorum],
         ),
         remedy=(
-            Phrase("Check the network of {node}: interface, driver, cable, switch port:", node=lonely.node),
+            Phrase("Check the network on {node}: interface, driver, cable, switch port:", node=lonely.node),
             networking.INTERFACES.on(lonely.node),
             LINKS.on(lonely.node),
         ),

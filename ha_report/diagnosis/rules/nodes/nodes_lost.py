@@ -155,7 +155,7 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
             ),
             *(look_at_stall(incident, blind.node, blind.seconds) if blind else ()),
             Phrase(
-                "Find out what happened to {node} just before {time}: power, hardware, kernel, hypervisor, network:",
+                "Find out what happened to {node} just before {time}: power, hardware, kernel, hypervisor or network:",
                 node=departure.node,
                 time=clock(departure.time_us),
             ),

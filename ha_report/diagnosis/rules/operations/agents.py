@@ -241,7 +241,7 @@ def _provide(first: Failure, nodes: str, *, other: bool) -> Iterator[str]:
         yield Phrase("Fix the error that the agent reports on {nodes}.", nodes=nodes)
     elif kind == "upstart":
         yield Phrase(
-            "Where the system has systemd and no Upstart, configure {resource} with the class systemd. List the services:",
+            "If the system has systemd and no Upstart, configure {resource} with the class systemd. List the services:",
             resource=first.resource,
         )
         yield system.UNITS
@@ -260,8 +260,7 @@ def _elsewhere(first: Failure, nodes: str) -> tuple[str, ...]:
     """Return the sentence that nothing is wrong if the node should not run the resource."""
     return (
         Phrase(
-            "Only a probe failed, and {resource} runs on another node. If it should never run on {nodes}, a location"
-            " constraint with resource-discovery=never avoids the probe.",
+            "Only a probe failed, and {resource} is running on another node. If it should never run on {nodes}, a location constraint with resource-discovery=never avoids the probe.",
             resource=first.resource,
             nodes=nodes,
         ),

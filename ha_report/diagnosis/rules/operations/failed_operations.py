@@ -117,7 +117,7 @@ def monitor_failed(incident: Incident) -> Iterator[Finding]:
 
 
 _STATES = {
-    OcfRc.RUNNING_PROMOTED: Phrase("it runs promoted where the cluster expects it unpromoted"),
+    OcfRc.RUNNING_PROMOTED: Phrase("it is running as promoted, but the cluster expects it to be unpromoted"),
     OcfRc.FAILED_PROMOTED: Phrase("the promoted instance has failed"),
     OcfRc.OK: Phrase("it runs unpromoted where the cluster expects it promoted"),
 }
@@ -134,16 +134,13 @@ def _in_other_role(incident: Incident, failures: list[Failure]) -> Conclusion:
         confidence="likely",
         title=failure_title(failures, _STATES[first.rc]),  # type: ignore[index]
         cause=Phrase(
-            "It works, but its role was changed outside the cluster. Or it was already running in this role when the"
-            " cluster started, and the probe did not detect that. The cluster treats this as a failure and restarts"
-            " it, which interrupts the service."
+            "It works, but its role was changed outside the cluster. Alternatively, it was already running in this role when the cluster started, and the probe did not detect that. The cluster treats this as a failure and restarts it, which interrupts the service."
         ),
         remedy=(
             Phrase("Check where it is promoted now:"),
             watch(incident),
             Phrase(
-                "Change roles only through the cluster. After work in maintenance mode, have the cluster check what"
-                " runs before you leave that mode:"
+                "Change roles only through the cluster. After work in maintenance mode, have the cluster check what is running before you leave that mode:"
             ),
             look_again(incident, first.resource),
             CLEAN_UP,

@@ -132,7 +132,7 @@ def _by_symptom(incident: Incident, failed: FailedScript, node: str) -> _Reason 
 
 def _read_log(node: str) -> tuple[str, ...]:
     return Phrase(
-        "Read the errors in the log of {node}, and fix what they report:", node=node
+        "Read the errors in the log on {node}, and fix what they report:", node=node
     ), cluster_daemons.HEARTBEAT_LOG
 
 

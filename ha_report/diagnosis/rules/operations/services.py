@@ -186,7 +186,7 @@ def _address(incident: Incident, failures: list[Failure]) -> Conclusion:
             *_clear(incident, failures),
         ),
         verify=(
-            Phrase("On the node that runs {resource} this must show the address:", resource=first.resource),
+            Phrase("On the node that runs {resource}, this must show the address:", resource=first.resource),
             networking.ADDRESS_HELD.given(ip=address or "ADDRESS"),
         ),
         references=("IPaddr2: monitor answers 7 when the address is on no interface",),

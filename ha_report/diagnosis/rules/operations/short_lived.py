@@ -125,7 +125,7 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
         cause=Phrase.joined(
             [
                 Phrase(
-                    "From {begin} to {end}, each start succeeded, but the next monitor no longer found the service.",
+                    "From {begin} to {end}, each start succeeded, but the next monitor found that the service was no longer running.",
                     begin=clock(first.end_us),
                     end=clock(last.end_us),
                 ),

@@ -155,7 +155,7 @@ def _finding(incident: Incident, found: _Found) -> Finding:
         time=utc(found.probes[0].time_us),
         evidence=quotes(incident, [*found.probes, found.created, found.twice]),
         remedy=tuple(_address_remedy(address, nodes) if is_address else _service_remedy(incident, found, agent, nodes)),
-        verify=(Phrase("After a reboot, before the cluster starts, it must not run:"), watch(incident)),
+        verify=(Phrase("After a reboot, before the cluster starts, it must not be running:"), watch(incident)),
         references=("Pacemaker Explained: services of the cluster must not be started by the system; multiple-active",),
     )
     blocked = [
@@ -201,8 +201,7 @@ def _address_remedy(address: str | None, nodes: str) -> Iterator[str]:
 
 def _wrong_status() -> Phrase:
     return Phrase(
-        " Or the service is not running there, and the agent's status action wrongly reports that it is. Then the"
-        " state that the cluster shows is not reliable."
+        " Alternatively, the service is not running there, and the agent's status action wrongly reports that it is. Then the state that the cluster shows is not reliable."
     )
 
 

@@ -43,7 +43,7 @@ def _finding(incident: Incident, stale: StaleFailure) -> Finding:
         severity="notice",
         confidence="certain" if stale.since is not None else "likely",
         title=Phrase(
-            "{resource} runs on {node}, but its failed {operation} from {time} is still listed",
+            "{resource} is running on {node}, but its failed {operation} from {time} is still listed",
             resource=failure.resource,
             node=failure.node,
             operation=failure.operation,
@@ -66,7 +66,7 @@ def _cause(incident: Incident, stale: StaleFailure) -> Iterator[str]:
     if stale.since is not None:
         yield Phrase("It was restarted at {time} and is running.", time=date_and_clock(stale.since.time_us))
     else:
-        yield Phrase("It is shown running where it failed, so it has been restarted since.")
+        yield Phrase("It is shown as running on the node where it failed, so it has since been restarted.")
     yield Phrase(
         "The cluster keeps the last failure of an operation in its status until a clean-up, or until failure-timeout"
         " has passed. The entry does not describe the current state."

@@ -29,7 +29,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.operations.agent_log import last_lines, words_in
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failure_wording import attempted, reported_reason, where
+from ha_report.incident.operations.failure_wording import attempted, reported_reason, where_attempted
 from ha_report.incident.operations.failures import sources_of
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -90,7 +90,7 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
             "{resource} {attempted}{where}: the {operation} timed out{after}",
             resource=first.resource,
             attempted=attempted(first),
-            where=where(failures),
+            where=where_attempted(failures),
             operation=first.operation,
             after=after_limit,
         ),

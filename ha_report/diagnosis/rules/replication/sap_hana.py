@@ -85,7 +85,7 @@ def _state(replication: Replication) -> str:
 
 def _cause() -> str:
     return Phrase(
-        "The agent starts and promotes a database only while the replication shows which one has the latest data."
+        "The agent starts and promotes a database only if the replication state shows which database has the latest data."
     )
 
 

@@ -46,17 +46,17 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
     ]
     if missing:
         yield _gap(
-            Phrase("No log of {missing} was read", missing=listed(missing)),
-            Phrase("What happened on {missing} is known only from the logs of other nodes.", missing=listed(missing)),
+            Phrase("No logs from {missing} were read", missing=listed(missing)),
+            Phrase("What happened on {missing} is known only from the other nodes' logs.", missing=listed(missing)),
             missing[0],
-            (Phrase("Collect the logs of {missing} too, and analyze them all together.", missing=listed(missing)),),
+            (Phrase("Collect the logs from {missing} too, and analyze them all together.", missing=listed(missing)),),
         )
     for failure in failures(incident):
         files = logs.get(failure.node or "")
         if files and failure.time_us is not None and not _covers(files, failure.time_us):
             yield _gap(
                 Phrase(
-                    "The logs of {node} do not cover {time}, when {resource} failed",
+                    "The logs from {node} do not cover {time}, when {resource} failed",
                     node=failure.node,
                     time=clock(failure.time_us),
                     resource=failure.resource,
@@ -85,9 +85,9 @@ def _absent_files(incident: Incident) -> Iterator[Finding]:
     if absent:
         yield _gap(
             Phrase("The bundle lacks {count} that its manifest lists", count=plural(len(absent), "file")),
-            Phrase("They were collected, but are not among these files: {paths}.", paths=listed(absent)),
+            Phrase("The following were collected, but are not among these files: {paths}.", paths=listed(absent)),
             None,
-            (Phrase("Get the bundle as it was collected."),),
+            (Phrase("Get an unmodified copy of the bundle."),),
         )
 
 
