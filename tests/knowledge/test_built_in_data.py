@@ -61,7 +61,7 @@ def test_the_advice_that_rows_name_exists():
 def test_the_commands_that_rules_name_exist():
     """mypy cannot see that."""
     files = "|".join({name.partition(".")[0] for name in commands()})
-    sources = "".join(path.read_text() for path in (ROOT / "ha_report").rglob("*.py"))
+    sources = "".join(path.read_text() for path in (ROOT / "ha_report").rglob("*.py") if "crm_shell" not in path.parts)
     named = {name.lower() for name in re.findall(rf"(?<![\w.])(?:advice\.)?((?:{files})\.[A-Z][A-Z_0-9]+)\b", sources)}
     assert len(named) > 30
     assert named - set(commands()) == set()

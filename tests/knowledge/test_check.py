@@ -98,7 +98,7 @@ def test_an_unknown_name_in_the_row_of_an_agent_gives_a_note(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("arguments", "status"), [("--check", 2), ("--check nowhere.toml", 1), ("--schema x", 2), ("unexplained x", 2)]
+    ("arguments", "status"), [("--check", 2), ("--check nowhere.toml", 1), ("--schema x", 2), ("unexplained zzz", 2)]
 )
 def test_a_wrong_call_is_refused(arguments, status):
     done = ran("rules", *arguments.split())

@@ -155,7 +155,7 @@ def test_the_index_of_a_fleet_and_its_outputs_have_no_secret(bundle, tmp_path):
     asked = run("fleet", "query", tmp_path / "index", "--sql", "SELECT 'password=' || 'Qv7old31' AS stored_earlier")
     assert "the server refused" in stored
     assert "password=******" in asked
-    assert len(pages) == 6
+    assert len(pages) == 7
     assert not [text for text in (stored, *pages) if "Qv7" in text or "QvN" in text]
 
 

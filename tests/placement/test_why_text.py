@@ -40,7 +40,7 @@ def test_what_holds_on_all_nodes_stands_once_above_them(why):
         "node02: may not run",
         "node03: may not run",
     ]
-    assert output.count("may not run\n  Nothing else keeps it from there.\n") == 2
+    assert output.count("may not run\n  Nothing else keeps it off this node.\n") == 2
 
 
 def test_two_nodes_have_something_in_common_too(why):
@@ -54,7 +54,7 @@ def test_a_single_node_has_the_remedy_of_each_reason(why):
 
 def test_while_it_still_runs_each_node_has_its_reason_and_the_remedy_stands_once(why):
     assert outline(why(cib(DISABLED, states=[RUNNING]), "app")) == [
-        "node01: runs, but the cluster takes it away from there",
+        "node01: runs, but the cluster is moving it off this node",
         ENABLE,
         "node02: may not run",
         "node03: may not run",

@@ -28,7 +28,7 @@ def reason(folder, files):
     """Return what the finding on a failed start of nginx on red gives as its reason."""
     usual = {"crm.txt": [NGINX], "red/messages": [*NOISE, FAILED], "blue/messages": [STARTED]}
     title = findings(folder, usual | files)[0].title
-    return re.sub(r"^(?:the log has|\S+ has|\S+ logged): ", "", title.partition("its agent returned 1 (error); ")[2])
+    return re.sub(r"^(?:the log says|\S+ says|\S+ logged): ", "", title.partition("its agent returned 1 (error); ")[2])
 
 
 @pytest.mark.parametrize(

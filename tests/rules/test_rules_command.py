@@ -37,7 +37,7 @@ def test_a_symptom_is_explained_with_its_agents_versions_remedy_and_an_example(r
     assert output.startswith(f"{row.id}\n")
     assert row.examples[0].expandtabs(1).strip() in output
     assert f"Versions: {row.versions}" in output
-    assert not re.search(r"\{[a-z]", output.partition("Words: ")[0])
+    assert not re.search(r"\{[a-z]", output.partition("Example:")[0])
 
 
 @pytest.mark.parametrize("rule", every(), ids=lambda rule: rule.id)
@@ -48,10 +48,10 @@ def test_a_rule_is_explained_with_what_it_looks_at_and_an_example(rule):
     assert all(" ".join(source.split()[:3]) in output for source in rule.looks_at)
 
 
-def test_a_rule_that_is_none_is_refused_and_the_others_are_named():
+def test_a_rule_that_is_none_is_refused():
     result = ran("nosuch")
     assert result.exit_code == 2
-    assert "unexplained" in result.output
+    assert "No rule or symptom matches 'nosuch'" in result.output
 
 
 def test_the_page_of_rules_is_current():

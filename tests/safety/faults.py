@@ -230,7 +230,7 @@ class Trial:
             assert done.status in ALLOWED
             assert "could not be written" not in done.said
             if self.name.startswith("redact") and "could not be read" in done.said:
-                assert "can remain in the others" in done.said or done.status == 1
+                assert "may remain in the other files" in done.said or done.status == 1
             elif self.name.startswith("redact"):
                 nothing_leaked(self.disk, SECRET.encode())
         except (AssertionError, OSError) as wrong:
