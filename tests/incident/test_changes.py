@@ -54,7 +54,7 @@ def test_a_clock_that_is_ahead_repeats_no_change(read):
     [
         ([f"-- {PORT}"], ["params port=80 was deleted from web"]),
         ([f"-- {WEB}"], ["primitive web was deleted"]),
-        (["-- /cib/configuration/constraints/rsc_location[@id='ban']"], ["location ban web -inf: red was deleted"]),
+        (["-- /cib/configuration/constraints/rsc_location[@id='ban']"], ['The constraint "location ban web -inf: red" was deleted']),
         (
             ["+  /cib/configuration/constraints/rsc_location[@id='ban']:  @score=50, @node=blue"],
             ["location ban web 50: blue was set (before: location ban web -inf: red)"],

@@ -37,7 +37,7 @@ def test_a_symptom_is_explained_with_its_agents_versions_remedy_and_an_example(r
     assert output.startswith(f"{row.id}\n")
     assert row.examples[0].expandtabs(1).strip() in output
     assert f"Versions: {row.versions}" in output
-    assert not re.search(r"\{[a-z]", output.partition("Example:")[0])
+    assert not re.search(r"\{[a-z]", output.partition("Pattern: ")[0])
 
 
 @pytest.mark.parametrize("rule", every(), ids=lambda rule: rule.id)
