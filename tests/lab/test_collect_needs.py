@@ -55,7 +55,7 @@ def failed(pair):
     pair("exec", "node02", "sh", "-ec", BREAK)
     pair("exec", "node01", "crm", "-F", "configure", "load", "update", "-", data=RESOURCE.encode())
     deadline = time.monotonic() + 120
-    while "ledger_start_0" not in pair("exec", "node01", "crm_mon", "-1") and time.monotonic() < deadline:
+    while "Failed Resource Actions" not in pair("exec", "node01", "crm_mon", "-1") and time.monotonic() < deadline:
         time.sleep(0.5)
     yield pair
     pair("reset")

@@ -5,7 +5,7 @@ name either.  If the cluster's shell (crm or pcs) is not known, the commands are
 """
 
 from ha_report.diagnosis.advice.command_type import Command, Tool, is_command
-from ha_report.diagnosis.advice.constraints import add_colocation, add_order
+from ha_report.diagnosis.advice.constraints import add_colocation, add_order, start_after
 from ha_report.diagnosis.advice.failed_primary import keep_newest_data
 from ha_report.diagnosis.advice.fencing import (
     add_fence_devices,
@@ -90,7 +90,6 @@ from ha_report.diagnosis.advice.resources import (
     set_parameter,
     show_resource,
     start,
-    start_after,
     stop,
 )
 from ha_report.diagnosis.advice.this_cluster import for_this_cluster

@@ -90,17 +90,6 @@ def remove_constraint(incident: Incident, constraint: str) -> tuple[Command, ...
     return tuple(Command(texts[shell], "changes") for shell in shells(incident))
 
 
-def start_after(incident: Incident, resource: str, needed: str, kind: str) -> tuple[Command, ...]:
-    """Return the commands that add a constraint, of the kind "order" or "colocation", so that a resource follows another."""
-    r, n, name = quote(resource), quote(needed), quote(f"{kind}-{resource}-{needed}")
-    warning = Phrase("This can restart or move {resource} and {needed}.", resource=resource, needed=needed)
-    if kind == "order":
-        crm, pcs = f"crm configure order {name} Mandatory: {n} {r}", f"pcs constraint order {n} then {r}"
-    else:
-        crm, pcs = f"crm configure colocation {name} inf: {r} {n}", f"pcs constraint colocation add {r} with {n}"
-    return for_each_shell(incident, crm, pcs, warning)
-
-
 def set_parameter(incident: Incident, resource: str, name: str, value: str) -> tuple[Command, ...]:
     """Return the commands that set a parameter of a resource; none if it has that value already.
 
