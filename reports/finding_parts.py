@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 LONGEST_TITLE = 150  # characters: two lines of a terminal, or of the page on a laptop
 SHORTEST_QUOTATION = 30  # characters that a title keeps of a message
 _BUG_NUMBER = re.compile(r"^K-\d+:? ")
+ROOM_FOR_CLUE = 70  # characters from which the beginning of a quoted line is worth keeping
 LABELS = {
     Aspect.CAUSE: Phrase("Cause"),
     Aspect.SAID: Phrase("The log says"),
@@ -71,13 +72,14 @@ def without_clue(title: str) -> str:
 
 
 def short_title(title: str, most: int = LONGEST_TITLE) -> str:
-    """Return a title of at most two lines: without a quotation that was added to it, else with its longest message cut.
+    """Return a title of at most two lines: with its longest message cut, or without an added quotation that has no room.
 
     Call it on masked data: half a secret has no known look.
     """
     if len(title) <= most:
         return title
-    title = without_clue(title)
+    if len(without_clue(title)) > most - ROOM_FOR_CLUE:
+        title = without_clue(title)
     words: list[str] = []
     with_words(title, lambda word: words.append(word) or word)  # type: ignore[func-returns-value]
     longest = max((word for word in words if " " in word), key=len, default="")

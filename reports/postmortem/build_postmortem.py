@@ -174,6 +174,8 @@ def _conclusion(subject: Subject, finding: Finding) -> str:
     cause, is_certain = _why(title), finding.confidence == "certain"
     if finding.claim.is_cause_unknown:
         return Phrase("The cause has not been identified.")
+    if title != finding.title and not finding.symptom:  # the quotation that follows says more than the title
+        return Phrase("The records show how {resource} failed, but do not prove why.", resource=finding.resource)
     if cause is not title and not _PRONOUN.search(cause):
         if is_certain:
             return Phrase("The evidence confirms the cause: {cause}.", cause=cause)

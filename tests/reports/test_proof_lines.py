@@ -79,7 +79,8 @@ def test_a_long_title_loses_its_quotation_or_the_end_of_its_message_and_can_stil
     assert (
         short_title(with_clue(short, "no such device")) == "db could not start: no disk; the log says: no such device"
     )
-    assert short_title(with_clue(short, message) + "") == short
+    assert short_title(with_clue(short, message)).startswith(f"{short}; the log says: the pool cannot be imported")
+    assert short_title(with_clue(title(message[:84]), message) + "") == title(message[:84])
     cut = short_title(title(message))
     assert len(cut) <= LONGEST_TITLE
     assert cut.endswith(" …")
