@@ -21,7 +21,7 @@ from ha_report.times import instant, utc
 from reports.answer import Clock, answer_of
 from reports.chapter_tabs import chapter_tabs, older_failures
 from reports.configuration_table import settings_of
-from reports.event_rows import change_rows, event_rows, merge_copies, quoted_rows
+from reports.event_rows import change_rows, event_table, quoted_rows
 from reports.excerpts import excerpt_of
 from reports.no_failure import has_logs
 from reports.node_cards import node_cards
@@ -48,24 +48,24 @@ def build_report(
     incident: Incident, findings: Sequence[Finding], *, version: str, answers: ClusterAnswers | None = None
 ) -> Report:
     """Return the report; `findings` are in their order, the root cause first, and `answers` say where each resource may run."""
-    rows = event_rows(incident.event_rows, incident.failed_operations)
+    events = event_table(incident.event_rows, incident.failed_operations)
     failure_groups = group_failures(incident.failed_operations)
     begin, end = incident.window_us
     cards = node_cards(incident, failure_groups)
-    timeline = build_timeline(incident, rows, [card.node.name for card in cards])
+    timeline = build_timeline(incident, events, [card.node.name for card in cards])
     told = with_change_steps(incident, steps(incident))
     story = tuple(map(story_step, told))
     window, state = (utc(begin), utc(end)), service_state(incident)
-    verdict = verdict_of(incident, findings, failure_groups, rows, state)
+    verdict = verdict_of(incident, findings, failure_groups, events, state)
     tabs = chapter_tabs(incident, findings, verdict)
     shown = [verdict.finding] if verdict.finding else [entry for entry in findings if not is_outdated(incident, entry)]
     time = next((finding.time for finding in shown if finding.time is not None), None)
     has_failures = bool(failure_groups) or verdict.finding is not None
-    proofs = proofs_of(findings, verdict, rows, incident.failed_operations)
+    proofs = proofs_of(findings, verdict, events, incident.failed_operations)
     evidence = [verdict.evidence, *(finding.evidence for finding in findings)]
     quoted = [line for lines in evidence for line in (*proofs[lines].first, *proofs[lines].rest)]
     contexts = line_contexts(incident, quoted)
-    besides_events = (*change_rows(changes_of(incident)), *quoted_rows(quoted, contexts, rows))
+    besides_events = (*change_rows(changes_of(incident)), *quoted_rows(quoted, contexts, events))
     report = Report(
         version=version,
         zone=incident.zone,
@@ -92,10 +92,10 @@ def build_report(
         failed_operations=tuple(incident.failed_operations),
         failure_groups=failure_groups,
         findings=tuple(findings),
-        event_rows=rows,
+        events=events,
         quoted_rows=besides_events,
         excerpt=excerpt_of(
-            merge_copies((*rows, *besides_events)),
+            events.with_rows(besides_events),
             failure_times(failure_groups, findings, story),
             {Source(line.file, line.line) for line in proofs[verdict.evidence].first},
         ),

@@ -11,6 +11,7 @@ import re
 from bisect import bisect_left
 from collections import defaultdict
 from itertools import groupby, islice
+from operator import attrgetter
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.lines.quotes import CONTEXT_LINES
@@ -40,14 +41,6 @@ class Stretch(NamedTuple):
     last: int
 
 
-class KnownLine(NamedTuple):
-    """A line that a pattern knows, and so has a time."""
-
-    line: int
-    time_us: int
-    writer: str | None
-
-
 class TimedLine(NamedTuple):
     """A line with its time and node."""
 
@@ -73,27 +66,26 @@ class ContextReader:
             if event.time_us is not None:
                 self._events[event.file].append(event)
         # By file; made when they are first needed.
-        self._known: dict[str, list[KnownLine]] = {}
-        self._by_number: dict[str, dict[int, KnownLine]] = {}
-        self._by_time: dict[str, tuple[list[KnownLine], list[int]]] = {}
+        self._known: dict[str, list[Event]] = {}
+        self._by_number: dict[str, dict[int, Event]] = {}
+        self._by_time: dict[str, tuple[list[Event], list[int]]] = {}
 
-    def known_lines(self, file: str) -> list[KnownLine]:
+    def known_lines(self, file: str) -> list[Event]:
         """Return the known lines of a file in their order; none if it is no log."""
         if file not in self._known:
-            lines = (KnownLine(event.line, event.time_us or 0, event.writer) for event in self._events.get(file, ()))
-            self._known[file] = sorted(dict.fromkeys(lines))  # a dict keeps them nearly sorted, a set does not
+            self._known[file] = sorted(self._events.get(file, ()), key=attrgetter("line"))
         return self._known[file]
 
-    def _known_by_number(self, file: str) -> dict[int, KnownLine]:
+    def _known_by_number(self, file: str) -> dict[int, Event]:
         if file not in self._by_number:
             self._by_number[file] = {known.line: known for known in self.known_lines(file)}
         return self._by_number[file]
 
-    def _known_by_time(self, file: str) -> tuple[list[KnownLine], list[int]]:
+    def _known_by_time(self, file: str) -> tuple[list[Event], list[int]]:
         """Return the known lines of a file in order of time, and their times."""
         if file not in self._by_time:
-            lines = sorted(self.known_lines(file), key=lambda known: known.time_us)
-            self._by_time[file] = lines, [known.time_us for known in lines]
+            lines = sorted(self.known_lines(file), key=attrgetter("time_us"))
+            self._by_time[file] = lines, [known.time_us or 0 for known in lines]
         return self._by_time[file]
 
     def log_lines_near(self, quoted: set[Source]) -> Iterator[TimedLine]:
@@ -173,14 +165,14 @@ class ContextReader:
         )
         anchor_clock = next((clock_time(line.text) for line in lines if line.line == anchor.line), None)
         entry = self._inputs.get(lines[0].file)
-        previous, node = anchor.time_us, (entry and entry.node) or anchor.writer or "?"
+        previous, node = anchor.time_us or 0, (entry and entry.node) or anchor.writer or "?"
         for line in lines:
             known, clock = by_number.get(line.line), clock_time(line.text)
             time_us = previous
             if known:
-                time_us, node, anchor, anchor_clock = known.time_us, known.writer or node, known, clock
+                time_us, node, anchor, anchor_clock = known.time_us or 0, known.writer or node, known, clock
             elif clock is not None and anchor_clock is not None:
-                time_us = anchor.time_us + clock_difference(clock, anchor_clock)
+                time_us = (anchor.time_us or 0) + clock_difference(clock, anchor_clock)
             previous = in_order(time_us, previous)
             is_quoted = Source(line.file, line.line) in quoted
             if is_quoted or line.text.strip():
@@ -215,16 +207,16 @@ def spans(lines: Sequence[int], before: int = CONTEXT_LINES, after: int = CONTEX
         yield start, end
 
 
-def nearest(known: list[KnownLine], line: int) -> KnownLine:
+def nearest(known: list[Event], line: int) -> Event:
     """Return the known line closest to the line with the number `line`; `known` are sorted."""
     after = bisect_left(known, line, key=lambda candidate: candidate.line)
     return min(known[max(after - 1, 0) : after + 1], key=lambda candidate: abs(candidate.line - line))
 
 
-def closest(known: list[KnownLine], times: list[int], moment: int) -> list[KnownLine]:
+def closest(known: list[Event], times: list[int], moment: int) -> list[Event]:
     """Return the few known lines at about the time `moment`, the closest first."""
     begin, end = bisect_left(times, moment - SAME_TIME_US), bisect_left(times, moment + SAME_TIME_US + 1)
-    return sorted(known[begin:end], key=lambda line: abs(line.time_us - moment))[:MOST_OF_OTHER_NODE]
+    return sorted(known[begin:end], key=lambda line: abs((line.time_us or 0) - moment))[:MOST_OF_OTHER_NODE]
 
 
 def in_order(time_us: int, previous: int) -> int:

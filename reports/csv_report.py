@@ -9,15 +9,15 @@ Tabs, at which they may do the same, become spaces.
 from __future__ import annotations
 
 import re
+from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from ha_report.incident.model import Event
-from ha_report.times import instant
 from reports.control_characters import one_line
-from reports.formatting import iso_second
+from reports.formatting import LINES_AT_ONCE, each_once, iso_times
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
+    from collections.abc import Iterator, Sequence
 
 # A Japanese spreadsheet takes full-width signs for the begin of a formula, too.
 FORMULA = re.compile(r"\s*[=+\-@＝＋－＠]")
@@ -26,28 +26,23 @@ SPECIAL = ('"', ",", "\r", "\n")  # characters that need quotes around the cell
 COLUMNS = ("time", *Event._fields[1:])
 
 
-def render(events: Sequence[Event]) -> str:
-    """Return the text of events.csv, with a header, in the order of `events`.
+def render(events: Sequence[Sequence[Any]]) -> Iterator[str]:
+    """Yield the text of events.csv in parts, with a header; `events` are the columns of an Event.
 
     Without pandas: to load it takes longer than to write tens of thousands of events.
     """
-    times, *other_columns = zip(*events, strict=True) if events else [()] * len(COLUMNS)
-    columns = [map(time_of, times), *map(cells_of, other_columns)]
-    return "\n".join([",".join(COLUMNS), *map(",".join, zip(*columns, strict=True)), ""])
+    times_us, *others = events
+    rows = map(",".join, zip(iso_times(times_us), *(each_once(cell_of, column) for column in others), strict=True))
+    yield ",".join(COLUMNS) + "\n"
+    while lines := "\n".join(islice(rows, LINES_AT_ONCE)):
+        yield lines + "\n"
 
 
-def time_of(time_us: int | None) -> str:
-    """Return a time in ISO 8601, to the microsecond."""
-    return "" if time_us is None else f"{iso_second(instant(time_us))}.{time_us % 1_000_000:06}+00:00"
-
-
-def cells_of(column: Iterable[str | int | None]) -> list[str]:
-    """Return the cells of a column: safe text, numbers as they are, "" for unknown values."""
-    values = list(column)
-    # Most values repeat, so each distinct one is formatted once.
-    cells = {value: quoted(guarded(value)) if isinstance(value, str) else str(value) for value in set(values)}
-    cells[None] = ""
-    return [cells[value] for value in values]
+def cell_of(value: str | int | None) -> str:
+    """Return a cell: safe text, a number as it is, "" for an unknown value."""
+    if isinstance(value, str):
+        return quoted(guarded(value))
+    return "" if value is None else str(value)
 
 
 def guarded(cell: Any) -> str:

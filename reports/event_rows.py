@@ -1,21 +1,21 @@
-"""Events as rows for readers: how severe and how important each is, and which rows are copies of one message."""
+"""Events for readers: how severe and how important each is, and which are copies of one message."""
 
 from __future__ import annotations
 
-from datetime import datetime, timezone
-from functools import cache
-from typing import TYPE_CHECKING
+from functools import cache, lru_cache
+from operator import itemgetter
+from typing import TYPE_CHECKING, Any
 
-from ha_report.incident.model import Source
-from ha_report.times import utc
+from ha_report.incident.model import Event, Source
+from ha_report.times import SECOND, utc
 from reports.formatting import message_text
-from reports.report_data import EventRow, MergedEvent
+from reports.report_data import EventRow, EventTable, MergedEvent
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+    from collections.abc import Iterable, Iterator, Mapping, Sequence
 
     from ha_report.incident.changes.change import Change
-    from ha_report.incident.model import Event, Evidence, FailedOperation
+    from ha_report.incident.model import Evidence, FailedOperation
     from reports.report_data import LineContext
 
 ERROR_LEVELS = frozenset({"emerg", "alert", "crit", "critical", "fatal", "error", "err"})
@@ -38,13 +38,31 @@ ROUTINE_KINDS = (
 RESULT_KINDS = ("operation-", "action-")  # kinds that report a result; a fail count or an agent only mentions one
 
 QUOTED, CHANGE = "quoted", "change"  # the kinds of rows that are no events
-NEVER = datetime.max.replace(tzinfo=timezone.utc)  # sorts events without a time last
 
 
-def event_rows(events: Iterable[Event], failures: Iterable[FailedOperation] = ()) -> tuple[EventRow, ...]:
-    """Return every event as a row, in the order of `events`; results of the operations in `failures` are errors."""
+def event_table(events: Sequence[Event], failures: Iterable[FailedOperation] = ()) -> EventTable:
+    """Return all events in their order, with severity and weight; results of the operations in `failures` are errors."""
+    columns = by_column(events)
     failure_lines = {source for failure in failures for source in failure.sources}
-    return tuple(event_row(event, failure_lines) for event in events)
+    of_failures = map(failure_lines.__contains__, zip(columns.file, columns.line, strict=True))
+    ratings = [*map(_rating, columns.kind, columns.level, columns.operation, columns.interval_ms, of_failures)]
+    return EventTable(
+        time_us=columns.time_us,
+        node=tuple(node or writer for node, writer in zip(columns.node, columns.writer, strict=True)),
+        kind=columns.kind,
+        severity=tuple(map(itemgetter(0), ratings)),
+        text=columns.text,
+        resource=columns.resource,
+        operation=columns.operation,
+        file=columns.file,
+        line=columns.line,
+        weight=tuple(map(itemgetter(1), ratings)),
+    )
+
+
+def by_column(events: Sequence[Event]) -> Any:
+    """Return an Event that has a whole column in each field."""
+    return Event._make(zip(*events, strict=True) if events else [()] * len(Event._fields))
 
 
 def change_rows(changes: Iterable[Change]) -> Iterator[EventRow]:
@@ -58,12 +76,12 @@ def change_rows(changes: Iterable[Change]) -> Iterator[EventRow]:
 
 
 def quoted_rows(
-    quoted: Iterable[Evidence], contexts: Mapping[Evidence, LineContext], events: Iterable[EventRow]
+    quoted: Iterable[Evidence], contexts: Mapping[Evidence, LineContext], events: EventTable
 ) -> tuple[EventRow, ...]:
     """Return a row for each quoted line that is no event, so that the search of the page finds it."""
     lines = {Source(line.file, line.line): line for line in quoted}
-    for source in [row.source for row in events if row.source in lines]:
-        lines.pop(source, None)
+    for source in events.rows_at(lines):
+        del lines[source]
     places = {source: contexts.get(line, (None, None))[:2] for source, line in lines.items()}
     return tuple(
         EventRow(*places[source], QUOTED, "notice", line.text.strip(), None, None, source, 1)
@@ -71,21 +89,13 @@ def quoted_rows(
     )
 
 
-def event_row(event: Event, failure_lines: Collection[Source]) -> EventRow:
-    """Return one event as a row, with its severity and weight."""
-    kind, operation, source = event.kind, event.operation, Source(event.file, event.line)
-    is_probe = operation == "monitor" and event.interval_ms == 0
-    failed = source in failure_lines and kind.startswith(RESULT_KINDS)
-    severity, weight = severity_and_weight(kind, event.level, failed, is_probe)
-    time, node = utc(event.time_us), event.node or event.writer
-    # Positional arguments take half the time of keywords, and there may be a million events.
-    return EventRow(time, node, kind, severity, event.text, event.resource, operation, source, weight)
-
-
-@cache  # there are a million events, but few combinations
-def severity_and_weight(kind: str, level: str | None, failed: bool, is_probe: bool) -> tuple[str, int]:
+@lru_cache(maxsize=4096)  # there are a million events, but few combinations
+def _rating(
+    kind: str, level: str | None, operation: str | None, interval_ms: int | None, is_of_failure: bool
+) -> tuple[str, int]:
     """Return severity and weight of an event."""
-    severity = severity_of(kind, level, failed=failed)
+    severity = severity_of(kind, level, failed=is_of_failure and kind.startswith(RESULT_KINDS))
+    is_probe = operation == "monitor" and interval_ms == 0
     return severity, 3 if severity == "error" else weight_of(kind, level, severity, is_probe=is_probe)
 
 
@@ -113,33 +123,35 @@ def weight_of(kind: str, level: str | None, severity: str, *, is_probe: bool) ->
     return 0 if level in ROUTINE_LEVELS else 1
 
 
-def merge_copies(rows: Sequence[EventRow]) -> list[MergedEvent]:
-    """Return the rows in order of time, with copies of one message in the same second merged.
+def copies_in(events: EventTable) -> list[tuple[int, ...]]:
+    """Return the numbers of the rows that are copies of one message in the same second, the most precise of each first.
 
     Pacemaker writes most messages both to its own log and to syslog; those in syslog lack the text after "|" and the
     fraction of the second.
     """
-    groups: dict[tuple[object, ...], list[int]] = {}
-    for number, row in enumerate(rows):
-        message = message_text(row.text) if "|" in row.text else row.text.strip()
-        second = row.time.timestamp() // 1 if row.time else f"row {number}"  # without a time there are no copies
-        groups.setdefault((second, row.node, row.kind, row.resource, row.operation, message), []).append(number)
-    merged = [
-        MergedEvent(rows[group[0]], (rows[group[0]].source,), (group[0],)) if len(group) == 1 else merge(group, rows)
-        for group in groups.values()
-    ]
-    return sorted(merged, key=lambda event: event.row.time or NEVER)
+    messages = {text: message_text(text) for text in set(events.text)}
+    seconds = (object() if time_us is None else time_us // SECOND for time_us in events.time_us)  # no time, no copies
+    columns = seconds, events.node, events.kind, events.resource, events.operation, map(messages.get, events.text)
+    firsts: dict[tuple[object, ...], int] = {}
+    groups: dict[int, list[int]] = {}
+    for number, key in enumerate(zip(*columns, strict=True)):
+        if (first := firsts.setdefault(key, number)) != number:
+            groups.setdefault(first, [first]).append(number)
+
+    def precision(number: int) -> tuple[bool, int]:
+        return (events.time_us[number] or 0) % SECOND > 0, len(events.text[number])
+
+    return [tuple(dict.fromkeys((max(group, key=precision), *group))) for group in groups.values()]
 
 
-def merge(copies: list[int], rows: Sequence[EventRow]) -> MergedEvent:
-    """Return the rows with the numbers `copies` as one event: the text of the most precise, the highest severity."""
-    best = max(copies, key=lambda number: precision(rows[number]))
-    numbers = tuple(dict.fromkeys([best, *copies]))
-    severest = max((rows[number] for number in copies), key=lambda row: row.weight)
-    row = rows[best]._replace(severity=severest.severity, weight=severest.weight)
-    return MergedEvent(row, tuple(dict.fromkeys(rows[number].source for number in numbers)), numbers)
+def severest(events: EventTable, copies: Iterable[int]) -> int:
+    """Return the number of the copy that decides their severity and weight."""
+    return max(sorted(copies), key=events.weight.__getitem__)
 
 
-def precision(row: EventRow) -> tuple[bool, int]:
-    """Return a sort key: rows with a fraction of the second are more precise, then longer ones."""
-    return row.time is not None and row.time.microsecond > 0, len(row.text)
+def merged(events: EventTable, copies: tuple[int, ...]) -> MergedEvent:
+    """Return the rows with the numbers `copies` as one event: the text of the first, the highest severity."""
+    worst = severest(events, copies)
+    row = events.row(copies[0])._replace(severity=events.severity[worst], weight=events.weight[worst])
+    sources = (Source(events.file[number], events.line[number]) for number in copies)
+    return MergedEvent(row, tuple(dict.fromkeys(sources)), copies)

@@ -9,7 +9,9 @@ from datetime import timedelta
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
-from reports.event_rows import NEVER
+from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.times import microseconds
+from reports.event_rows import copies_in, merged, severest
 from reports.report_data import Excerpt
 
 if TYPE_CHECKING:
@@ -17,7 +19,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from ha_report.incident.model import Source
-    from reports.report_data import EventRow, MergedEvent, StoryStep
+    from reports.report_data import EventRow, EventTable, StoryStep
 
 NEAR = timedelta(minutes=2)  # most events that belong to a failure are this close to it
 LEAD_IN = timedelta(seconds=2)  # what is no error matters only from this long before a failure
@@ -29,30 +31,33 @@ RESULT, REPEATING = "operation-result", ("action-failed", "operation-failed", "o
 WORTH_FOLDING = 3  # steps: fewer take no more room than the line that says that they are folded
 
 
-def excerpt_of(
-    events: Sequence[MergedEvent], failures: Iterable[datetime] = (), proof: Collection[Source] = ()
-) -> Excerpt:
+def excerpt_of(events: EventTable, failures: Iterable[datetime] = (), proof: Collection[Source] = ()) -> Excerpt:
     """Return the events that a page has room for: the `proof`, severe ones and those near one of `failures`, then rare ones."""
     times = sorted(failures)
-    ranks = event_ranks(events, times)
-    proving = [number for number, event in enumerate(events) for source in event.sources if source in proof]
-    for number in proving:
-        ranks[number] = PROVING
-    best = heapq.nsmallest(MOST_SHOWN, range(len(events)), key=ranks.__getitem__)
-    failed = {
-        (row.resource, row.operation)
-        for row, _, _ in map(events.__getitem__, best)
-        if row.kind == RESULT and row.severity == "error"
+    copies = {group[0]: group for group in copies_in(events)}
+    shown_as = {number: first for first, group in copies.items() for number in group}
+    when = [END_OF_TIME if time_us is None else time_us for time_us in events.time_us]
+    order = sorted(dict.fromkeys(shown_as.get(number, number) for number in range(events.size)), key=when.__getitem__)
+    near = all_near([when[number] for number in order], times)
+    ranks = event_ranks(events, [severest(events, copies[each]) if each in copies else each for each in order], near)
+    proving = {shown_as.get(number, number) for number in events.numbers_at(proof)}
+    ranks = [PROVING if number in proving else rank for number, rank in zip(order, ranks, strict=True)]
+    best = {
+        place: merged(events, copies.get(order[place], (order[place],)))
+        for place in heapq.nsmallest(MOST_SHOWN, range(len(order)), key=ranks.__getitem__)
     }
+    rows = [event.row for event in best.values()]
+    failed = {(row.resource, row.operation) for row in rows if row.kind == RESULT and row.severity == "error"}
     key = [
-        number
-        for number in best
-        if number in proving or (is_key(events[number].row, times, failed) and ranks[number][1] < MOST_OF_A_KIND)
+        place
+        for place, event in best.items()
+        if ranks[place] == PROVING or (is_key(event.row, times, failed) and ranks[place][1] < MOST_OF_A_KIND)
     ]
     return Excerpt(
-        key=tuple(events[number] for number in sorted(key[:MOST_KEY_EVENTS])),
-        shown=tuple(events[number] for number in sorted(best)),
-        events=tuple(events),
+        key=tuple(best[place] for place in sorted(key[:MOST_KEY_EVENTS])),
+        shown=tuple(best[place] for place in sorted(best)),
+        total=len(order),
+        copies=tuple(copies.values()),
     )
 
 
@@ -68,25 +73,25 @@ def is_key(row: EventRow, failures: list[datetime], failed: Collection[tuple[str
     return is_near(row.time, failures, NEAR if row.severity == "error" else LEAD_IN)
 
 
-def event_ranks(events: Sequence[MergedEvent], failures: list[datetime]) -> list[tuple[int, int]]:
-    """Return a sort key for each event, the first to show has the least: by weight, then by how often its like came before."""
+def event_ranks(events: EventTable, numbers: Sequence[int], near_failure: Iterable[int]) -> list[tuple[int, int]]:
+    """Return a sort key for some events, the first to show has the least: by weight, then by how often its like came before."""
     seen: dict[tuple[object, ...], int] = {}
     ranks = []
-    near_failure = all_near([event.row.time for event in events], failures)
-    for (row, _, _), near in zip(events, near_failure, strict=True):
-        alike = (near, row.kind, row.node, row.resource, row.operation, row.severity)
+    _, nodes, kinds, severities, _, resources, operations, _, _, weights = events
+    for number, near in zip(numbers, near_failure, strict=True):
+        alike = (near, kinds[number], nodes[number], resources[number], operations[number], severities[number])
         count = seen.get(alike, 0)
         seen[alike] = count + 1
-        ranks.append((-2 * row.weight - 3 * near, count))  # what led to a failure outweighs an error far from it
+        ranks.append((-2 * weights[number] - 3 * near, count))  # what led to a failure outweighs an error far from it
     return ranks
 
 
-def all_near(times: list[datetime | None], failures: list[datetime]) -> bytearray:
-    """Return for each of `times` whether it is near one of `failures`; both are sorted, unknown times last."""
-    near, ordered, end = bytearray(len(times)), [time or NEVER for time in times], 0
+def all_near(times_us: list[int], failures: list[datetime]) -> bytearray:
+    """Return for each of `times_us` whether it is near one of `failures`; both are sorted."""
+    near, end = bytearray(len(times_us)), 0
     for failure in failures:
-        begin = bisect_left(ordered, failure - NEAR, end)
-        end = bisect_left(ordered, failure + NEAR, begin)
+        begin = bisect_left(times_us, microseconds(failure - NEAR), end)
+        end = bisect_left(times_us, microseconds(failure + NEAR), begin)
         near[begin:end] = b"\1" * (end - begin)
     return near
 

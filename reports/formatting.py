@@ -7,14 +7,15 @@ from __future__ import annotations
 
 import re
 from datetime import date, datetime, timezone
-from functools import lru_cache, reduce
-from typing import TYPE_CHECKING
+from functools import reduce
+from typing import TYPE_CHECKING, Any
 
 from ha_report.incident.model import COMPLETE, FailedOperation, OcfRc
+from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 
     from reports.report_data import FailureGroup
 
@@ -24,7 +25,8 @@ UNITS = ((10**12, "TB"), (10**9, "GB"), (10**6, "MB"), (10**3, "kB"))
 TWO_DIGITS = 10
 DURATIONS = ((1, "{count} s"), (60, "{count} min"), (3600, "{count} h"), (86400, "{count} days"))
 MOST_OF_A_UNIT = 100  # "95 s", but "2 min"
-_TWO_DIGITS = tuple(f"{number:02}" for number in range(60))
+LINES_AT_ONCE = 1000  # of a long file that are joined and written
+_MINUTE, _LEADING_ONE = 60 * SECOND, 100 * SECOND
 FAILED = {
     "start": "{resource} failed to start on {node}",
     "stop": "{resource} failed to stop on {node}",
@@ -37,19 +39,28 @@ FAILED = {
 FAILED_OTHERWISE = "{resource} failed its {operation} on {node}"
 
 
-def iso_second(time: datetime) -> str:
-    """Return "2026-11-23T02:01:35"; five times as fast as isoformat, as each event is written several times."""
-    return f"{_iso_date(time.date())}T{_TWO_DIGITS[time.hour]}:{_TWO_DIGITS[time.minute]}:{_TWO_DIGITS[time.second]}"
+def iso_times(times_us: Iterable[int | None]) -> Iterator[str]:
+    """Yield times as "2026-11-23T02:01:35.575000+00:00", "" for None; four times as fast as isoformat."""
+    minute, prefix = None, ""
+    for time_us in times_us:
+        if time_us is None:
+            yield ""
+            continue
+        if time_us // _MINUTE != minute:
+            minute = time_us // _MINUTE
+            prefix = instant(minute * _MINUTE).isoformat()[:17]
+        digits = str(_LEADING_ONE + time_us % _MINUTE)
+        yield f"{prefix}{digits[1:3]}.{digits[3:]}+00:00"
 
 
-_iso_date = lru_cache(maxsize=1024)(date.isoformat)
+def each_once(convert: Callable[[Any], str], column: Sequence[Hashable]) -> Iterator[str]:
+    """Return the values of a column as texts; most of them repeat, so each distinct one is converted once."""
+    return map({value: convert(value) for value in set(column)}.__getitem__, column)
 
 
 def iso_time(time: datetime) -> str:
-    """Return a time as isoformat has it in UTC: "2026-11-23T02:01:35.575000+00:00"."""
-    if time.tzinfo is not timezone.utc:
-        time = time.astimezone(timezone.utc)
-    return f"{iso_second(time)}.{time.microsecond:06}+00:00" if time.microsecond else f"{iso_second(time)}+00:00"
+    """Return a time in UTC: "2026-11-23T02:01:35.575000+00:00"."""
+    return time.astimezone(timezone.utc).isoformat()
 
 
 def count_text(number: int, noun: str) -> str:

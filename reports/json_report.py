@@ -6,17 +6,17 @@ Each event, failure and finding is on a line of its own, so that line tools can 
 from __future__ import annotations
 
 import json
-from functools import lru_cache
+from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from ha_report.times import SECOND, utc
 from reports.control_characters import encodable
-from reports.formatting import iso_time
+from reports.formatting import LINES_AT_ONCE, each_once, iso_time, iso_times
 from reports.node_cards import counts_by_node, counts_by_resource
 from reports.report_data import SCHEMA
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
+    from collections.abc import Iterator
     from datetime import datetime
 
     from ha_report.incident.changes.change import Change
@@ -26,35 +26,37 @@ if TYPE_CHECKING:
     from ha_report.incident.node_answers import AnswerReason, ClusterAnswers
     from ha_report.incident.node_differences import Difference
     from reports.node_cards import CountsByResource
-    from reports.report_data import EventRow, InputRow, Report, StoryStep
+    from reports.report_data import EventTable, InputRow, Report, StoryStep
 
 
 def render(report: Report) -> str:
     """Return the text of report.json."""
-    return encodable("".join(json_parts(report)))
+    return "".join(json_parts(report))
 
 
 def json_parts(report: Report) -> Iterator[str]:
-    """Yield the text of report.json in parts."""
+    """Yield the text of report.json in parts, which can be written without being joined."""
     before = "{\n"
     for key, value in without_events(report).items():
         yield f"{before}{as_json(key)}: "
         if key == "timeline":
-            yield from json_list(map(event_line, report.event_rows))
+            yield from json_list(event_lines(report.events))
         else:
-            yield from [as_json(value)] if isinstance(value, (str, dict)) else json_list(map(as_json, value))
+            yield from [encodable(as_json(value))] if isinstance(value, (str, dict)) else json_list(map(as_json, value))
         before = ",\n"
     yield "\n}\n"
 
 
-def json_list(entries: Iterable[str]) -> Iterator[str]:
+def json_list(entries: Iterator[str]) -> Iterator[str]:
     """Yield a JSON list with each of `entries`, which are JSON already, on its own line."""
-    lines = ",\n".join(entries)
-    yield from ("[\n", lines, "\n]") if lines else ("[]",)
+    before = "[\n"
+    while lines := ",\n".join(islice(entries, LINES_AT_ONCE)):
+        yield from (before, encodable(lines))
+        before = ",\n"
+    yield "[]" if before == "[\n" else "\n]"
 
 
 as_json = json.JSONEncoder(ensure_ascii=False, allow_nan=False).encode  # on one line
-name_as_json = lru_cache(maxsize=4096)(as_json)
 
 
 def without_events(report: Report) -> dict[str, Any]:
@@ -300,15 +302,17 @@ def reason_entry(reason: AnswerReason) -> dict[str, Any]:
     }
 
 
-def event_line(row: EventRow) -> str:
-    """Return one event as JSON; without a dict, and each name is encoded once, as there may be a million events."""
-    time, node, kind, severity, text, resource, operation, (file, line), _ = row
-    stamp = "null" if time is None else f'"{iso_time(time)}"'
-    return (
-        f'{{"time": {stamp}, "node": {name_as_json(node)}, "kind": {name_as_json(kind)}, "severity": {name_as_json(severity)},'
-        f' "text": {as_json(text)}, "resource": {name_as_json(resource)}, "operation": {name_as_json(operation)},'
-        f' "source": {{"file": {name_as_json(file)}, "line": {line}}}}}'
-    )
+def event_lines(events: EventTable) -> Iterator[str]:
+    """Yield each event as JSON; without a dict, and each distinct text is encoded once, as there may be a million events."""
+    times = (f'"{time.replace(".000000", "")}"' if time else "null" for time in iso_times(events.time_us))
+    texts = events.node, events.kind, events.severity, events.text, events.resource, events.operation, events.file
+    for time, node, kind, severity, text, resource, operation, file, line in zip(
+        times, *(each_once(as_json, column) for column in texts), events.line, strict=True
+    ):
+        yield (
+            f'{{"time": {time}, "node": {node}, "kind": {kind}, "severity": {severity}, "text": {text},'
+            f' "resource": {resource}, "operation": {operation}, "source": {{"file": {file}, "line": {line}}}}}'
+        )
 
 
 def input_entry(entry: InputRow) -> dict[str, Any]:

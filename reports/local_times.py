@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from ha_report.times import TimeWord
 from ha_report.translation import with_words
-from reports.report_data import Excerpt
+from reports.report_data import EventTable, Excerpt
 
 if TYPE_CHECKING:
     from reports.report_data import Report
@@ -20,9 +20,8 @@ def in_local_time(report: Report) -> Report:
     """Return the report as people read it: each time, also those in sentences, in the zone of the cluster's logs."""
     if report.zone is timezone.utc:
         return report
-    # Of the events, of which there may be a million, outputs for people print only those of the excerpt.
-    localised: Report = _Localiser(report.zone).value(replace(report, event_rows=()))
-    return replace(localised, event_rows=report.event_rows)
+    localised: Report = _Localiser(report.zone).value(report)
+    return localised
 
 
 class _Localiser:
@@ -50,6 +49,8 @@ class _Localiser:
         return value
 
     def _row(self, row: tuple[Any, ...]) -> tuple[Any, ...]:
+        if isinstance(row, EventTable):  # outputs for people print only the events of the excerpt
+            return row
         if isinstance(row, Excerpt):
             return row._replace(key=self.value(row.key), shown=self.value(row.shown))
         moved = map(self.value, row)

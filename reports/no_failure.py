@@ -12,7 +12,7 @@ from ha_report.times import local
 from ha_report.translation import Phrase
 from reports.answer import count_parts
 from reports.formatting import list_text, window_text
-from reports.report_data import EventRow, Verdict
+from reports.report_data import EventTable, Verdict
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Sequence
@@ -31,17 +31,17 @@ NO_CLUSTER = ("No cluster data found in {count} file", "No cluster data found in
 def no_failure_verdict(
     incident: Incident,
     findings: Sequence[Finding],
-    event_rows: Sequence[EventRow],
+    events: EventTable,
     state: ServiceState,
     problems: Sequence[str],
 ) -> Verdict:
     """Return that nothing failed, as far as the files can show it; `problems` are sentences on what speaks against it."""
     read = [entry for entry in incident.inputs if not entry.skipped]
-    about_cluster = event_rows or any(snapshot.nodes or snapshot.resources for snapshot in incident.snapshots)
+    about_cluster = events.size or any(snapshot.nodes or snapshot.resources for snapshot in incident.snapshots)
     sentence = Phrase.counted(*(NO_FAILURE if about_cluster else NO_CLUSTER), len(read))
     if not read:
         sentence = Phrase("Nothing could be read, so it is not known whether anything failed")
-    severities = Counter(row.severity for row in event_rows)
+    severities = Counter(events.severity)
     if not problems and is_healthy(state, findings):
         return healthy_verdict(incident, findings, read, state)
     has_warning = any(finding.severity == "warning" for finding in findings)

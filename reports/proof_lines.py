@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from ha_report.incident.finding import Finding
     from ha_report.incident.model import Evidence, FailedOperation
     from ha_report.knowledge.model import Symptom
-    from reports.report_data import EventRow, Verdict
+    from reports.report_data import EventRow, EventTable, Verdict
 
 SHORTEST_PIECE = 8  # characters of a part of a message that is marked by itself
 # Where a header ends and a message can begin: "nginx(web)[1575]: ERROR: ...", "error output [ ... ]".
@@ -40,12 +40,11 @@ _NAMING = ("id", "name", "rsc", "node", "uname")  # attributes that only say wha
 
 
 def proofs_of(
-    findings: Sequence[Finding], verdict: Verdict, rows: Iterable[EventRow], failures: Iterable[FailedOperation]
+    findings: Sequence[Finding], verdict: Verdict, table: EventTable, failures: Iterable[FailedOperation]
 ) -> dict[tuple[Evidence, ...], Proof]:
     """Return the proof of each finding and of the verdict, by their lines."""
     evidence = [verdict.evidence, *(finding.evidence for finding in findings)]
-    quoted = {Source(line.file, line.line) for lines in evidence for line in lines}
-    events = {row.source: row for row in rows if row.source in quoted}
+    events = table.rows_at({Source(line.file, line.line) for lines in evidence for line in lines})
     reasons = {source: failed.exit_reason for failed in failures if failed.exit_reason for source in failed.sources}
     ids = {finding.symptom for finding in findings} - {None}
     known = {row.id: row for row in (*symptoms(), *daemon_symptoms()) if row.id in ids} if ids else {}

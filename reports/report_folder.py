@@ -18,7 +18,7 @@ from ha_report.files.destination import refuse_links
 from reports.report_data import SCHEMA
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Iterable
 
 NAMES = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
 
@@ -122,11 +122,11 @@ def _back_up(path: Path, backup: Path) -> None:
         shutil.copy2(path, backup)
 
 
-def write_private(path: Path, text: str) -> None:
+def write_private(path: Path, parts: Iterable[str]) -> None:
     """Write a new file that only the user may read."""
     descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
     with os.fdopen(descriptor, "w", encoding="utf-8", newline="") as file:
-        file.write(text)
+        file.writelines(parts)
 
 
 def missing_parents(dest: Path) -> list[Path]:

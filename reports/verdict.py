@@ -13,7 +13,7 @@ from ha_report.times import instant
 from ha_report.translation import Phrase
 from reports.formatting import failure_text, list_text, message_text
 from reports.no_failure import counted_failures, no_failure_verdict, snapshot_problems
-from reports.report_data import EventRow, FailureGroup, Verdict
+from reports.report_data import EventRow, EventTable, FailureGroup, Verdict
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -37,7 +37,7 @@ def verdict_of(
     incident: Incident,
     findings: Sequence[Finding],
     failure_groups: Sequence[FailureGroup],
-    event_rows: Sequence[EventRow],
+    events: EventTable,
     state: ServiceState,
 ) -> Verdict:
     """Return the first finding as the verdict, unless it is only advice, old, or a remark on a healthy cluster."""
@@ -49,9 +49,9 @@ def verdict_of(
     explained = {(finding.resource, finding.node) for finding in (*over, *outdated)}
     current = [group for group in failure_groups if (group.first.resource, group.first.node) not in explained]
     if current:
-        return failures_verdict(current, event_rows)
+        return failures_verdict(current, events)
     problems = [*snapshot_problems(incident), *counted_failures(incident, explained)]
-    no_failure = no_failure_verdict(incident, recent, event_rows, state, problems)
+    no_failure = no_failure_verdict(incident, recent, events, state, problems)
     if not recent or recent[0].claim.depth == Depth.ADVICE:
         return no_failure
     first = recent[0]
@@ -97,7 +97,7 @@ def finding_verdict(finding: Finding) -> Verdict:
     return Verdict(finding.title, finding.severity, confidence, finding.cause, finding, finding.evidence)
 
 
-def failures_verdict(failure_groups: Sequence[FailureGroup], event_rows: Sequence[EventRow]) -> Verdict:
+def failures_verdict(failure_groups: Sequence[FailureGroup], events: EventTable) -> Verdict:
     """Return the first failure and the number of the others, where no rule knows the cause."""
     other_failures = sum(group.count for group in failure_groups[1:])
     sentence = failure_text(failure_groups[0])
@@ -108,17 +108,18 @@ def failures_verdict(failure_groups: Sequence[FailureGroup], event_rows: Sequenc
             other_failures,
             failure=sentence,
         )
-    return Verdict(sentence, "error", None, UNKNOWN, None, lines_about(failure_groups[0].first, event_rows))
+    return Verdict(sentence, "error", None, UNKNOWN, None, lines_about(failure_groups[0].first, events))
 
 
-def lines_about(failed: FailedOperation, event_rows: Sequence[EventRow]) -> tuple[Evidence, ...]:
+def lines_about(failed: FailedOperation, events: EventTable) -> tuple[Evidence, ...]:
     """Return the agent's errors about a failure, then the lines of the cluster, its result last.
 
     Where no rule knows the cause, these lines are the best lead there is.
     """
     wanted = set(failed.sources)
     rows: dict[str, EventRow] = {}  # by message: of copies in several logs the longest is kept
-    for row in event_rows:
+    errors = (number for number, severity in enumerate(events.severity) if severity == "error")
+    for row in map(events.row, sorted({*events.numbers_at(wanted), *errors})):
         if row.source in wanted or is_error_before(failed, row):
             message = message_text(row.text)
             rows[message] = max(rows.get(message, row), row, key=lambda copy: len(copy.text))

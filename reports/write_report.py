@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ha_report.incident.lines.line_map import in_original_lines
 from reports import csv_report, json_report, markdown
 from reports.build_report import build_report
+from reports.event_rows import by_column
 from reports.html import page
 from reports.postmortem import as_markdown as postmortem
 from reports.report_folder import check_destination, fill_folder, write_private
@@ -18,7 +19,6 @@ if TYPE_CHECKING:
 
     from ha_report.incident.finding import Finding
     from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Event
     from ha_report.incident.node_answers import ClusterAnswers
     from reports.report_data import Report
 
@@ -31,7 +31,7 @@ class Contents(NamedTuple):
     """All that the files of a report show."""
 
     report: Report
-    events: Sequence[Event]  # with the columns that only events.csv has
+    events: Sequence[Sequence[Any]]  # by column, with those that only events.csv has
 
 
 def write_report(
@@ -61,7 +61,7 @@ def write_report(
 
 def contents_of(incident: Incident, report: Report) -> Contents:
     """Return what the files of a report are written from, not yet masked."""
-    return Contents(report, in_original_lines(incident.event_rows, incident.line_maps))
+    return Contents(report, in_original_lines(by_column(incident.event_rows), incident.line_maps))
 
 
 def write_files(contents: Contents, folder: Path, language: str) -> None:
@@ -69,7 +69,7 @@ def write_files(contents: Contents, folder: Path, language: str) -> None:
     report = contents.report
     as_markdown = markdown.render(report, language)
     write_private(folder / "events.csv", csv_report.render(contents.events))
-    write_private(folder / "report.json", json_report.render(report))
-    write_private(folder / "report.md", as_markdown)
-    write_private(folder / "postmortem.md", postmortem.render(report, language))
-    write_private(folder / "index.html", page.render(report, language, as_markdown))
+    write_private(folder / "report.json", json_report.json_parts(report))
+    write_private(folder / "report.md", [as_markdown])
+    write_private(folder / "postmortem.md", [postmortem.render(report, language)])
+    write_private(folder / "index.html", [page.render(report, language, as_markdown)])

@@ -1,6 +1,6 @@
 """Finds and replaces the texts in plain data: rows, data classes, collections and phrases of any shape.
 
-A long sequence of rows is handled column by column, since a report may have a million events.
+A long sequence of rows is handled column by column, since a report may have thousands of them.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from enum import Enum
 from functools import partial
 from itertools import chain, compress, islice
 from operator import attrgetter, is_, is_not, itemgetter
+from types import NoneType
 from typing import Any, TypeVar
 
 from ha_report.incident.model import Evidence
@@ -68,6 +69,8 @@ class Walk:
         kinds = dict.fromkeys(map(type, values))
         if len(kinds) == 1:
             return self._of_kind(type(values[0]), values, place)
+        if kinds.keys() == {str, NoneType}:
+            return self._plain(values, place)
         result = values
         for kind in filter(_may_hold_text, kinds):
             old = [value for value in values if type(value) is kind]
@@ -91,10 +94,12 @@ class Walk:
             return self._collections(kind, values, place)
         raise TypeError(f"{kind.__qualname__} is no plain data, so its texts cannot be masked")
 
-    def _plain(self, texts: Sequence[str], place: Place) -> Sequence[str]:
+    def _plain(self, texts: Sequence[Any], place: Place) -> Sequence[Any]:
+        """Note and replace texts; some may be None."""
         if place is Place.KEYWORD:
             return texts
         distinct = dict.fromkeys(texts)
+        distinct.pop(None, None)
         self.texts[place].update(distinct)
         new = self._new_texts.get(place)
         if not new or not any(map(new.__contains__, distinct)):

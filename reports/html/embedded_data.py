@@ -9,13 +9,13 @@ from __future__ import annotations
 import base64
 import gzip
 import json
-from datetime import datetime
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from markupsafe import Markup
 
-from ha_report.times import microseconds
+from ha_report.incident.model import Source
 from reports.control_characters import encodable
+from reports.event_rows import severest
 from reports.json_report import without_events
 
 if TYPE_CHECKING:
@@ -62,26 +62,26 @@ def event_columns(report: Report) -> dict[str, Any]:
     `same` leads from a row to the one that is shown in its place, `graver` gives the severity of a shown row where
     another log has a higher one, and `key` lists the rows that matter most.
     """
-    rows, merged = (*report.event_rows, *report.quoted_rows), report.excerpt.events
-    quoted = {(line.file, line.line): line.text for evidence in report.proofs for line in evidence}
+    events, copies = report.events.with_rows(report.quoted_rows), report.excerpt.copies
+    same = {number: group[0] for group in copies for number in group[1:]}
+    quoted = {Source(line.file, line.line): line.text for evidence in report.proofs for line in evidence}
+    severities = [*map(SEVERITIES.index, events.severity)]
+    gravest = {group[0]: severities[severest(events, group)] for group in copies}
+    whole = sorted(events.numbers_at(quoted), key=same.__contains__)  # of two quoted copies, that of the row not shown
     return {
-        "events": len(report.event_rows),
-        "whole": {event.numbers[0]: quoted[source] for event in merged for source in event.sources if source in quoted},
-        "time": time_steps([row.time for row in rows]),
-        "node": column([row.node for row in rows]),
-        "kind": column([row.kind for row in rows]),
-        "severity": [SEVERITIES.index(row.severity) for row in rows],
-        "text": column([row.text for row in rows]),
-        "resource": column([row.resource for row in rows]),
-        "operation": column([row.operation for row in rows]),
-        "file": column([row.source.file for row in rows]),
-        "line": [row.source.line for row in rows],
-        "same": {number: event.numbers[0] for event in merged for number in event.numbers[1:]},
-        "graver": {
-            event.numbers[0]: SEVERITIES.index(event.row.severity)
-            for event in merged
-            if event.row.severity != rows[event.numbers[0]].severity
-        },
+        "events": report.events.size,
+        "whole": {same.get(number, number): quoted[events.row(number).source] for number in whole},
+        "time": time_steps(events.time_us),
+        "node": column(events.node),
+        "kind": column(events.kind),
+        "severity": severities,
+        "text": column(events.text),
+        "resource": column(events.resource),
+        "operation": column(events.operation),
+        "file": column(events.file),
+        "line": events.line,
+        "same": same,
+        "graver": {number: severity for number, severity in gravest.items() if severity != severities[number]},
         "key": [event.numbers[0] for event in report.excerpt.key],
     }
 
@@ -92,11 +92,10 @@ def column(values: Sequence[Hashable]) -> dict[str, list[Any]]:
     return {"values": list(numbers), "codes": [numbers[value] for value in values]}
 
 
-def time_steps(times: Iterable[datetime | None]) -> list[int | None]:
+def time_steps(times_us: Iterable[int | None]) -> list[int | None]:
     """Return microseconds since 1970, each as the difference to the time before; null for an unknown time."""
     previous, steps = 0, list[int | None]()
-    for time in times:
-        now = None if time is None else microseconds(time)
+    for now in times_us:
         steps.append(None if now is None else now - previous)
         previous = previous if now is None else now
     return steps

@@ -29,12 +29,16 @@ _BEFORE_ONSET = frozenset({"standby", "shutdown", "lost", "cut-off", "left", "sp
 
 def sequence_rows(subject: Subject) -> list[tuple[str, str]]:
     """Return time and sentence of each line."""
-    rows = [(subject.clock(run[0].time_us or 0), _sentence(run)) for run in _runs(list(_relevant(subject)))]
-    if len(rows) <= MOST_LINES:
-        return rows
+    runs = list(_runs(list(_relevant(subject))))
+
+    def rows(some: list[list[Step]]) -> list[tuple[str, str]]:
+        return [(subject.clock(run[0].time_us or 0), _sentence(run)) for run in some]
+
+    if len(runs) <= MOST_LINES:
+        return rows(runs)
     first = MOST_LINES - LAST_LINES - 1
-    omitted = Phrase("({count} further events are omitted.)", count=f"{len(rows) - first - LAST_LINES:,}")
-    return [*rows[:first], ("…", omitted), *rows[-LAST_LINES:]]
+    omitted = Phrase("({count} further events are omitted.)", count=f"{len(runs) - first - LAST_LINES:,}")
+    return [*rows(runs[:first]), ("…", omitted), *rows(runs[-LAST_LINES:])]
 
 
 def _relevant(subject: Subject) -> Iterator[Step]:

@@ -44,7 +44,7 @@ if TYPE_CHECKING:
 
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import Source
-    from reports.report_data import EventRow, Mark
+    from reports.report_data import EventRow, EventTable, Mark
 
 UNNAMED = frozenset({"(null)"})  # in logs of Pacemaker, a node whose name is not known yet
 MOST_BARS = 3_000
@@ -56,15 +56,15 @@ FEW = 12  # bars and marks that need no focus
 LONGEST_FOCUS = 0.6  # of the whole time
 
 
-def build_timeline(incident: Incident, event_rows: Sequence[EventRow], names: Sequence[str]) -> Timeline | None:
+def build_timeline(incident: Incident, events: EventTable, names: Sequence[str]) -> Timeline | None:
     """Return the timeline, None if no event has a time; `names` are the nodes that the page shows."""
     names = sorted({*names, *known_nodes(incident)} - UNNAMED, key=natural)
-    begin, end = _window(incident, event_rows)
+    begin, end = _window(incident, events)
     if begin is None or end is None or begin >= end:
         return None
     end_us = microseconds(end)
-    nodes = _node_lanes(incident, names, event_rows, end_us)
-    resources = resource_lanes(incident, _lane_data(incident, event_rows, end_us))
+    nodes = _node_lanes(incident, names, events, end_us)
+    resources = resource_lanes(incident, _lane_data(incident, events, end_us))
     cluster = _cluster_lanes(incident, end)
     if not nodes and not resources and not any(lane.marks for lane in cluster):
         return None
@@ -81,7 +81,7 @@ def build_timeline(incident: Incident, event_rows: Sequence[EventRow], names: Se
         resources=tuple(resources),
         quiet=tuple(quiet),
         cluster=tuple(cluster),
-        density=density_of(incident, [row.severity == "error" for row in event_rows], begin, end),
+        density=density_of(incident, [severity == "error" for severity in events.severity], begin, end),
     )
 
 
@@ -91,14 +91,13 @@ def with_focus(timeline: Timeline, wanted: datetime | None) -> Timeline:
     return timeline._replace(focus=_focus(lanes, timeline.begin, timeline.end, wanted))
 
 
-def _window(incident: Incident, event_rows: Sequence[EventRow]) -> tuple[datetime | None, datetime | None]:
+def _window(incident: Incident, events: EventTable) -> tuple[datetime | None, datetime | None]:
     """Return the time from the first to the last event or failure, and to snapshots and log lines soon after.
 
     Without events it is the time from the first to the last snapshot.
     """
-    last = next((row.time for row in reversed(event_rows) if row.time is not None), None)
-    times = [row.time for row in event_rows[:1] if row.time is not None]  # in order of time, those without one last
-    times += [last] if last is not None else []
+    last = next((time_us for time_us in reversed(events.time_us) if time_us is not None), None)
+    times = [instant(time_us) for time_us in (*events.time_us[:1], last) if time_us is not None]  # they are in order
     times += [failed.time for failed in incident.failed_operations if failed.time is not None]
     later = [instant(snapshot.time_us) for snapshot in incident.snapshots if snapshot.time_us is not None]
     if len(set(times)) < 2:  # noqa: PLR2004 -- a window has two ends
@@ -111,11 +110,11 @@ def _window(incident: Incident, event_rows: Sequence[EventRow]) -> tuple[datetim
     return begin, max([end, *(time for time in later if time <= soon)])
 
 
-def _lane_data(incident: Incident, event_rows: Sequence[EventRow], end_us: int) -> LaneData:
+def _lane_data(incident: Incident, events: EventTable, end_us: int) -> LaneData:
     """Return the marks and problems of resources, and the lines that report where they ran."""
     wanted: set[Source] = {stay.source for stay in placement(incident)}
     wanted |= {source for failed in incident.failed_operations for source in failed.sources}
-    rows = {row.source: row for row in event_rows if row.source in wanted}
+    rows = events.rows_at(wanted)
     marks: dict[str, list[Mark]] = defaultdict(list)
     failures = failure_marks(incident, rows)
     for by_resource in (failures, decision_marks(incident, failures), cleanup_marks(incident)):
@@ -125,12 +124,12 @@ def _lane_data(incident: Incident, event_rows: Sequence[EventRow], end_us: int) 
     return LaneData(marks, lines, end_us, outage_bars(incident, lines, end_us))
 
 
-def _node_lanes(incident: Incident, names: Sequence[str], event_rows: Sequence[EventRow], end_us: int) -> list[Lane]:
+def _node_lanes(incident: Incident, names: Sequence[str], events: EventTable, end_us: int) -> list[Lane]:
     marks, missing = node_marks(incident), missing_lines(incident)
     periods = history_of(incident).nodes
     spans = {name: node_spans(incident, name) for name in names}
     wanted = {entry.source for name in names for entries in (periods.get(name, ()), spans[name]) for entry in entries}
-    lines = _lines({row.source: row for row in event_rows if row.source in wanted})
+    lines = _lines(events.rows_at(wanted))
     bars = {
         name: (*node_bars(periods.get(name, ()), spans[name], lines, end_us), *missing.get(name, ())) for name in names
     }

@@ -9,6 +9,7 @@ from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.history.model import Membership, NodePeriod, Span
 from ha_report.incident.history.nodes import dc_times
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.time_index import TimeIndex
 from ha_report.times import instant
 from reports.report_data import Bar
 
@@ -31,6 +32,7 @@ def node_spans(incident: Incident, name: str) -> list[Span]:
 
 def node_bars(periods: Iterable[NodePeriod], spans: Sequence[Span], lines: Lines, end_us: int) -> Iterator[Bar]:
     """Yield the states of a node up to `end_us`; those of a running node are divided where one of `spans` begins or ends."""
+    index = TimeIndex(spans, lambda span: (span.begin_us, span.end_us))
     for period in periods:
         begin_us, until_us = period.begin_us or END_OF_TIME, min(period.end_us or end_us, end_us)
         state = _DRAWN_AS.get(period.state, period.state).value
@@ -39,7 +41,7 @@ def node_bars(periods: Iterable[NodePeriod], spans: Sequence[Span], lines: Lines
         if period.state not in (Membership.ONLINE, Membership.CUT_OFF):
             yield Bar(instant(begin_us), instant(until_us), state, evidence=lines.get(period.source))
             continue
-        over = [span for span in spans if span.begin_us < until_us and span.end_us > begin_us]
+        over = index.touching(begin_us + 1, until_us - 1)
         cuts = sorted({time_us for span in over for time_us in span[:2] if begin_us < time_us < until_us})
         for begin, end in pairwise([begin_us, *cuts, until_us]):
             current = [span for span in over if span.covers(begin, end)]

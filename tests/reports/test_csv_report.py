@@ -6,11 +6,12 @@ import pytest
 
 from ha_report.incident.model import Event
 from reports.csv_report import guarded, render
+from reports.event_rows import by_column
 from tests.reports.incidents import START, event, hostile
 
 
 def cells(events):
-    return list(csv.DictReader(io.StringIO(render(events))))
+    return list(csv.DictReader(io.StringIO("".join(render(by_column(events))))))
 
 
 def test_the_columns_are_those_of_an_event():
@@ -49,7 +50,7 @@ def test_no_hostile_cell_is_a_formula_or_a_second_line():
 
 
 def test_without_events_there_is_still_a_header():
-    assert render([]).strip() == ",".join(["time", *Event._fields[1:]])
+    assert "".join(render(by_column([]))).strip() == ",".join(["time", *Event._fields[1:]])
 
 
 @pytest.mark.parametrize("text", ["x;=HYPERLINK(A1);y", 'x; "=1+1"', "x\t@SUM(1)", "a;b;-1+1"])

@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.model import NodeState, ResourceState, Source
-from reports.event_rows import event_rows
+from reports.event_rows import event_table
 from reports.report_data import Bar, Mark
 from reports.timeline.affected import with_members
 from reports.timeline.build_timeline import merge_bars
@@ -59,7 +59,9 @@ def test_the_focus_is_on_the_problems_around_the_headline():
 
 def test_a_failure_has_its_words_and_its_lines_those_of_the_log_of_its_node_first():
     places = (Source("node02/crm_mon.txt", 3), Source("node01/pacemaker.log", 7), Source("node02/pacemaker.log", 9))
-    rows = {row.source: row for row in event_rows(START._replace(file=file, line=line) for file, line in places[1:])}
+    rows = event_table([START._replace(file=file, line=line) for file, line in places[1:]]).rows_at(
+        [Source(*place) for place in places]
+    )
     [mark] = failure_marks(incident(failed_operations=[FAILED_START._replace(sources=places)]), rows)["r_ip"]
     assert [line.line for line in mark.evidence] == [9, 7, 3]
     assert dict(mark.words) == {

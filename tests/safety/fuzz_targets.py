@@ -52,6 +52,7 @@ from reports.build_report import build_report
 from reports.difference import html as difference_html
 from reports.difference import text as difference_text
 from reports.difference.compare import compare
+from reports.event_rows import by_column
 from reports.html import page
 
 sys.path.insert(0, str(Path(__file__).parent))
@@ -180,7 +181,7 @@ def report(data, folder):
     try:
         with read_incident([str(folder / "ha-log")], UTC, lambda _: None) as (incident, _):
             built = build_report(incident, findings_of(incident), version="0")
-            outputs = (page.render(built), json_report.render(built), markdown.render(built), csv_report.render(incident.event_rows),
+            outputs = (page.render(built), json_report.render(built), markdown.render(built), "".join(csv_report.render(by_column(incident.event_rows))),
                     "\n".join(terminal.lines(built, colour=False, encoding="utf-8")))  # fmt: skip
     except UserError:
         return

@@ -76,7 +76,12 @@ class _Mover:
         return value
 
     def _moved_row(self, value: Any) -> Any:
+        if isinstance(getattr(value, "file", None), tuple):  # a table, with a column in each field
+            return value._replace(line=tuple(map(self._original, value.file, value.line)))
         row = type(value)(*map(self.moved, value))
         if isinstance(getattr(row, "line", None), int) and getattr(row, "file", None) in self._maps:
-            return row._replace(line=self._maps[row.file].original(row.line))
+            return row._replace(line=self._original(row.file, row.line))
         return row
+
+    def _original(self, file: str, line: int) -> int:
+        return self._maps[file].original(line) if file in self._maps else line
