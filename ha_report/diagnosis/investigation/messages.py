@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from enum import IntEnum
+from functools import lru_cache
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.lines.message_clarity import Clarity, clarity, is_restating, names_something, without_traceback
@@ -115,6 +116,18 @@ def is_complaint(words: str) -> bool:
 def reports_success(words: str) -> bool:
     """Say whether a program reports that it got on with its work."""
     return _WELL.search(words) is not None and not _ENDING.search(words) and not is_complaint(words)
+
+
+def tells_nothing(line: str) -> bool:
+    """Say whether a whole line reports neither a success nor a trouble, by its level or else its words."""
+    return _tells_nothing(line[:_SEARCHED].encode("ascii", "replace").translate(None, b"0123456789"))
+
+
+@lru_cache(maxsize=4096)  # most lines of a busy machine differ only in their numbers
+def _tells_nothing(shape: bytes) -> bool:
+    text = shape.decode()
+    level = level_of(text)
+    return (level is Level.LOW or (level is Level.NONE and not is_complaint(text))) and not _WELL.search(text)
 
 
 def is_general(words: str) -> bool:

@@ -19,6 +19,7 @@ from ha_report.diagnosis.investigation.messages import (
     is_complaint,
     is_general,
     level_of,
+    tells_nothing,
     weight_of,
 )
 from ha_report.diagnosis.investigation.periods import Period, period_of
@@ -104,9 +105,14 @@ def statements_in(incident: Incident, failure: Failure, node: str | None, period
 
 @per_incident  # the failures of a resource share its good periods
 def system_statements(incident: Incident, node: str | None, period: Period, names: frozenset[str]) -> list[Statement]:
-    """Return the lines of the system log, without those of the cluster and its agents; `names` are those of the service."""
-    found = []
+    """Return the lines of the system log, without those of the cluster and its agents; `names` are those of the service.
+
+    Of other programs, lines that tell nothing are left out: they are most of a busy log.
+    """
+    found, naming = [], re.compile(rf"(?:{'|'.join(map(re.escape, sorted(names)))})d?(?![a-z])")
     for time_us, line in lines_between(incident, node, *period):
+        if tells_nothing(line.text) and not (names and naming.search(line.text.lower())):
+            continue
         fields = incident.fields_of(line.text)
         if fields.program is None or fields.resource:
             continue
@@ -158,7 +164,7 @@ def _origin(incident: Incident, names: frozenset[str], program: str, text: str) 
     """Return how a line of the system log belongs to the resource with `names`; None if it is about something else."""
     if program in CLUSTER_DAEMONS:
         return None
-    name = PurePosixPath(program).name.lower()
+    name = program.rpartition("/")[2].lower()
     if _is_one_of(name, names) or _is_one_of(program.lower(), names):
         return Origin.SERVICE
     if program == "kernel":

@@ -28,10 +28,7 @@ _QUOTED_BYTES = 4 * LONGEST  # in which so many characters fit
 _CONTINUED = re.compile(r".* (?:status|origin)=.*,")
 _CONTINUATION = re.compile(r"\s+(?:last-rc-change|last-failed|last-successful|completed)=")
 _BACK = 300  # lines: up to this distance, reading backwards from a known place is faster
-_PAGE, _MOST_PAGES = (
-    500,
-    20,
-)  # routine lines are passed in pages of so many lines, and from an event on in so many pages
+_PAGE, _MOST_PAGES = 100, 100  # routine lines are passed in pages of so many lines, and in so many pages
 _Numbered = tuple[int, str]
 
 
