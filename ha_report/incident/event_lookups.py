@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from itertools import chain
+from operator import attrgetter
 from typing import TYPE_CHECKING
 
 from ha_report.files.rotation import file_order
@@ -44,12 +45,11 @@ class _EventsByKind(dict[tuple[str, ...], list[Event]]):
         self._places: dict[str, list[int]] = defaultdict(list)
         for place, event in enumerate(incident.event_rows):
             self._places[event.kind].append(place)
-        self._all = incident.event_rows
+        self._all = [event if len(event.text) <= LONGEST else _short(event) for event in incident.event_rows]
 
     def __missing__(self, kinds: tuple[str, ...]) -> list[Event]:
         places = sorted(chain.from_iterable(self._places.get(kind, ()) for kind in set(kinds)))
-        events = (self._all[place] for place in places)
-        self[kinds] = [event if len(event.text) <= LONGEST else _short(event) for event in events]
+        self[kinds] = [*map(self._all.__getitem__, places)]
         return self[kinds]
 
 
@@ -141,12 +141,14 @@ def distinct_events(events: Iterable[Event]) -> list[Event]:
     found: list[Event] = []
     # Message -> second -> calls of the executor: a second start soon after the first has another call.
     known: dict[tuple[object, ...], dict[int | None, set[int | None]]] = defaultdict(dict)
-    for event in sorted(events, key=_best_first):
-        seconds = known[_message_key(event)]
+    for event in _best_first(events):
+        seconds, call = known[_message_key(event)], event.call
         second = None if event.time_us is None else round(event.time_us / SECOND)
-        near = (None,) if second is None else (second, second - 1, second + 1)
-        if not any(_is_same_call(event.call, seconds[near_second]) for near_second in near if near_second in seconds):
-            seconds.setdefault(second, set()).add(event.call)
+        for near in (None,) if second is None else (second, second - 1, second + 1):
+            if near in seconds and _is_same_call(call, seconds[near]):
+                break
+        else:
+            seconds.setdefault(second, set()).add(call)
             found.append(event)
     return sorted(found, key=_when)
 
@@ -156,8 +158,13 @@ def _is_same_call(call: int | None, known: set[int | None]) -> bool:
     return call is None or None in known or call in known
 
 
-def _best_first(event: Event) -> tuple[int, str, int]:
-    return file_rank(event.file), file_order(event.file), event.line
+def _best_first(events: Iterable[Event]) -> Iterator[Event]:
+    """Yield the events file by file, those of the most detailed log first."""
+    by_file: dict[str, list[Event]] = defaultdict(list)
+    for event in events:
+        by_file[event.file].append(event)
+    for file in sorted(by_file, key=lambda name: (file_rank(name), file_order(name))):
+        yield from sorted(by_file[file], key=attrgetter("line"))
 
 
 def _message_key(event: Event) -> tuple[object, ...]:

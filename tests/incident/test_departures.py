@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.incident.history.stays import doubles_during
-from ha_report.incident.nodes.daemon_deaths import causing_death, deaths, has_caused
+from ha_report.incident.nodes.daemon_deaths import causing_death, deaths, departures_caused_by
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.members_left import node_names, other_names
 from ha_report.incident.nodes.partitions import partitions, seen_only_by_cut_off
@@ -153,4 +153,4 @@ def test_a_death_just_before_the_decision_to_fence_is_the_cause_though_fencing_t
 @pytest.mark.parametrize(("second", "node", "caused"), [(95, "blue", True), (50, "blue", False), (95, "green", False)])
 def test_a_death_causes_the_loss_of_its_own_node_only_and_only_at_once(read, second, node, caused):
     log = read(died(second, node), lost(100, "blue"))
-    assert has_caused(deaths(log)[0], departures(log)[0]) is caused
+    assert (departures(log)[0] in departures_caused_by(log, deaths(log)[:1])) is caused

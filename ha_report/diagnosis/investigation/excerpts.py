@@ -116,6 +116,8 @@ def lines_pasted_with(incident: Incident, failure: Failure) -> Iterator[PastedLi
 @per_incident
 def _lines_of_others(incident: Incident) -> list[PastedLine]:
     """Return the lines of short texts that are not of the cluster's daemons."""
+    if not pasted_lines(incident):
+        return []
     events = (event for event in incident.event_rows if event.program in CLUSTER_DAEMONS)
     reported = {(event.file, event.line) for event in events}
     return [line for line in pasted_lines(incident) if (line.line.file, line.line.line) not in reported]

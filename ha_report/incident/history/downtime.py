@@ -12,11 +12,12 @@ from ha_report.incident.event_lookups import END_OF_TIME, between, events_of
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.last_state import cluster_nodes, is_down_now
-from ha_report.incident.history.model import AWAY, Cause, Period, Span, State
+from ha_report.incident.history.model import AWAY, Cause, NodePeriod, Period, Span, State
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.stays import Stay, stays_of
+from ha_report.incident.history.stays import Stay, placement, stays_of
 from ha_report.incident.model import Source
 from ha_report.incident.resource_names import base_name
+from ha_report.incident.time_index import TimeIndex
 from ha_report.times import SECOND, utc
 
 if TYPE_CHECKING:
@@ -60,6 +61,20 @@ def downtime(incident: Incident) -> tuple[Gap, ...]:
         if gap.ran_before and (gap.kind == DOWN or (gap.kind == UNSURE and gap.end_us is None))
     ]
     return tuple(sorted(found, key=lambda gap: (gap.begin_us, stays_of(incident, gap.resource)[0].begin_us)))
+
+
+def downtime_after_leaving(incident: Incident, node: str, time_us: int, slack_us: int = 0) -> list[Gap]:
+    """Return the downtime of the resources that ran on a node until it left, give or take `slack_us`."""
+    ends, begins = _ends_and_begins(incident)
+    stays = ends.touching(time_us - slack_us, time_us + slack_us)
+    names = {stay.resource for stay in stays if stay.node == node and stay.begin_us < time_us}
+    return [gap for gap in begins.touching(time_us - slack_us, time_us + slack_us) if gap.resource in names]
+
+
+@per_incident
+def _ends_and_begins(incident: Incident) -> tuple[TimeIndex[Stay], TimeIndex[Gap]]:
+    stays = TimeIndex(placement(incident), lambda stay: (stay.end_us or END_OF_TIME, stay.end_us or END_OF_TIME))
+    return stays, TimeIndex(downtime(incident), lambda gap: (gap.begin_us, gap.begin_us))
 
 
 def gaps_of(incident: Incident, resource: str) -> list[Gap]:
@@ -157,12 +172,14 @@ def _is_witnessed(incident: Incident, begin_us: int, end_us: int) -> bool:
 def _was_away(incident: Incident, node: str, begin_us: int, end_us: int, *, at_all: bool = False) -> bool:
     """Say whether a node was no member for all of a time, apart from its edges; with `at_all`, for any of it."""
     begin_us, end_us = (begin_us, end_us) if at_all else (begin_us + _NO_ROUND_TRIP // 2, end_us - _NO_ROUND_TRIP // 2)
-    during = [
-        period.state in AWAY
-        for period in history_of(incident).nodes.get(node, ())
-        if (period.begin_us or 0) <= end_us and (period.end_us or END_OF_TIME) >= begin_us
-    ]
+    during = [period.state in AWAY for period in _periods_of(incident, node).touching(begin_us, end_us)]
     return any(during) if at_all else bool(during) and all(during)
+
+
+@per_incident
+def _periods_of(incident: Incident, node: str) -> TimeIndex[NodePeriod]:
+    periods = history_of(incident).nodes.get(node, ())
+    return TimeIndex(periods, lambda period: (period.begin_us or 0, period.end_us or END_OF_TIME))
 
 
 def _parts(gap: Gap, unwanted: Sequence[Span]) -> Iterator[Gap]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import takewhile
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.configuration import StackFacts
@@ -124,9 +125,8 @@ def has_stopped_cluster(incident: Incident, node: str) -> bool:
 
 def absence_of(incident: Incident, node: str) -> list[NodePeriod]:
     """Return the periods since a node was last a member; none if it is not known to be away."""
-    periods = history_of(incident).nodes.get(node, ())
-    present = [number for number, period in enumerate(periods) if period.state not in AWAY]
-    return list(periods[present[-1] + 1 if present else 0 :])
+    periods = reversed(history_of(incident).nodes.get(node, ()))
+    return [*takewhile(lambda period: period.state in AWAY, periods)][::-1]
 
 
 def cluster_nodes(incident: Incident) -> list[str]:

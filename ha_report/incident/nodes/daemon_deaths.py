@@ -76,18 +76,22 @@ def _after_split(incident: Incident, event: Event) -> bool:
 
 def causing_death(incident: Incident, departure: Departure) -> Event | None:
     """Return the death of a daemon that caused the other nodes to lose its node."""
+    return next(_causes(deaths(incident), departure), None)
+
+
+def departures_caused_by(incident: Incident, died: list[Event]) -> Iterator[Departure]:
+    """Yield the departures that followed from some deaths, which are in order of time."""
+    return (departure for departure in departures(incident) if any(_causes(died, departure)))
+
+
+def _causes(died: list[Event], departure: Departure) -> Iterator[Event]:
+    """Yield the deaths on a node just before it was lost."""
     noticed = _noticed_us(departure)
-    near = between(deaths(incident), noticed - _NOTICED, noticed + SECOND)
-    return next((event for event in near if has_caused(event, departure)), None)
+    near = between(died, noticed - _NOTICED, noticed + SECOND) if departure.kind in ("lost", "fenced") else ()
+    return (death for death in near if death.writer == departure.node)
 
 
 def _noticed_us(departure: Departure) -> int:
     """Return when the other nodes lost a node or requested its fencing."""
     requests = departure.proof if departure.kind == "fenced" else ()
     return min((event.time_us or departure.time_us for event in requests), default=departure.time_us)
-
-
-def has_caused(death: Event, departure: Departure) -> bool:
-    """Say whether a node was lost because this daemon on it had just died."""
-    near = death.time_us is not None and -SECOND <= _noticed_us(departure) - death.time_us <= _NOTICED
-    return near and death.writer == departure.node and departure.kind in ("lost", "fenced")

@@ -5,8 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from ha_report.incident.configuration_lookups import properties_of
-from ha_report.incident.history.downtime import downtime
-from ha_report.incident.history.stays import placement
+from ha_report.incident.history.downtime import downtime_after_leaving
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND
@@ -44,11 +43,7 @@ def how_it_was_fenced(incident: Incident, departure: Departure, fence: Fencing |
 
 def moves_from(incident: Incident, departure: Departure) -> tuple[list[str], list[Source]]:
     """Return sentences on the resources that ran on the node, with the lines that prove them."""
-    ended = [stay for stay in placement(incident) if stay.node == departure.node and stay.end_us == departure.time_us]
-    if not ended:
-        return [], []
-    names = {stay.resource for stay in ended}
-    gaps = [gap for gap in downtime(incident) if gap.resource in names and gap.begin_us == departure.time_us]
+    gaps = downtime_after_leaving(incident, departure.node, departure.time_us)
     back = [gap for gap in gaps if gap.end_us is not None]
     never = [gap.resource for gap in gaps if gap.end_us is None]
     sentences: list[str] = []

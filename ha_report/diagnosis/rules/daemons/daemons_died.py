@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Iterator
+from itertools import islice
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import kernel_log, system, watch
@@ -17,8 +18,8 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Event
-from ha_report.incident.nodes.daemon_deaths import COROSYNC, deaths, has_caused
-from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.incident.nodes.daemon_deaths import COROSYNC, deaths, departures_caused_by
+from ha_report.incident.nodes.lost_nodes import Departure
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, result_lines
 from ha_report.incident.phrases import clock, listed, plural
@@ -58,9 +59,7 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
              if event.writer == node and daemon in (event.value or event.text)]  # fmt: skip
     respawned = next((event for event in again if event.kind == "daemon-respawned"), None)
     hung, not_executed = _hung(incident, node, daemon, first), _not_executed(incident, node, daemon, first)
-    caused = [departure for departure in departures(incident) if any(has_caused(event, departure) for event in events)][
-        :1
-    ]
+    caused = [*islice(departures_caused_by(incident, events), 1)]
     return Finding(
         rule="daemon-died",
         severity="error",

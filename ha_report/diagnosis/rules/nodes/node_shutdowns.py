@@ -14,10 +14,9 @@ from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
-from ha_report.incident.history.downtime import downtime
+from ha_report.incident.history.downtime import downtime_after_leaving
 from ha_report.incident.history.model import Membership
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.stays import placement
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc
@@ -38,31 +37,16 @@ def node_shutdown(incident: Incident) -> Iterator[Finding]:
 
 def _time_of_shutdown(incident: Incident, departure: Departure) -> int | None:
     """Return when the history has a node shut down: its own log can show that before the others notice."""
-    before = [
-        period
-        for period in history_of(incident).nodes.get(departure.node, ())
-        if (period.begin_us or 0) <= departure.time_us
-    ]
-    return before[-1].begin_us if before and before[-1].state == Membership.SHUT_DOWN else departure.time_us
+    periods = reversed(history_of(incident).nodes.get(departure.node, ()))
+    last = next((period for period in periods if (period.begin_us or 0) <= departure.time_us), None)
+    return last.begin_us if last and last.state == Membership.SHUT_DOWN else departure.time_us
 
 
 def _shut(incident: Incident, departure: Departure) -> Finding:
     events = [event for event in departure.proof if event.kind in ("stack-stopping", "stack-stopped")]
     back = Phrase(" It was back at {time}.", time=clock(departure.back_us)) if departure.back_us is not None else ""
     program = "Heartbeat" if is_1_0(incident) or is_heartbeat(incident) else Phrase("Pacemaker and corosync")
-    ran_there = {
-        stay.resource
-        for stay in placement(incident)
-        if stay.node == departure.node
-        and stay.begin_us < departure.time_us
-        and stay.end_us is not None
-        and abs(stay.end_us - departure.time_us) <= _SOON
-    }
-    moved = [
-        gap
-        for gap in downtime(incident)
-        if gap.resource in ran_there and abs(gap.begin_us - departure.time_us) <= _SOON and gap.end_us
-    ]
+    moved = [gap for gap in downtime_after_leaving(incident, departure.node, departure.time_us, _SOON) if gap.end_us]
     went = Phrase(" {resources} moved.", resources=listed(gap.resource for gap in moved)) if moved else ""
     return Finding(
         rule="node-shutdown",
