@@ -6,7 +6,6 @@ from ha_report.incident.model import Evidence, InputFile, Source
 from reports.context_lines import (
     LONGEST_NEIGHBOUR,
     ContextReader,
-    KnownLine,
     TimedLine,
     closest,
     context_line,
@@ -14,7 +13,7 @@ from reports.context_lines import (
     spans,
 )
 from reports.report_data import ContextLine
-from tests.reports.incidents import BEGIN_US, event, incident
+from tests.reports.incidents import BEGIN_US, START, event, incident
 
 SECOND = 1_000_000
 
@@ -44,14 +43,14 @@ def test_the_surroundings_of_lines_are_one_stretch_where_they_overlap_or_touch(l
 
 @pytest.mark.parametrize(("line", "expected"), [(1, 10), (12, 10), (18, 20), (99, 20)])
 def test_the_nearest_known_line_may_be_above_or_below(line, expected):
-    assert nearest([KnownLine(10, 0, None), KnownLine(20, 0, None)], line).line == expected
+    assert nearest([START._replace(line=10), START._replace(line=20)], line).line == expected
 
 
 @pytest.mark.parametrize(
     ("seconds", "expected"), [((8.9, 9, 11, 11.1), [2, 3]), ((9.1, 9.2, 9.7, 10, 10.1), [4, 5, 3])], ids=["few", "many"]
 )
 def test_of_another_node_the_three_closest_lines_within_a_second_are_shown(seconds, expected):
-    known = [KnownLine(line, round(second * SECOND), None) for line, second in enumerate(seconds, 1)]
+    known = [START._replace(line=line, time_us=round(second * SECOND)) for line, second in enumerate(seconds, 1)]
     assert [line.line for line in closest(known, [line.time_us for line in known], 10 * SECOND)] == expected
 
 
