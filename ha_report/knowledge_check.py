@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
@@ -13,6 +12,7 @@ from ha_report.diagnosis.evidence.lines.daemon_problems import symptom_of
 from ha_report.diagnosis.investigation.candidate_tests import TESTS, Line
 from ha_report.diagnosis.investigation.candidates import found_words
 from ha_report.diagnosis.symptom_match import symptom_in_messages
+from ha_report.files.safe_regex import when_used
 from ha_report.knowledge.base import built_in_symptoms, site
 from ha_report.knowledge.model import INDEXED, Advice, Step, Symptom
 from ha_report.knowledge.schema import Place, suggestion
@@ -26,8 +26,8 @@ from parsers.logs.message_matching import anchors_of
 OF_AGENTS = frozenset("resource node nodes operation agent agent_type plug sid time_us users".split())
 OF_DAEMONS = frozenset("node writer time disk watchdog".split())
 OF_EVENTS = frozenset("writer node resource operation value reason status".split())
-_NAME = re.compile(r"\{(\w+)[|}]")
-_GROUP_NUMBER = re.compile(r"_\d+$")
+_NAME = when_used(r"\{(\w+)[|}]")
+_GROUP_NUMBER = when_used(r"_\d+$")
 
 
 class Checked(NamedTuple):

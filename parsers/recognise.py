@@ -10,6 +10,7 @@ from collections.abc import Container
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import CLUSTER_STOPPED
 from parsers.machine import open_files, processes
 from parsers.network.ifconfig import OLD_HEADS
@@ -18,7 +19,7 @@ MANIFEST = "manifest"  # of ha-report's own bundles
 HEAD = 1 << 16  # bytes at the beginning of a file that are searched
 
 # A crash, or a log that was cut while a program wrote it, leaves NULs between lines.
-_HOLE = re.compile(rb"\n\0{64,}")
+_HOLE = when_used(rb"\n\0{64,}")
 _CONTROL_BYTES = bytes([*range(0x01, 0x08), *range(0x0E, 0x1B), *range(0x1C, 0x20)])
 _MOSTLY_TEXT = 0.02  # share of control characters up to which a file is text: a crash may leave NULs in a log
 
@@ -99,10 +100,10 @@ TEXTS = (
 
 
 # supportconfig's: "#==[ Command ]======================================#", then "# /usr/sbin/crm_mon -r -1"
-HEADING = re.compile(r"^#==\[ .* \]=+#$", re.MULTILINE)
+HEADING = when_used(r"^#==\[ .* \]=+#$", re.MULTILINE)
 NOT_READ = ("hosts", "html")  # they say nothing of a cluster by themselves
-_JSON = re.compile(r"\s*(?:\{\s*(?:\}|\"[^\"\n]*\"\s*:)|\[[\s\[]*[{\"\]])")
-_OWN_REPORT = re.compile(r'\s*\{\s*"schema"\s*:\s*"ha-report/')
+_JSON = when_used(r"\s*(?:\{\s*(?:\}|\"[^\"\n]*\"\s*:)|\[[\s\[]*[{\"\]])")
+_OWN_REPORT = when_used(r'\s*\{\s*"schema"\s*:\s*"ha-report/')
 _OWN_PAGE = b'<meta name="generator" content="ha-report '
 OWN_FILES = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
 

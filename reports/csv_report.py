@@ -8,10 +8,10 @@ Tabs, at which they may do the same, become spaces.
 
 from __future__ import annotations
 
-import re
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import Event
 from reports.control_characters import one_line
 from reports.formatting import LINES_AT_ONCE, each_once, iso_times
@@ -20,8 +20,8 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
 # A Japanese spreadsheet takes full-width signs for the begin of a formula, too.
-FORMULA = re.compile(r"\s*[=+\-@＝＋－＠]")
-FORMULA_IN_CELL = re.compile(r"(;[\s\"]*)(?=[=+\-@＝＋－＠])")
+FORMULA = when_used(r"\s*[=+\-@＝＋－＠]")
+FORMULA_IN_CELL = when_used(r"(;[\s\"]*)(?=[=+\-@＝＋－＠])")
 SPECIAL = ('"', ",", "\r", "\n")  # characters that need quotes around the cell
 COLUMNS = ("time", *Event._fields[1:])
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from itertools import groupby
 from textwrap import shorten
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.finding import Aspect, Part
 from ha_report.translation import Phrase, with_words
 from reports.report_data import Verdict
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 LONGEST_TITLE = 150  # characters: two lines of a terminal, or of the page on a laptop
 SHORTEST_QUOTATION = 30  # characters that a title keeps of a message
-_BUG_NUMBER = re.compile(r"^K-\d+:? ")
+_BUG_NUMBER = when_used(r"^K-\d+:? ")
 ROOM_FOR_CLUE = 70  # characters from which the beginning of a quoted line is worth keeping
 LABELS = {
     Aspect.CAUSE: Phrase("Cause"),

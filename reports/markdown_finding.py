@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import re
 from typing import TYPE_CHECKING
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.finding import Aspect
 from reports.control_characters import one_line
 from reports.finding_parts import further_reading, labelled_parts, short_title
@@ -21,8 +21,8 @@ if TYPE_CHECKING:
 
 LONGEST = 2_000  # characters of a log line, and of a sentence, which may quote one
 HARMLESS = ("reads", "side effects", "changes")  # effects of commands; others follow a sentence that warns of them
-_BETWEEN_SENTENCES = re.compile(r"(?<=[\w)`\"][\w)`\"][.]) +|(?<=。)")
-_LINK = re.compile(r"(?:^|(?<=: ))https://[^\s<>`]+$")
+_BETWEEN_SENTENCES = when_used(r"(?<=[\w)`\"][\w)`\"][.]) +|(?<=。)")
+_LINK = when_used(r"(?:^|(?<=: ))https://[^\s<>`]+$")
 
 
 def finding_lines(finding: Finding, report: Report, say: Language, printed: set[str] | None = None) -> Iterator[str]:

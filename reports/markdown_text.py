@@ -10,18 +10,19 @@ import re
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
+from ha_report.files.safe_regex import when_used
 from reports.control_characters import one_line, visible
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
 
 # Characters with a meaning in GitHub Flavored Markdown; "_" has none inside of a word.
-_SPECIAL = re.compile(r"[\\*\[\]<>~#$]|(?<![^\W_])_|_(?![^\W_])|&(?=#?\w+;)")
-_LIST_OR_RULE = re.compile(r"(\d{0,9})([-+.)=])(?=\s|$|[-=])")  # at the begin of a line
-_QUOTED = re.compile(r"(?<!`)`([^`\n]+)`(?!`)")
-_GAPS = re.compile(r"([^\x21-\x7e]+|[\"'(),;<>|]+)")
+_SPECIAL = when_used(r"[\\*\[\]<>~#$]|(?<![^\W_])_|_(?![^\W_])|&(?=#?\w+;)")
+_LIST_OR_RULE = when_used(r"(\d{0,9})([-+.)=])(?=\s|$|[-=])")  # at the begin of a line
+_QUOTED = when_used(r"(?<!`)`([^`\n]+)`(?!`)")
+_GAPS = when_used(r"([^\x21-\x7e]+|[\"'(),;<>|]+)")
 # @person, #12, GH-12, :heart:, addresses of pages, and a backtick without a partner
-_CHANGED = re.compile(r"@\w|#\d|\bGH-\d|:(?!\d\d:)[\w+-]+:|://|^www\.|`", re.IGNORECASE)
+_CHANGED = when_used(r"@\w|#\d|\bGH-\d|:(?!\d\d:)[\w+-]+:|://|^www\.|`", re.IGNORECASE)
 
 
 @lru_cache(maxsize=1024)  # findings of one rule share most of their sentences

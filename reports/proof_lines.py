@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Topic
 from ha_report.incident.finding import Aspect
 from ha_report.incident.model import Source
@@ -23,16 +24,16 @@ if TYPE_CHECKING:
 
 SHORTEST_PIECE = 8  # characters of a part of a message that is marked by itself
 # Where a header ends and a message can begin: "nginx(web)[1575]: ERROR: ...", "error output [ ... ]".
-_AFTER_HEADER = re.compile(r"(?:: +|\[ |\] +)(?=\S)")
+_AFTER_HEADER = when_used(r"(?:: +|\[ |\] +)(?=\S)")
 _MOST_HEADERS = 8
-_ATTRIBUTE = re.compile(r"""([\w-]+)=["']?([^\s"'<>]+)["']?""")
-_WORD = re.compile(r"[\w./-]*\w")
-_SUBSYSTEM = re.compile(r"^\[[A-Z ]{2,6}\] +|^RA output: \(\S+\) +")  # of corosync, and of Heartbeat's executor
-_USAGE = re.compile(r"\s-\w, --\w")  # the help of a program that an agent called with wrong options
+_ATTRIBUTE = when_used(r"""([\w-]+)=["']?([^\s"'<>]+)["']?""")
+_WORD = when_used(r"[\w./-]*\w")
+_SUBSYSTEM = when_used(r"^\[[A-Z ]{2,6}\] +|^RA output: \(\S+\) +")  # of corosync, and of Heartbeat's executor
+_USAGE = when_used(r"\s-\w, --\w")  # the help of a program that an agent called with wrong options
 # Messages that say why nodes lost each other, or that they ran apart: they decide wherever they stand in a proof.
-_DECISIVE = re.compile(r"was not scheduled (?:\(\S+\) )?for [\d.]+ ms|Another DC detected")
+_DECISIVE = when_used(r"was not scheduled (?:\(\S+\) )?for [\d.]+ ms|Another DC detected")
 # What keeps resources stopped, as configurations and statuses write it.
-_OBSTACLE = re.compile(
+_OBSTACLE = when_used(
     r"""(?:standby|maintenance|maintenance-mode)(?:" value)?="?(?:on|true)\b"?|target-role(?:" value)?="?Stopped"?"""
     r"""|is-managed(?:" value)?="?false"?|score="-INFINITY"|-inf(?:inity)?:|(?i:without quorum)"""
 )

@@ -6,6 +6,7 @@ import re
 from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple, Protocol, cast
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Topic
 from ha_report.translation import Phrase
 from reports.formatting import list_text
@@ -41,11 +42,11 @@ PLACEHOLDERS = frozenset({
     "SID_INSTANCE_HOST", "SYSTEM_ID", "TYPE", "UNIT", "VALUE",
 })  # fmt: skip
 # A word in capitals that is an argument, the value of one, or its beginning; neither quoted text nor the name of a variable.
-CAPITALS = re.compile(
+CAPITALS = when_used(
     r"""'[^']*'|"[^"]*"|(?:(?<=[ =,@])|(?<=ADDRESS/)|(?<=NETWORK/)|(?<=IP/)|(?<=:))(?!SID SYSTEM_ID)([A-Z_]+)(?![\w=.-])"""
 )
 CLUSTER_TOOLS = ("pacemaker", *SHELLS)  # they act on the whole cluster from any of its nodes
-CLEANS_UP = re.compile(r"\b(?:cleanup|refresh|crm_failcount)\b")
+CLEANS_UP = when_used(r"\b(?:cleanup|refresh|crm_failcount)\b")
 NAME = re.compile(r"[\w.-]+")
 CLIENTS = (
     "curl",
@@ -59,7 +60,7 @@ PLACE = re.compile(  # the sentence says itself where
     r"\bon (?:an?|the|that|this|another) (?:\w+ )?(?:nodes?|machines?|sides?)\b|\bfrom another\b|\bwhich node|^where\b",
     re.IGNORECASE,
 )
-EACH_NODE = re.compile(r"\b(?:each|every|both|all)( the)? nodes?\b", re.IGNORECASE)
+EACH_NODE = when_used(r"\b(?:each|every|both|all)( the)? nodes?\b", re.IGNORECASE)
 
 
 class Advised(Protocol):

@@ -5,10 +5,10 @@ Explanations are cut to fit.  Steps never are: a sentence may warn of the comman
 
 from __future__ import annotations
 
-import re
 from functools import partial
 from typing import TYPE_CHECKING
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.finding import Aspect
 from ha_report.translation import Phrase
 from reports.finding_parts import labelled_parts, short_title
@@ -31,9 +31,9 @@ EXPLANATION_ROWS = 5  # kept from the steps, unless then no command would be sho
 MOST_OTHERS = 3  # findings, where there is room
 _FIRST_ROWS = 2  # each part gets these before any gets more
 _IMPORTANCE = (Aspect.SAID, Aspect.CAUSE, Aspect.DIFFERS, Aspect.CHANGED, Aspect.OPEN, Aspect.IMPACT, Aspect.RULED_OUT)
-_SENTENCE_END = re.compile(r"(?<=\.)(?= )|(?<=。)")
-_OPEN_QUOTATION = re.compile(r"“[^”]*$|「[^」]*$")
-_COLOUR = re.compile(r"\x1b\[[\d;]*m")
+_SENTENCE_END = when_used(r"(?<=\.)(?= )|(?<=。)")
+_OPEN_QUOTATION = when_used(r"“[^”]*$|「[^」]*$")
+_COLOUR = when_used(r"\x1b\[[\d;]*m")
 
 
 def state_and_headline(report: Report, terminal: Terminal) -> list[str]:

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import errno
 import os
-import re
 import tarfile
 import unicodedata
 from abc import ABC, abstractmethod
@@ -18,13 +17,14 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from collectors.archives.limits import Limits
 from collectors.archives.source import Source, Stop
+from ha_report.files.safe_regex import when_used
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
 
 MOST_LINKS = 40  # that lead from one to the next; Linux follows no more
 SHOWN_CHARACTERS = 200  # of a refused name, which can be as long as HEADER_BYTES
-_UNUSUAL = re.compile(r"/(?:\.{0,2}/|\.\.?$)")  # in a path with a slash before it
+_UNUSUAL = when_used(r"/(?:\.{0,2}/|\.\.?$)")  # in a path with a slash before it
 # Errors of the system for names that are impossible, or that conflict with each other.
 BY_NAMES = (errno.ENAMETOOLONG, errno.EEXIST, errno.ENOTDIR, errno.EISDIR, errno.ELOOP, errno.EINVAL, errno.EILSEQ,
             errno.ENOENT, errno.EPERM, errno.EMLINK)  # fmt: skip

@@ -14,8 +14,9 @@ from typing import NamedTuple
 from collectors.archives.tar_stream import BLOCK
 from collectors.archives.unpack import HEAD_BYTES, is_archive
 from ha_report.files.compression import compression_of
+from ha_report.files.safe_regex import when_used
 
-_FIRST = re.compile(r"(?P<stem>.*\D)(?P<digits>0+[01])|(?P<stem_of_letters>.+)aa", re.DOTALL)
+_FIRST = when_used(r"(?P<stem>.*\D)(?P<digits>0+[01])|(?P<stem_of_letters>.+)aa", re.DOTALL)
 
 
 class Parts(NamedTuple):

@@ -12,13 +12,14 @@ import zlib
 from typing import NamedTuple
 
 from collectors.archives.source import Source
+from ha_report.files.safe_regex import when_used
 
 BLOCK = 512  # tar's unit: headers are one block, contents are filled up to whole ones
 _READ_BYTES = 1 << 16
 _LONGEST_EXTENSION = 1 << 13  # bytes of a long name or of pax records, up to which they are looked at
 _WITHOUT_CONTENTS = (tarfile.DIRTYPE, tarfile.SYMTYPE, tarfile.LNKTYPE)
-_PAX_PATH = re.compile(rb"^(\d+) path=(.*)\n", re.MULTILINE)
-_OCTAL = re.compile(rb"([0-7]+)[ \0]*")
+_PAX_PATH = when_used(rb"^(\d+) path=(.*)\n", re.MULTILINE)
+_OCTAL = when_used(rb"([0-7]+)[ \0]*")
 
 
 class Glance(NamedTuple):

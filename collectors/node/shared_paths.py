@@ -9,7 +9,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 
-_LINE = re.compile(rb"\t(/[^\x00-\x1f\x7f]{1,300})$", re.MULTILINE)
+from ha_report.files.safe_regex import when_used
+
+_LINE = when_used(rb"\t(/[^\x00-\x1f\x7f]{1,300})$", re.MULTILINE)
 _MOST_BYTES = 1 << 20  # that are read of one node's list
 _MOST_PATHS = 400  # that a node is asked for
 

@@ -19,9 +19,10 @@ from typing import IO
 
 from ha_report.errors import UserError
 from ha_report.files.destination import NoScratch
+from ha_report.files.safe_regex import when_used
 
 # What could be an option of ssh, or mean something to a shell on the way, is no node's name.
-NODE_NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.:%-]{0,252}")
+NODE_NAME = when_used(r"[A-Za-z0-9_][A-Za-z0-9_.:%-]{0,252}")
 # Prints the password that the user gave, and answers nothing else: a host key is the user's to accept.
 ASKPASS = '#!/bin/sh\ncase $1 in *[Pp]assword*) printf "%s\\n" "$HA_REPORT_PASSWORD" ;; *) exit 1 ;; esac\n'
 SHELL = "/bin/sh -s"

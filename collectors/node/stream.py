@@ -19,6 +19,8 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import Any, NamedTuple, Protocol, cast
 
+from ha_report.files.safe_regex import when_used
+
 if sys.version_info >= (3, 14):
     from compression import zstd
 else:
@@ -33,7 +35,7 @@ PLAIN_BYTES = 1 << 20  # that one read gives: a small piece of a bomb would be g
 HEADER_BYTES = 1 << 20  # a member's headers, long names and attributes included; tarfile keeps them in memory
 KINDS = ("out", "err", "status")
 PART = "part"  # a part of a file, but for its last, which is of the kind "out"
-PLAIN_NAME = re.compile(r"[A-Za-z0-9._@+=:,~-]+")
+PLAIN_NAME = when_used(r"[A-Za-z0-9._@+=:,~-]+")
 DAMAGE = (
     tarfile.TarError,
     zlib.error,

@@ -15,13 +15,14 @@ from collectors.redaction import value_syntax
 from collectors.redaction.patterns.keys_and_settings import SECRET_PATTERNS
 from collectors.redaction.patterns.pattern import SecretPattern
 from collectors.redaction.secret_names import is_harmless_word, is_secret_name, is_secret_value
+from ha_report.files.safe_regex import when_used
 from ha_report.literal_search import Match, literal_finder
 
 AT_ONCE = 48  # literals that are searched together: so many are fastest
 NAME_BYTES = bytes(range(0x30, 0x3A)) + bytes(range(0x41, 0x5B)) + bytes(range(0x61, 0x7B)) + b"_.-"
 LONGEST_NAME = 64
 NEAR = 1024  # bytes after a program that are searched for its arguments
-REST_OF_NAME = re.compile(rb"[\w.-]{0,64}")
+REST_OF_NAME = when_used(rb"[\w.-]{0,64}")
 # Parts of secret names; each is looked for in lower case, in capitals and with a capital in front.
 PARTS = (
     "passw passp passc _pass _pw pwd secret token ommunit credential psk bindpw rootpw connectionstring authtok"
@@ -35,14 +36,14 @@ BEFORE_VALUES = {
     "key": ("=", ":", '"', "'", "<", " =", " ("),
 }
 ARGUMENTS = (b"-key ", b"-Key ", b"-pass ")
-LINE_END = re.compile(rb"[\n|;]")
-KEY_BREAKS = re.compile(rb"(?:\\[nr]|&#x?[0-9aAdD]{1,4};|\s)+")
-BASE64 = re.compile(rb"(?:[A-Za-z0-9+/]{4}){2,}(?:[A-Za-z0-9+/]{2,3}={0,2})?")
-PRINTABLE = re.compile(rb"[ -~]{6,}\s?")
+LINE_END = when_used(rb"[\n|;]")
+KEY_BREAKS = when_used(rb"(?:\\[nr]|&#x?[0-9aAdD]{1,4};|\s)+")
+BASE64 = when_used(rb"(?:[A-Za-z0-9+/]{4}){2,}(?:[A-Za-z0-9+/]{2,3}={0,2})?")
+PRINTABLE = when_used(rb"[ -~]{6,}\s?")
 LONGEST_CODED = 8192
-BESIDE_USER = re.compile(rb"(?:static:)?[\w.@%-]{1,60}:(?=[^\d\n]*\d)([^\s:]{6,200})")  # user:password
+BESIDE_USER = when_used(rb"(?:static:)?[\w.@%-]{1,60}:(?=[^\d\n]*\d)([^\s:]{6,200})")  # user:password
 NO_WORD = 8  # bytes; a shorter field is probably a word
-PHRASE = re.compile(rb"(?i)\b(?:private|api|access|pre-?shared|shared|secret|auth|encryption)[ ]$")
+PHRASE = when_used(rb"(?i)\b(?:private|api|access|pre-?shared|shared|secret|auth|encryption)[ ]$")
 
 
 class Secret(NamedTuple):

@@ -12,12 +12,14 @@ from collections.abc import Callable, Iterator
 from html import unescape
 from urllib.parse import quote_from_bytes, quote_plus, unquote_to_bytes
 
-ESCAPED = re.compile(rb"\\(?:u[0-9a-fA-F]{4}|x[0-9a-fA-F]{2}|.)", re.DOTALL)
+from ha_report.files.safe_regex import when_used
+
+ESCAPED = when_used(rb"\\(?:u[0-9a-fA-F]{4}|x[0-9a-fA-F]{2}|.)", re.DOTALL)
 CONTROL = {b"n": b"\n", b"t": b"\t", b"r": b"\r", b"b": b"\b", b"f": b"\f"}
 BASE64_AT_LEAST = 7  # characters; fewer appear in other text by chance
 HEX_AT_LEAST = 10
 URL_SAFE = ("", "/", "!*'()~", "/:@!$&'()*+,;=~")  # what this and that library leaves as it is
-SHELL_SPECIAL = re.compile(rb"([^\w@%+=:,./-])")
+SHELL_SPECIAL = when_used(rb"([^\w@%+=:,./-])")
 
 
 def meanings(value: bytes) -> set[bytes]:

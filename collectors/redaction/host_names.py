@@ -9,16 +9,17 @@ import re
 from collections.abc import Iterator
 
 from collectors.redaction.pseudonymous_addresses import IPV6
+from ha_report.files.safe_regex import when_used
 
 NAME = rb"[A-Za-z0-9][A-Za-z0-9_-]{0,62}(?:\.[A-Za-z0-9][A-Za-z0-9-]{0,62}){0,8}"
 PARAMETER = (
     rb"(?:host(?:name)?s?|host_?(?:list|map)|servers?|server_?name|ip|ipaddr|addr|address|node_?list|nodename|remote-node"
     rb"|fqdn|plug|portals?|gateway|clientspec|vmname|hypervisor)"
 )
-HOST_PARAMETER = re.compile(rb"(?i)(?:.*[_.-])?" + PARAMETER + rb"|port")  # a fence device's port is a machine
-NVPAIR = re.compile(rb"<nvpair\b[^<>]{0,4000}")
-ATTRIBUTE = re.compile(rb"""\b(name|value)=(?:"([^"]*)"|'([^']*)')""")
-ASSIGNED = re.compile(rb"""(?<![A-Za-z0-9])""" + PARAMETER + rb"""=(?:"([^"\n]{1,1000})"|([^\s"',;]{1,1000}))""")
+HOST_PARAMETER = when_used(rb"(?i)(?:.*[_.-])?" + PARAMETER + rb"|port")  # a fence device's port is a machine
+NVPAIR = when_used(rb"<nvpair\b[^<>]{0,4000}")
+ATTRIBUTE = when_used(rb"""\b(name|value)=(?:"([^"]*)"|'([^']*)')""")
+ASSIGNED = when_used(rb"""(?<![A-Za-z0-9])""" + PARAMETER + rb"""=(?:"([^"\n]{1,1000})"|([^\s"',;]{1,1000}))""")
 IN_TEXT = tuple(
     re.compile(before + rb"(" + NAME + rb")" + behind)
     for before, behind in (
@@ -27,19 +28,19 @@ IN_TEXT = tuple(
         (rb"DNS:(?:\*\.)?", rb""),
     )
 )
-SHARE = re.compile(rb"//(" + NAME + rb")/.*|(" + NAME + rb"):/(?!/).*")  # of CIFS and NFS
+SHARE = when_used(rb"//(" + NAME + rb")/.*|(" + NAME + rb"):/(?!/).*")  # of CIFS and NFS
 LISTED = re.compile(rb"(?:\w+://)?([\w.:%@*,; \t-]+)")  # "node01:vm1;node02:vm2", "gcomm://db1,db2"
 NO_WORD = re.compile(rb"[\d.-]")
-HEXADECIMAL = re.compile(rb"(?i)(?:0x)?[0-9a-f]{8,}|0x[0-9a-f]+|[\d.-]+[a-z]{0,3}")
+HEXADECIMAL = when_used(rb"(?i)(?:0x)?[0-9a-f]{8,}|0x[0-9a-f]+|[\d.-]+[a-z]{0,3}")
 
 # Endings that tell a host in any text, and those that files have, too: rc.local, httpd.conf.org.
 SURE_ENDINGS = b"com net edu gov example internal intra intranet corp lan localdomain jp de fr uk nl ch at it es se dk fi cz ru cn kr br au ca eu be nz tw".split()
 OTHER_ENDINGS = b"org local io test home cloud us in no pl".split()
-ENDING = re.compile(rb"\.(" + b"|".join(SURE_ENDINGS + OTHER_ENDINGS) + rb")(?![\w(-])(?!\.(?!pem|crt|key|conf|log)\w)")
+ENDING = when_used(rb"\.(" + b"|".join(SURE_ENDINGS + OTHER_ENDINGS) + rb")(?![\w(-])(?!\.(?!pem|crt|key|conf|log)\w)")
 NAME_BYTES = b"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-"
 LONGEST = 253  # bytes of a name
 # Names that tell nothing of a site: those of projects, vendors and the interfaces of clouds, and keys of corosync and Java.
-PUBLIC = re.compile(
+PUBLIC = when_used(
     rb"(?i)(?:(?:www|bugs|bugzilla|docs|access|wiki|lists|documentation|support|help|httpd|dev)\.)?(?:(?:clusterlabs|linux-ha|w3|kernel|debian"
     rb"|gnu|gnutls|freedesktop|apache|postgresql|mariadb|nginx|haproxy|libvirt|opensuse|centos|isc|python|samba)\.org"
     rb"|(?:github|redhat|suse|ubuntu|linbit|mysql|oracle|rabbitmq|rsyslog|openssh)\.com)"

@@ -5,7 +5,6 @@ The texts are joined for the search for literals, so that only the few with a hi
 
 from __future__ import annotations
 
-import re
 from bisect import bisect_right
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
@@ -15,15 +14,16 @@ from collectors.redaction.detect import Secret, inside
 from collectors.redaction.mask_file import MASK, Redactor, masked
 from collectors.redaction.repeated_values import SHORT, KnownSecrets, find_known
 from collectors.redaction.secret_names import is_secret_name, is_secret_value
+from ha_report.files.safe_regex import when_used
 from ha_report.literal_search import literal_finder
 
 BETWEEN = b"\n\xff\n"  # no text in UTF-8 has it
 IN_A_LINE = b"program: "  # before a message: at the beginning of a line, "Invalid password given" would be a setting
 COMMAND = b"$ "
 TO_FILL_IN = b"SECRET"  # in a command, where a shell would expand asterisks
-PLACEHOLDER = re.compile(rb"[A-Z_]+")  # of a command, which the reader replaces
+PLACEHOLDER = when_used(rb"[A-Z_]+")  # of a command, which the reader replaces
 SHORTEST_CUT = 100  # bytes of a text that may have been cut off
-CUT_MARK = re.compile(rb"(?: ?\xe2\x80\xa6|\.\.\.)$")
+CUT_MARK = when_used(rb"(?: ?\xe2\x80\xa6|\.\.\.)$")
 
 
 def is_secret(name: bytes, value: bytes) -> bool:

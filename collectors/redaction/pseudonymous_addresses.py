@@ -15,25 +15,27 @@ import random
 import re
 from dataclasses import dataclass, field
 
-IPV4 = re.compile(  # also in the name of a resource: IPaddr_192.0.2.1_start_0, vip10.1.2.3
+from ha_report.files.safe_regex import when_used
+
+IPV4 = when_used(  # also in the name of a resource: IPaddr_192.0.2.1_start_0, vip10.1.2.3
     rb"(?=\d)(?:(?<![A-Za-z0-9.])|(?<=[A-Za-z])(?=10\.|172\.|192\.168\.))(?:\d{1,3}\.){3}\d{1,3}(?![A-Za-z0-9]|\.\d)"
 )
-IPV6 = re.compile(
+IPV6 = when_used(
     rb"(?<![\w:.])(?:[0-9A-Fa-f]{1,4}:){1,7}(?::?[0-9A-Fa-f]{1,4}){0,7}(?:::)?(?![\w:])|(?<![\w:.])::(?:[0-9A-Fa-f]{1,4}:){0,6}[0-9A-Fa-f]{1,4}(?![\w:])"
 )
-MAC = re.compile(rb"(?<![\w:-])[0-9A-Fa-f]{2}(?:[:-][0-9A-Fa-f]{2}){5}(?![\w:-])")
-PREFIX = re.compile(
+MAC = when_used(rb"(?<![\w:-])[0-9A-Fa-f]{2}(?:[:-][0-9A-Fa-f]{2}){5}(?![\w:-])")
+PREFIX = when_used(
     rb"(?:\d{1,3}\.){3}\d{1,3}/(\d{1,2})\b|\bcidr_netmask=[\"']?(\d{1,2})\b|name=\"cidr_netmask\"[^<>]*value=\"(\d{1,2})\""
 )
-NETMASK = re.compile(rb"\b(?:[Mm]ask[: ]+|netmask[ =\"]+)(255\.\d{1,3}\.\d{1,3}\.\d{1,3})\b")
+NETMASK = when_used(rb"\b(?:[Mm]ask[: ]+|netmask[ =\"]+)(255\.\d{1,3}\.\d{1,3}\.\d{1,3})\b")
 # What tells a version, "5.5.2.5-2", from an address: deb-version(7), and NAME-VERSION-RELEASE.ARCH of rpm.
-CALLED_VERSION = re.compile(rb"(?i)(?:version|release)[\"']?[ \t]{0,16}[:=]?[ \t]{0,16}[\"']?\Z")
-VENDORS_RELEASE = re.compile(
+CALLED_VERSION = when_used(rb"(?i)(?:version|release)[\"']?[ \t]{0,16}[:=]?[ \t]{0,16}[\"']?\Z")
+VENDORS_RELEASE = when_used(
     rb"[+~](?:dfsg|ds|git|deb|really|rc|beta)|-\d[\d.]{0,20}(?:[.+~]?(?:el|fc|amzn|deb|ubuntu|build|bpo)\d|\+b\d|\.(?:x86_64|noarch|aarch64|ppc64le|s390x|i686))"
 )
 RELEASE = re.compile(rb"-(\d{1,3})(?:\.\d{1,6}){0,2}(?![\w-]|\.\d)")
 PACKAGE = re.compile(rb"(?:\A|\n)(?:ii +[\w.+:-]+ +|[\w.+:-]+\t)(?:\d:)?\Z")  # a line of dpkg -l or dpkg-query -W
-CALLED_ADDRESS = re.compile(rb"(?i)(?:ip|addr|address)\d?[ =:_\"'-]{1,3}\Z")
+CALLED_ADDRESS = when_used(rb"(?i)(?:ip|addr|address)\d?[ =:_\"'-]{1,3}\Z")
 PRIVATE = (b"10.", b"172.", b"192.168.")
 NEAR = 100  # bytes before an address
 KEPT_MACS = (b"000000000000", b"ffffffffffff")

@@ -16,6 +16,7 @@ from itertools import count
 from collectors.redaction.host_names import NO_WORD, hosts_in, hosts_in_setting
 from collectors.redaction.pseudonymous_addresses import Addresses
 from collectors.redaction.secret_names import COMMON
+from ha_report.files.safe_regex import when_used
 from ha_report.literal_search import Match, text_finder
 
 SCHEMA = "ha-report-pseudonyms/1"
@@ -38,7 +39,7 @@ HOSTS_ANYWHERE = (
 )
 HOSTS_FILE = (rb"^[ \t]*[0-9a-fA-F.:]{3,39}[ \t]+([^#\n]{1,1000})",)
 DOMAINS = (rb"^(?:search|domain)[ \t]+([^#\n]{1,400})$",)
-USER_PARAMETER = re.compile(rb"(?i)(?:.*[_-])?(?:login|user|username|userid)")
+USER_PARAMETER = when_used(rb"(?i)(?:.*[_-])?(?:login|user|username|userid)")
 USERS = (
     rb"^By: ha-report \S+, as ([\w.-]{1,64})@",
     rb"\bfor (?:invalid user )?([\w-]{1,64}(?:\.[\w-]{1,64}){0,4}) from \S{1,64} port \d",
@@ -57,13 +58,13 @@ SYSTEM_USERS = frozenset(
     b" systemd-resolve systemd-timesync messagebus sshd chrony ntp apache mysql postgres oracle nginx named dbus polkitd tss rpc rpcuser"
     b" adm halt shutdown operator ftp postfix systemd-coredump unbound abrt cockpit-ws setroubleshoot tcpdump qemu libvirt nfsnobody".split()
 )
-KEPT_HOSTS = re.compile(
+KEPT_HOSTS = when_used(
     rb"localhost.*|ip6-.*|broadcasthost|[\d.]+|[0-9a-f]*:[0-9a-f:]*|none|\(none\)|\d+|.*[^\w.-].*", re.IGNORECASE
 )
-NUMBERED = re.compile(rb"(?:node|cluster|host|server)-?\d+")
-QUALIFIED = re.compile(rb"(?<![\w.-])(?P<host>[\w.-]{1,253}?)\.(?P<domain>domain\d+\.example)(?![A-Za-z0-9])")
-PSEUDONYM = re.compile(rb"(?<![A-Za-z0-9])host\d+(?![A-Za-z0-9])")
-CERTIFICATE = re.compile(rb"(-----BEGIN CERTIFICATE(?: REQUEST)?-----\s?)[A-Za-z0-9+/=\s\\]{1,65536}?(\s?-----END )")
+NUMBERED = when_used(rb"(?:node|cluster|host|server)-?\d+")
+QUALIFIED = when_used(rb"(?<![\w.-])(?P<host>[\w.-]{1,253}?)\.(?P<domain>domain\d+\.example)(?![A-Za-z0-9])")
+PSEUDONYM = when_used(rb"(?<![A-Za-z0-9])host\d+(?![A-Za-z0-9])")
+CERTIFICATE = when_used(rb"(-----BEGIN CERTIFICATE(?: REQUEST)?-----\s?)[A-Za-z0-9+/=\s\\]{1,65536}?(\s?-----END )")
 SHORTEST_WORD = 4  # letters of a host that only a parameter names; shorter ones are parts of the names of agents
 SHORTEST_USER = 3  # letters; shorter ones are part of too many words
 LOOKED_AT = 1 << 16  # bytes of a file: a configuration or a status lists the nodes at its beginning

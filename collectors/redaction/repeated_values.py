@@ -17,6 +17,7 @@ from urllib.parse import quote_from_bytes
 from collectors.redaction.detect import Secret
 from collectors.redaction.encodings import base64_of, meanings, spellings
 from collectors.redaction.secret_names import COMMON
+from ha_report.files.safe_regex import when_used
 from ha_report.literal_search import Match, literal_finder
 
 SHORT = 5  # bytes; shorter values appear everywhere by chance
@@ -26,12 +27,12 @@ MOST_VALUES = 3000  # a bundle that has more of them is crafted to eat memory
 AT_ONCE, GROUPS = 64, 10  # literals that are searched together; up to so many groups are faster than one search for all
 LONG = 200  # bytes: a longer value is a key or a certificate, which is hardly ever escaped
 
-MEANS = re.compile(rb"[0-9A-Za-z\x80-\xff]")  # a value of punctuation alone appears in too many places
-BASE64 = re.compile(rb"[A-Za-z0-9+/_-]")
+MEANS = when_used(rb"[0-9A-Za-z\x80-\xff]")  # a value of punctuation alone appears in too many places
+BASE64 = when_used(rb"[A-Za-z0-9+/_-]")
 BEHIND = re.compile(rb"[A-Za-z0-9+/_-]?={0,2}")
 BETWEEN = b"\"'\\\r\n"  # what shells, JSON and lines of base64 put inside a value
 JOINED_AT_LEAST = 8
-IDENTIFIER = re.compile(
+IDENTIFIER = when_used(
     rb"""\b(?:uname|id|type|provider|class|node|host|rsc|name|operation|standby|description)=["']([^"'<>]{1,64})["']"""
 )
 KEY, KEY_LINE = "private key", 60  # its lines are known one by one

@@ -7,11 +7,12 @@ Pacemaker's own attributes call them.  Of what only looks like one (`token: 3000
 
 from __future__ import annotations
 
-import re
 from functools import lru_cache
 
+from ha_report.files.safe_regex import when_used
+
 # Letters of a name, without separators and in lower case.
-SECRET = re.compile(
+SECRET = when_used(
     rb"passw(?!ordless)|passphrase|passcode|secret(?!ar)|token(?!iz)|credential|authtok"
     rb"|(?:private|priv|auth|api|apim|access|shared|secret|encrypt|encryption|decryption|signing|master|session|account|storage"
     rb"|client|hmac|symmetric|routing|integration|activation|kg|preshared|license|tsig|rndc|instrumentation|subscription|wpa|aes|pre|crypto|cipher"
@@ -30,21 +31,21 @@ HARMLESS_LAST = frozenset(
     b" failed failure failures fails invalid reset update updated name id ids label description desc usage scope class less"
     b" aging strength fingerprint digest public pub node nodes list index unit service socket mount empty".split()
 )
-WORDS = re.compile(rb"[A-Z]+(?![a-z])|[A-Z]?[a-z]+")
+WORDS = when_used(rb"[A-Z]+(?![a-z])|[A-Z]?[a-z]+")
 # A value that means "none", or is a placeholder.
-PLACEHOLDER = re.compile(
+PLACEHOLDER = when_used(
     rb"(?i)[*x.-]+|\W{1,3}|<[^>]*>|\[?\(?(?:redacted|hidden|masked|removed|sanitized|not shown|unset|not set|empty|none|null|nil|undef"
     rb"|undefined|true|false|yes|no|on|off|enabled?|disabled?|required|requisite|sufficient|optional|default|string|text|str|int|ask"
     rb"|prompt|changed|invalid|incorrect|expired|wrong|failed|failure|error|ok|unknown|missing)\)?\]?"
     rb"|(?:files|compat|sss|systemd|ldap|nis|winbind|db)(?:\s+\S+)*|lrm://|\$\{[^}]*\}|\$[A-Z_][A-Z0-9_]*|\$\(.*|%[sd]|%\(\w+\)s|%[A-Z_]+%|\{\{.*|@[A-Z_]+@"
 )
-PATH = re.compile(rb"(?:file:)?(?:~|\.{1,2}|/[\w.+@-]+)(?:/[\w.+@%-]*)+")
-SYSTEM_PATH = re.compile(rb"/(?:etc|var|usr|root|home|run|tmp|opt|dev|proc|srv|mnt|bin|lib)(?:/[\w.+@%-]+)+")
-NUMBER = re.compile(rb"[+-]?\d+(?:\.\d+)?(?:ms|us|s|min|h|d)?")
+PATH = when_used(rb"(?:file:)?(?:~|\.{1,2}|/[\w.+@-]+)(?:/[\w.+@%-]*)+")
+SYSTEM_PATH = when_used(rb"/(?:etc|var|usr|root|home|run|tmp|opt|dev|proc|srv|mnt|bin|lib)(?:/[\w.+@%-]+)+")
+NUMBER = when_used(rb"[+-]?\d+(?:\.\d+)?(?:ms|us|s|min|h|d)?")
 LONG_NUMBER = 6  # digits
-ADDRESS = re.compile(rb"\d{1,3}(?:\.\d{1,3}){3}|[0-9A-Fa-f]{0,4}(?::[0-9A-Fa-f]{0,4}){2,7}")
-OPERATION_KEY = re.compile(rb"\S+_[a-z-]+_\d+")
-FINGERPRINT = re.compile(rb"(?:SHA\d+|MD5):\S+")
+ADDRESS = when_used(rb"\d{1,3}(?:\.\d{1,3}){3}|[0-9A-Fa-f]{0,4}(?::[0-9A-Fa-f]{0,4}){2,7}")
+OPERATION_KEY = when_used(rb"\S+_[a-z-]+_\d+")
+FINGERPRINT = when_used(rb"(?:SHA\d+|MD5):\S+")
 
 
 @lru_cache(8192)

@@ -10,6 +10,8 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from ha_report.files.safe_regex import when_used
+
 MOST = 4096  # bytes of a value; behind them it is none
 NEAR = 400  # bytes before a value, in which a quote may be open
 NEAR_PAIR = 1000  # bytes on each side of a name, in which other members of its pair may have brackets
@@ -25,96 +27,92 @@ class Value(NamedTuple):
 
 # ---- between a name and its value
 
-SEPARATOR = re.compile(
+SEPARATOR = when_used(
     rb"""(?P<close>\\{0,3}["']|&quot;)?\]?[ \t]{0,32}(?:\([a-z0-9]{1,8}\)[ \t]{0,8})?"""
     rb"""(?P<sign>=>|:=|==?|::(?=[ \t])|:(?![:/]))(?P<space>[ \t]{0,64})"""
 )
-ARGUMENT = re.compile(rb"""["']?,?[ \t]{1,16}(?=[^\s-])""")  # --password x, and "--password", "x" of a list
+ARGUMENT = when_used(rb"""["']?,?[ \t]{1,16}(?=[^\s-])""")  # --password x, and "--password", "x" of a list
 # crm_resource -p NAME -v x, crm_attribute -n NAME -U x
-ASSIGNED = re.compile(
+ASSIGNED = when_used(
     rb"""["']?[ \t]{1,8}(?:-v|-U|-B|--(?:parameter-value|attr-value|update|update-both))[ \t=]{1,8}(?=[^\s-])"""
 )
-NEXT_LINE = re.compile(rb"""[ \t]*\r?\n\s{0,200}(?=")""")  # of JSON, which may break behind a colon
-CALLED = re.compile(rb"""["'],[ \t]{0,8}(?=["'])""")  # define('DB_PASSWORD', 'x')
-TUPLE = re.compile(rb""",[ \t]{0,8}(?:<<)?"(?P<value>[^"\n]{1,400})\"""")  # {password, "x"} of Erlang
-LISTED = re.compile(
+NEXT_LINE = when_used(rb"""[ \t]*\r?\n\s{0,200}(?=")""")  # of JSON, which may break behind a colon
+CALLED = when_used(rb"""["'],[ \t]{0,8}(?=["'])""")  # define('DB_PASSWORD', 'x')
+TUPLE = when_used(rb""",[ \t]{0,8}(?:<<)?"(?P<value>[^"\n]{1,400})\"""")  # {password, "x"} of Erlang
+LISTED = when_used(
     rb"</(?P<tag>\w{1,20})>\s{0,80}<(?P=tag)>(?P<value>[^<>]{1,4096})<"
 )  # <arg>--password</arg><arg>x</arg>
-ESCAPED_ELEMENT = re.compile(rb"&gt;\s*(?P<value>[^<>\n]{1,4096}?)\s*&lt;/")
-CHANGED = re.compile(
-    rb"'\][^\n]{0,400}?@value=(?P<value>[^\n]{1,4096}?)(?=, @|$)", re.MULTILINE
-)  # Pacemaker's CIB diff
-ELEMENT = re.compile(rb"(?:[ \t][^<>]{0,200})?>\s*(?:<!\[CDATA\[)?(?P<value>[^<\]]{1,4096}?)\s*(?:\]\]>)?<")
+ESCAPED_ELEMENT = when_used(rb"&gt;\s*(?P<value>[^<>\n]{1,4096}?)\s*&lt;/")
+CHANGED = when_used(rb"'\][^\n]{0,400}?@value=(?P<value>[^\n]{1,4096}?)(?=, @|$)", re.MULTILINE)  # Pacemaker's CIB diff
+ELEMENT = when_used(rb"(?:[ \t][^<>]{0,200})?>\s*(?:<!\[CDATA\[)?(?P<value>[^<\]]{1,4096}?)\s*(?:\]\]>)?<")
 # <property name="password">x</property>, <entry key="password"><value>x</value>, <key>password</key><string>x</string>
-TEXT = re.compile(
+TEXT = when_used(
     rb"""(?:["'][^<>]{0,200}>\s{0,80}(?:<value>|<string>)?|</[\w:-]{1,20}>\s{0,80}<(?:string|[\w:-]{0,12}value)>)(?:<!\[CDATA\[)?(?P<value>[^<>\]]{1,4096}?)(?:\]\]>)?</"""
 )
-BELOW = re.compile(
-    rb"""["']?[ \t]*\r?\n[ \t]+value:[ \t]*["']?(?P<value>[^\s"']{1,4096})"""
-)  # name: PASSWORD, value: x
-SET_TO = re.compile(rb"['\]] to ['\[](?P<value>[^\n]{1,400}?)['\]](?=\s|$)")  # Tomcat: property 'keystorePass' to 'x'
-STATEMENT = re.compile(
+BELOW = when_used(rb"""["']?[ \t]*\r?\n[ \t]+value:[ \t]*["']?(?P<value>[^\s"']{1,4096})""")  # name: PASSWORD, value: x
+SET_TO = when_used(rb"['\]] to ['\[](?P<value>[^\n]{1,400}?)['\]](?=\s|$)")  # Tomcat: property 'keystorePass' to 'x'
+STATEMENT = when_used(
     rb"""[ \t](?:is|was|string|set to|changed to)[: \t]{1,8}["'`]?(?P<value>[^\s"'`]{4,400}[^\s"'`,.;:)])"""
 )
-DIRECTIVE = re.compile(
+DIRECTIVE = when_used(
     rb"""[ \t]{1,64}(?:\d[ \t]|--(?:plaintext|iscrypted)[ \t])?(?:"(?P<dq>[^"\s][^"\n]{0,400})"|'(?P<sq>[^'\s][^'\n]{0,400})'|(?P<bare>[^\s"';=:]{1,400})[ \t]*(?:;|\r?\n|$|[ \t]#))"""
 )
-MEMBER = re.compile(rb""":[ \t\r\n]{0,64}"([^"\n]{1,400})\"""")
+MEMBER = when_used(rb""":[ \t\r\n]{0,64}"([^"\n]{1,400})\"""")
 
-QUOTE = re.compile(rb"""(?<!\\)(?:''|""|["'])""")  # two are none: SQL writes one so inside others
-RESULT = re.compile(rb"(?:^|[^\w-])(?:PASS|Pass|pass)$")  # "PASS: 3 of 4 tests"
-ENDS = re.compile(rb"[\"']?[ \t]*;")
-ODD_WORD = re.compile(rb"[ \t](?=[A-Za-z]*[\d!#$%&*+@^_~])([^\s\"'`(){}]{6,200}[^\s\"'`(){},.;:])(?=[\s,.;:]|$)")
-AFTER_LOGIN = re.compile(rb"\b(?:login|user)[ \t]+\S+[ \t]+(?:\w+-)?$")
-PARAMETER = re.compile(
+QUOTE = when_used(rb"""(?<!\\)(?:''|""|["'])""")  # two are none: SQL writes one so inside others
+RESULT = when_used(rb"(?:^|[^\w-])(?:PASS|Pass|pass)$")  # "PASS: 3 of 4 tests"
+ENDS = when_used(rb"[\"']?[ \t]*;")
+ODD_WORD = when_used(rb"[ \t](?=[A-Za-z]*[\d!#$%&*+@^_~])([^\s\"'`(){}]{6,200}[^\s\"'`(){},.;:])(?=[\s,.;:]|$)")
+AFTER_LOGIN = when_used(rb"\b(?:login|user)[ \t]+\S+[ \t]+(?:\w+-)?$")
+PARAMETER = when_used(
     rb"\b(?:param|meta|utilization|attribute)[ \t][^\n]{1,120}[ \t]set[ \t]+$"
 )  # crm resource param R set NAME x
-BEFORE_SECRET = re.compile(rb"(?:with|using)[ \t](?:the[ \t])?$")
-QUOTED_AFTER = re.compile(rb"(?i)(?:\bby|\buser|\bwith|\{|:)[ \t]+(?:\S+[ \t]+)?$")
+BEFORE_SECRET = when_used(rb"(?:with|using)[ \t](?:the[ \t])?$")
+QUOTED_AFTER = when_used(rb"(?i)(?:\bby|\buser|\bwith|\{|:)[ \t]+(?:\S+[ \t]+)?$")
 
 # ---- values
 
-ESCAPED_QUOTES = re.compile(rb"""(?P<quote>\\{1,3}["']|&quot;|&apos;|&#39;|&#34;)(?P<value>[^\n]{0,4096}?)(?P=quote)""")
-DOUBLE = re.compile(rb'"((?:[^"\\\n]|\\[^\n]){0,4096})"')
-SINGLE = re.compile(rb"'([^'\n]{0,4096})'")
+ESCAPED_QUOTES = when_used(rb"""(?P<quote>\\{1,3}["']|&quot;|&apos;|&#39;|&#34;)(?P<value>[^\n]{0,4096}?)(?P=quote)""")
+DOUBLE = when_used(rb'"((?:[^"\\\n]|\\[^\n]){0,4096})"')
+SINGLE = when_used(rb"'([^'\n]{0,4096})'")
 # A word as a shell reads it, up to what separates arguments, fields of a URL or members of a list.
-WORD = re.compile(
+WORD = when_used(
     rb"""(?:[^\s\0"'<>,;&|\\]|[,;&|](?![ \t\r\n\0]|$|[\w.-]{1,64}=|\w)|[,;|&](?=\w)(?![\w.-]{1,64}=)|\\[^\n]"""
     rb"""|"(?:[^"\\\n]|\\[^\n]){0,400}"|'[^'\n]{0,400}'){1,4096}"""
 )
-UNCLOSED = re.compile(
+UNCLOSED = when_used(
     rb"""["'](?P<value>[^\s"']{4,400})(?=(?:[ \t][^\n"']{0,400})?(?:\n|\Z))"""
 )  # where a log cut off the rest
-QUOTED_WORDS = re.compile(rb"""=(?P<value>[^\s"'=]{1,200}(?: [^\s"'=]{1,200}){1,20})(?P<quote>["'])""")
-BRACES = re.compile(rb"\{([^{}\"'\n]{1,400})\}")  # PWD={x;y} of ODBC
-BRACKETS = re.compile(rb"\[([^\[\]\"'\s=]{1,400})\]")
-LINE = re.compile(rb"[^\r\n\0]{1,4096}")
-COMMENT = re.compile(rb"[ \t]+[#\\][^\n]*$|[ \t]+$")
-BLOCK = re.compile(rb"[|>][+-]?[ \t]*\r?\n(?P<value>(?:[ \t]+[^\n]*\r?\n?){1,100})")
+QUOTED_WORDS = when_used(rb"""=(?P<value>[^\s"'=]{1,200}(?: [^\s"'=]{1,200}){1,20})(?P<quote>["'])""")
+BRACES = when_used(rb"\{([^{}\"'\n]{1,400})\}")  # PWD={x;y} of ODBC
+BRACKETS = when_used(rb"\[([^\[\]\"'\s=]{1,400})\]")
+LINE = when_used(rb"[^\r\n\0]{1,4096}")
+COMMENT = when_used(rb"[ \t]+[#\\][^\n]*$|[ \t]+$")
+BLOCK = when_used(rb"[|>][+-]?[ \t]*\r?\n(?P<value>(?:[ \t]+[^\n]*\r?\n?){1,100})")
 PAIRS = {b")": b"(", b"]": b"[", b"}": b"{"}
 
 # ---- pairs: <nvpair name="passwd" value="x"/>, {"name": "passwd", "value": "x"}
 
-NAMED = re.compile(
+NAMED = when_used(
     rb"""\b(?:[nN]ame|[kK]ey|k|attribute|attr|attr_name|param|parameter|field|property|label|env|var)\\{0,3}(?:["']|&quot;)?[ \t]*[=:][ \t]*"""
     rb"""(?:\\{0,3}["']|&quot;)[\w.:@-]{0,100}$"""
 )
-VALUE_BEHIND = re.compile(
+VALUE_BEHIND = when_used(
     rb"""[^<>{}]{0,1000}?\b[vV]al(?:ue)?\\{0,3}(?:["']|&quot;)?[ \t]*[=:][ \t\r\n]*(?:(?P<esc>\\{1,3}["']|&quot;)(?P<escaped>.{0,4096}?)(?P=esc)|"(?P<dq>[^"<]{0,4096})"|'(?P<sq>[^'<]{0,4096})')"""
 )
-VALUE_BEFORE = re.compile(
+VALUE_BEFORE = when_used(
     rb"""\b[vV]al(?:ue)?\\{0,3}(?:["']|&quot;)?[ \t]*[=:][ \t]*(?:(?P<esc>\\{1,3}["']|&quot;)(?P<escaped>[^<]{0,400}?)(?P=esc)|"(?P<dq>[^"<]{0,4096})"|'(?P<sq>[^'<]{0,4096})')[^<>{}]{0,400}$"""
 )
 # "(owner node ID 1) pass: vote from node01", "registration token: 9f93...": mentioned, not given.
-NOT_A_SETTING = re.compile(rb"\) $|registration $")
+NOT_A_SETTING = when_used(rb"\) $|registration $")
 # A quoted value of an attribute or a member: a brace or an angle bracket in it neither begins nor ends a pair.
-MEMBER_VALUE = re.compile(rb"""(?<=[\w"])(?:="[^"<\n]{0,1000}"|(?<="): ?"(?:[^"\\\n]|\\.){0,1000}")""")
+MEMBER_VALUE = when_used(rb"""(?<=[\w"])(?:="[^"<\n]{0,1000}"|(?<="): ?"(?:[^"\\\n]|\\.){0,1000}")""")
 BRACKETS_AS_LETTERS = bytes.maketrans(b"<>{}", b"____")
 QUOTED = ("escaped", "dq", "sq")
 
 
 IN_ELEMENTS = (b'"', b"'", b"<key>", b"<name>", b"<param-name>", b"-name>")
-IN_CALLS = re.compile(rb"""\w\(["']$""")
+IN_CALLS = when_used(rb"""\w\(["']$""")
 IN_LISTS = (b"name: ", b'name: "', b"name: '", b"key: ", b'key: "')
 
 

@@ -18,6 +18,7 @@ from ha_report.diagnosis.investigation.lookups import (
     is_allowed,
     packages_of,
 )
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_paths import cluster_mounts, is_below, is_log, is_volatile, rights_of, status_of
 from ha_report.incident.nodes.node_system import system_of
@@ -28,9 +29,9 @@ if TYPE_CHECKING:
     from ha_report.incident.system_facts import Agent, PathStatus
 
 # Parameters that name what a service reads or runs.  What others name, it may create; for a missing httpd, agents find another.
-_NEEDED = re.compile(r"conf|cfg|bin(?:ary|file|dir)?$|exe$|program|script|^(?:pgctl|psql|pgdata|datadir|device)$")
-_ACCOUNTS = re.compile(r"^(?:\w+_)?(?:user|run_as|pgdba|system_user)$")
-_OF_DATABASES = re.compile(r"^(?:test|monitor|replication|check|db)_")  # such as test_user, which no node knows
+_NEEDED = when_used(r"conf|cfg|bin(?:ary|file|dir)?$|exe$|program|script|^(?:pgctl|psql|pgdata|datadir|device)$")
+_ACCOUNTS = when_used(r"^(?:\w+_)?(?:user|run_as|pgdba|system_user)$")
+_OF_DATABASES = when_used(r"^(?:test|monitor|replication|check|db)_")  # such as test_user, which no node knows
 _ADDRESSES = frozenset({"IPaddr2", "IPaddr", "IPv6addr"})
 # The packages of agents that are named otherwise, on Debian, Red Hat and SUSE.
 _PACKAGES = {

@@ -6,7 +6,6 @@ docs/rules.md is generated from the same texts.
 from __future__ import annotations
 
 import inspect
-import re
 import sys
 import textwrap
 from collections.abc import Iterable, Iterator, Mapping
@@ -24,6 +23,7 @@ from ha_report.diagnosis.engine import rules as every
 from ha_report.diagnosis.in_words import in_general, in_short, summary
 from ha_report.diagnosis.rule import Rule
 from ha_report.errors import CHECK_FAILED, UserError
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.build import build
 from ha_report.incident.incident import Readings
 from ha_report.knowledge.base import daemon_symptoms, symptoms
@@ -32,8 +32,8 @@ from ha_report.knowledge.schema import SCHEMA
 from ha_report.knowledge.symptom_file import SymptomFile
 
 _PIPED_WIDTH = 100
-_MARKED = re.compile(r"'?<([A-Z_0-9]+)>'?")
-_OPTIONAL = re.compile(r"\{\w+\|\}")  # an argument that a command can do without, such as the time of a failure
+_MARKED = when_used(r"'?<([A-Z_0-9]+)>'?")
+_OPTIONAL = when_used(r"\{\w+\|\}")  # an argument that a command can do without, such as the time of a failure
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})

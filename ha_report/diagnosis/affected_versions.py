@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
 
+from ha_report.files.safe_regex import when_used
 from ha_report.knowledge.base import known_issues
 from ha_report.knowledge.model import Affected, KnownIssue
 
@@ -17,7 +18,7 @@ from ha_report.knowledge.model import Affected, KnownIssue
 _PROGRAMS = {"libknet1": "kronosnet", "libknet1t64": "kronosnet", "booth-core": "booth"}
 _DIGITS = 9  # of a number that are read
 _NUMBERS = 4  # of a version that count: pcs has releases such as 0.11.3.1
-_PACKAGE_RELEASE = re.compile(r"[-+~](?!rc)\w*\d")
+_PACKAGE_RELEASE = when_used(r"[-+~](?!rc)\w*\d")
 
 
 def program_of(package: str) -> str:

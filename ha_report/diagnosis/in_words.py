@@ -8,20 +8,21 @@ from functools import cache
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.engine import rules
+from ha_report.files.safe_regex import when_used
 from ha_report.knowledge.base import cached_by_site, daemon_symptoms, symptoms
 
 if TYPE_CHECKING:
     from ha_report.diagnosis.rule import Rule
 
-_PLACE = re.compile(r"\{(\w+)(?:\|([^{}]*))?\}")
-_BARE = re.compile(r"(?<!server )(?<!device )(?<!node )(?<!nodes )\{(\w+)\}")  # not a name that follows its noun
+_PLACE = when_used(r"\{(\w+)(?:\|([^{}]*))?\}")
+_BARE = when_used(r"(?<!server )(?<!device )(?<!node )(?<!nodes )\{(\w+)\}")  # not a name that follows its noun
 _GENERAL = {
     "resource": "the resource",
     "node": "the node",
     "nodes": "the nodes",
     "peer": "the peer",
 }
-_DETAILS = re.compile(r", (?:and )?(?:which|whether|why|what|with the|so that|if|where)\b.*")
+_DETAILS = when_used(r", (?:and )?(?:which|whether|why|what|with the|so that|if|where)\b.*")
 
 
 def summary(rule: Rule) -> str:

@@ -25,6 +25,7 @@ from ha_report.diagnosis.investigation.excerpts import lines_pasted_with
 from ha_report.diagnosis.investigation.leads import beside_the_point
 from ha_report.diagnosis.investigation.messages import clause_of, shape_of
 from ha_report.diagnosis.symptom_match import FoundSymptom, sentence, symptom_in_messages
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Depth
 from ha_report.incident.configuration import OpenFile
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
@@ -47,7 +48,7 @@ _MOST_SYSTEM_LINES = 3
 _MOST_AGENT_LINES = 30
 _MOST_USERS = 3  # lines of lsof or fuser that are quoted
 _DEFAULTS = {"pgdata": "/var/lib/pgsql/data"}  # of agents; they hold only if it is known that nothing else is set
-_SCRIPT = re.compile(r"/resource\.d/+[\w.-]+/+([\w.-]+)")
+_SCRIPT = when_used(r"/resource\.d/+[\w.-]+/+([\w.-]+)")
 
 
 def symptom_of_failure(incident: Incident, failure: Failure) -> FoundSymptom | None:

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from functools import lru_cache
 
-_SUFFIX = re.compile(r"[-._](?:\d+(?:[.-]\d+)*|gz|bz2|xz|zst|old)\b")  # messages-20261101.gz, syslog.2.gz
-_COUNT = re.compile(r"\.(\d{1,3})(?:\.[a-z]\w*)?$")  # without dateext, the higher number is the older file
+from ha_report.files.safe_regex import when_used
+
+_SUFFIX = when_used(r"[-._](?:\d+(?:[.-]\d+)*|gz|bz2|xz|zst|old)\b")  # messages-20261101.gz, syslog.2.gz
+_COUNT = when_used(r"\.(\d{1,3})(?:\.[a-z]\w*)?$")  # without dateext, the higher number is the older file
 
 
 def unrotated(name: str) -> str:

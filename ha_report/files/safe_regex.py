@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator
 from functools import cached_property
-from typing import Any, cast
+from typing import Any, AnyStr, cast
 
 # What a regex may begin with that fits wherever one looks: a run of characters, perhaps behind a word ("(?:Node )?").
 _LEADING_RUN = re.compile(r"^((?:\(\?:[\w ]* \)\?)*)(\((?:\?:|\?P<\w+>))(\\[Sdw]|\[(?:[^\]\\]|\\.)+\])\+")
@@ -87,12 +87,12 @@ def _plain_runs(regex: str) -> list[str]:
 class _WhenUsed:
     """An expression, and what its `re.Pattern` has once that is there."""
 
-    def __init__(self, regex: str, flags: int) -> None:
+    def __init__(self, regex: str | bytes, flags: int) -> None:
         self.pattern = regex  # of which others are made, without this one's being compiled
         self._flags = flags
 
     @cached_property
-    def _compiled(self) -> re.Pattern[str]:
+    def _compiled(self) -> re.Pattern[Any]:
         return re.compile(self.pattern, self._flags)
 
     def __getattr__(self, name: str) -> Any:
@@ -103,9 +103,9 @@ class _WhenUsed:
         return value
 
 
-def when_used(regex: str, flags: int = 0) -> re.Pattern[str]:
+def when_used(regex: AnyStr, flags: int = 0) -> re.Pattern[AnyStr]:
     """Return `regex`, compiled by the first text that it is held against.
 
     Python takes a third of a millisecond for each, and a bundle needs few of those that are there.
     """
-    return cast("re.Pattern[str]", _WhenUsed(regex, flags))
+    return cast("re.Pattern[AnyStr]", _WhenUsed(regex, flags))

@@ -9,6 +9,7 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import agent_of, agent_type, known_nodes
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import COMPLETE, FailedOperation
@@ -18,7 +19,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _LONGEST = 120  # characters of a reason; the rest is mostly about one cluster
-_ADDRESSES_AND_NUMBERS = re.compile(
+_ADDRESSES_AND_NUMBERS = when_used(
     r"(?P<ADDRESS>\b\d{1,3}(?:\.\d{1,3}){3}\b(?:/\d+)?|(?<![\w:])(?:[0-9a-f]{0,4}:){2,7}[0-9a-f]{0,4}(?![\w:]))"
     r"|(?P<HEX>\b0x[0-9a-f]+\b|\b[0-9a-f]{8,}\b)"
     r"|(?P<N>\d+)",

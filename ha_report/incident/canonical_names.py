@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Configuration
 from ha_report.incident.configuration_lookups import CLONES, primitives_in, resource_of
 from ha_report.incident.model import ResourceState, Snapshot
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
     from ha_report.incident.incident import Incident, Readings
 
-_ADDRESS = re.compile(r"[\d.:]+")
+_ADDRESS = when_used(r"[\d.:]+")
 
 
 def aliases_among(hosts: Iterable[str], nodes: Iterable[str]) -> dict[str, str]:

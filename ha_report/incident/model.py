@@ -4,11 +4,12 @@ Names are those of Pacemaker's documentation.  Times of frequent rows are intege
 (`*_us`); times of rare rows are aware `datetime`s in UTC.  Unknown is None, never a guess.
 """
 
-import re
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import IntEnum
 from typing import NamedTuple
+
+from ha_report.files.safe_regex import when_used
 
 
 class OcfRc(IntEnum):
@@ -47,7 +48,7 @@ RUNNING = ("Started", *PROMOTED, *UNPROMOTED)
 MEMBER = ("online", "standby", "maintenance")
 
 
-SCHEDULER_INPUT = re.compile(r"pe-(?:input|warn|error)-\d{1,9}")
+SCHEDULER_INPUT = when_used(r"pe-(?:input|warn|error)-\d{1,9}")
 # Format of a status output that reports only that no cluster runs on its node.
 CLUSTER_STOPPED = "cluster-stopped"
 

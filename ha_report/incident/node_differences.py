@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import VersionFacts
 from ha_report.incident.model import Source
@@ -22,7 +22,7 @@ MISSING = Phrase("missing")
 _PRESENT = Phrase("present")
 _CHECKSUM_SHOWN = 8  # digits
 # Each node has its own value, or the value only counts what happens.
-_OWN_SYSCTLS = re.compile(
+_OWN_SYSCTLS = when_used(
     r"kernel\.(?:hostname|domainname|random\.|ns_last_pid|pty\.nr|sched_domain|perf_event_max_sample_rate)"
     r"|fs\.(?:\w+-(?:nr|state)|quota\.)|.*(?:_count|_key|_secret)$"
 )

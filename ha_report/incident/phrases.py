@@ -6,10 +6,11 @@ import re
 from collections.abc import Iterable, Sequence
 from functools import reduce
 
+from ha_report.files.safe_regex import when_used
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 
-_QUOTE = re.compile(r"(?<!\w)['`]|'(?!\w)")  # not the apostrophe in a word
+_QUOTE = when_used(r"(?<!\w)['`]|'(?!\w)")  # not the apostrophe in a word
 _LONGEST_QUOTE = 200  # characters; a longer message is a dump
 _MOST_NAMES = 8
 MOST_LISTED = 100  # the time for a list grows with its square, and a crafted CIB names tens of thousands

@@ -3,7 +3,9 @@
 import re
 from functools import lru_cache
 
-_FENCE_DEVICE = re.compile(r"fence|fencing|stonith|ipmi|(?:^|[_-])st[_-]", re.IGNORECASE)
+from ha_report.files.safe_regex import when_used
+
+_FENCE_DEVICE = when_used(r"fence|fencing|stonith|ipmi|(?:^|[_-])st[_-]", re.IGNORECASE)
 
 
 @lru_cache(maxsize=1 << 16)

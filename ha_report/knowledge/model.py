@@ -12,7 +12,7 @@ from fnmatch import fnmatchcase
 from functools import cached_property
 from typing import Literal, NamedTuple
 
-from ha_report.files.safe_regex import from_run_start
+from ha_report.files.safe_regex import from_run_start, when_used
 from ha_report.knowledge.toml_files import Table, built_in_rows, shared_candidates
 
 # The worst that a command can cause, with what the cluster does in response: it reads; reads, but has side effects;
@@ -39,7 +39,7 @@ _GROUPS = {
     ),
 }  # fmt: skip
 _CONFIGURE = ("set_parameter", "delete_parameter", "set_meta", "set_clone_meta")
-_NAME = re.compile(r"\{(\w+)")
+_NAME = when_used(r"\{(\w+)")
 
 
 class Run(NamedTuple):

@@ -8,11 +8,13 @@ import time
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 
+from ha_report.files.safe_regex import when_used
+
 FILLERS = ("a", "a_", "1", "a ", "a/", "/", "[", "/dev/", "external/", "fence_")
 _SIZE = 8000  # characters: more than rules look at
 _NOTICED_S = 0.06  # of the processor; quicker searches get no second look
 _GIVE_UP_S = 3.0  # the time of "(a+)+b" doubles with each character
-_WORDS = re.compile(r"[A-Za-z/][A-Za-z '/:-]{3,}")
+_WORDS = when_used(r"[A-Za-z/][A-Za-z '/:-]{3,}")
 Line = tuple[str, str, str]  # its beginning, what is repeated, and its end
 
 

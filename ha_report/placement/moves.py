@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import primitives_in
 from ha_report.incident.event_lookups import distinct_events, events_of
 from ha_report.incident.history.stays import moves as moves_of_history
@@ -30,7 +30,7 @@ _FAILURES = ("failed", "failed-often", "timed-out")
 _MOST = 200  # inputs that are evaluated where no log tells in which of them something changed
 _CHANGES = ("Start", "Stop", "Move", "Migrate", "Recover")
 _NO_DECISION = Phrase("The DC's log and the scheduler's input for this time are missing")
-_ROLES = re.compile(r"\b(?:Started|Stopped|Master|Slave|Promoted|Unpromoted|FAILED|blocked)\b|->")
+_ROLES = when_used(r"\b(?:Started|Stopped|Master|Slave|Promoted|Unpromoted|FAILED|blocked)\b|->")
 
 
 class Move(NamedTuple):

@@ -8,12 +8,13 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Configuration, ConfiguredOperation, ConfiguredResource, Constraint
 from ha_report.incident.model import Source
 
 MOST_IMPORTANT_SET = "cib-bootstrap-options"  # its values take precedence over those of other property sets
 
-_TIME = re.compile(r"\s*\+?(?P<number>\d{1,15})\s*(?P<unit>[A-Za-z]*)\s*")
+_TIME = when_used(r"\s*\+?(?P<number>\d{1,15})\s*(?P<unit>[A-Za-z]*)\s*")
 _UNITS_US = {
     "us": 1,
     "usec": 1,
@@ -27,10 +28,10 @@ _UNITS_US = {
     "h": 3_600_000_000,
     "hr": 3_600_000_000,
 }
-_ISO_DURATION = re.compile(
+_ISO_DURATION = when_used(
     r"P(?:(?P<days>\d{1,9})D)?(?:T(?:(?P<hours>\d{1,9})H)?(?:(?P<minutes>\d{1,9})M)?(?:(?P<seconds>\d{1,9})S)?)?"
 )
-_INFINITY = re.compile(r"(?P<sign>[+-]?)inf(?:inity)?", re.IGNORECASE)
+_INFINITY = when_used(r"(?P<sign>[+-]?)inf(?:inity)?", re.IGNORECASE)
 
 _OPERATION_FIELDS = ("name", "interval", "timeout", "on-fail", "role", "id")
 

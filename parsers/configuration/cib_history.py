@@ -4,9 +4,9 @@ The history keeps the last result of each operation and the last failure (`X_las
 may be in it twice.  Source of the attributes: Pacemaker's lib/pengine/unpack.c (unpack_rsc_op).
 """
 
-import re
 from collections.abc import Iterator, Mapping
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import FailCount, LastAction, OcfRc, OperationRecord, Source
 from ha_report.incident.operations.return_codes import is_masked_probe
 from ha_report.incident.resource_names import base_name
@@ -17,11 +17,11 @@ from parsers.status.operation_results import is_failure, split_key, status_text
 from parsers.status.printed_times import duration_ms, epoch_us
 from parsers.text.xml_tree import Element
 
-_FAIL_ATTRIBUTE = re.compile(
+_FAIL_ATTRIBUTE = when_used(
     r"(?P<what>fail-count|last-failure)-(?P<resource>.+?)(?:#(?P<operation>[a-z_-]+)_(?P<interval>\d+))?"
 )
 # action:transition:expected result:uuid of the DC; heartbeat 2 and before had no expected result.
-_TRANSITION_KEY = re.compile(r"-?\d+:-?\d+:(?P<expected>-?\d{1,6}):[0-9a-zA-Z-]+")
+_TRANSITION_KEY = when_used(r"-?\d+:-?\d+:(?P<expected>-?\d{1,6}):[0-9a-zA-Z-]+")
 _ACTIONS = ("start", "stop", "promote", "demote", "migrate_from")
 
 

@@ -6,19 +6,19 @@ Attributes: r_ip-instance_attributes                later: the set's id, and bel
   ip=192.168.200.50
 """
 
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import Source
 from parsers.configuration.builder import Settings
 from parsers.text.plain_text import plain
 
 _CONTINUATION_INDENT = 4  # of the rest of a line that pcs broke at the terminal's width
 
-_WORD = re.compile(r"\S+")
-_TRAILING_ID = re.compile(r"(?<!\s)\s*\(id: ?[^()]*\)$")
+_WORD = when_used(r"\S+")
+_TRAILING_ID = when_used(r"(?<!\s)\s*\(id: ?[^()]*\)$")
 _QUOTES = "\"'"
 
 

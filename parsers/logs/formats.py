@@ -79,7 +79,7 @@ class LineFormat:
         return f"({_unnamed(self.stamp)}){_NAMED_GROUP.sub('(', _FRACTION)}" if self.stamp else "()()"
 
 
-_NAMED_GROUP = re.compile(r"\(\?P<\w+>")
+_NAMED_GROUP = when_used(r"\(\?P<\w+>")
 
 
 def _unnamed(regex: str) -> str:

@@ -10,18 +10,19 @@ import re
 from dataclasses import dataclass
 from functools import lru_cache
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import LineFields
 from parsers.logs.formats import FORMATS, REST_OF_HEADER, STAMPS, YEARS, Line, LineFormat, Stamp
 from parsers.text.dates import MONTHS
 
-_TIME_OF_DAY = re.compile(r"\d\d:\d\d:\d\d")
+_TIME_OF_DAY = when_used(r"\d\d:\d\d:\d\d")
 _FORMATS_WITHOUT_TIME = tuple(row for row in FORMATS if not row.stamp)
 # Text before the log line itself: grep's file name and line number, a mail's ">", a priority that some loggers write.
-_PREFIX = re.compile(
+_PREFIX = when_used(
     r"[>\s]{0,8}(?:[a-z0-9]{1,9}\.[a-z]{1,7}<\d{1,3}>: |[^\s:]{1,200}:)?(?:\d{1,9}[:\s-]\s{0,8})?"
     r"(?=[A-Z][a-z]{2} [ \d]\d \d\d:|\d{4}[-/]\d\d[-/]\d\d[T_ ]|[\w.-]{1,80}\([^()\s]{1,80}\)\[\d|<\d{1,3}>1 )"
 )
-_OWN_LABEL = re.compile(r"^[a-zA-Z]+:\s+(?=\S)")  # a level of the program's own, or its name once more
+_OWN_LABEL = when_used(r"^[a-zA-Z]+:\s+(?=\S)")  # a level of the program's own, or its name once more
 # These match lines of other formats too, so the others are always tried first.
 _CATCH_ALL = ("dated", "headless", "hostless")
 _LEVELS = {"emerg": "crit", "alert": "crit", "err": "error", "warn": "warning", "trace": "debug"}

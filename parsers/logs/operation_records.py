@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import re
 from typing import NamedTuple
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import COMPLETE, TIMED_OUT, OperationRecord, Source
 from ha_report.incident.operations.return_codes import RC_OF_TEXT, failed, status_of
 from parsers.logs.formats import YEARS, Stamp
@@ -32,8 +32,8 @@ _NOT_RECURRING = {
     "reload-agent",
 }
 _MS = {"ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000}
-_DURATION = re.compile(r"(\d{1,15}(?:\.\d{0,15})?|\.\d{1,15})(ms|s|m|h)?$")
-_CTIME = re.compile(r"(?:[A-Z][a-z]{2} )?([A-Z][a-z]{2}) +(\d\d?) (\d\d?):(\d\d):(\d\d) (\d{4})")
+_DURATION = when_used(r"(\d{1,15}(?:\.\d{0,15})?|\.\d{1,15})(ms|s|m|h)?$")
+_CTIME = when_used(r"(?:[A-Z][a-z]{2} )?([A-Z][a-z]{2}) +(\d\d?) (\d\d?):(\d\d):(\d\d) (\d{4})")
 
 
 class Operation(NamedTuple):

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from fnmatch import fnmatchcase
 
+from ha_report.files.safe_regex import when_used
 from ha_report.knowledge.base import decisive_words, site
 from parsers.logs.headers import Header
 
@@ -32,7 +33,7 @@ ANCHORS = (
 )  # fmt: skip
 
 # At the level debug the executor logs each run of each monitor.  One that succeeded within a second tells nothing.
-ROUTINE_MONITOR = re.compile(
+ROUTINE_MONITOR = when_used(
     rb"debug: +(?:\w+:\s+)?(?:\S+_monitor_[1-9]\d*\[\d+\] exited with status 0\b"
     rb"|\S+ monitor \(call \d+, PID \d+\) exited with status 0 \(execution time (?:\d{1,3}ms|0s)"
     rb"|finished - rsc:\S+ action:monitor call_id:\d+ pid:\d+ exit-code:0 exec-time:\d{1,3}ms)"
@@ -46,13 +47,13 @@ _WITHOUT_LEVEL = frozenset(
     " fenced cman aisexec openais gfs_controld groupd ccsd qdiskd rgmanager clurgmgrd".split()
 )
 # What corosync and Pacemaker put before a message: all that is left where the columns of a log were not copied.
-_SUBSYSTEM = re.compile(
+_SUBSYSTEM = when_used(
     r"^\s*(?:(?:emerg|alert|crit|error|warning|notice|info|debug)\s+)?\[[A-Z]{2,6} *\] |^\s*pars(?:e|er) error"
 )
-_LEVEL = re.compile(
+_LEVEL = when_used(
     r"^\s*(?:\d{4}/\d\d/\d\d_\d\d:\d\d:\d\d\s+)?(?:ERROR|CRIT|EMERG|ALERT|error|crit|emerg|alert|err):\s"
 )
-_TROUBLE = re.compile(
+_TROUBLE = when_used(
     r"err(?:or|no)\b|fail|can(?:not|'?t)\b|could ?n[o']t|could only|unable|\bnot?\b|\bnone\b|n't\b|invalid|illegal|refus|reject|denied|missing"
     r"|too (?:long|short|old|many|few|big|small)|drop|ignor|discard|retransmit|exiting|unexpected|timed? ?out|timeout|expired"
     r"|\bdown\b|\blost\b|corrupt|mismatch|differ|unknown|conflict|duplicate|already|denying|outdated|latency"

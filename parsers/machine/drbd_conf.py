@@ -7,14 +7,14 @@ resource r0 {
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import DrbdResource, MachineFacts
 from ha_report.incident.model import Source
 from ha_report.incident.system_facts import Setting
 
-_PIECE = re.compile(r'"[^"]*"|#.*|[{};]|[^\s{};"#]+')
+_PIECE = when_used(r'"[^"]*"|#.*|[{};]|[^\s{};"#]+')
 _OPTIONS = ("protocol", "fencing", "fence-peer", "outdate-peer", "quorum")
 
 

@@ -33,7 +33,7 @@ TREE = r"(?:systemd|init)(?:\(\d+\))?(?:─┬─|-\+-)"
 CALL = r"[^\n]{0,255}[#$] *(?:sudo +)?(?:pstree\b|pgrep +-\w*[al])"
 _CALLED = when_used(r"(?:sudo +)?(?:/\S*/)?(?P<program>pstree|pgrep)\b")
 _HEAD, _ROW = when_used(HEAD), when_used(ROW)
-_PID = re.compile(r"\d{1,9}")
+_PID = when_used(r"\d{1,9}")
 # The command follows the time that the process has used; the time of its start comes before the year, the terminal or that.
 _TIME = r"(?:\d+-)?\d+:\d\d(?::\d\d|\.\d\d)?"
 _AFTER_TIME = when_used(rf"\s{_TIME}\s+(?!(?:\d{{4}}|{_TTY}|{_TIME})\s)(?P<command>\S.*)")

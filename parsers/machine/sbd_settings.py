@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import MachineFacts, SbdSetting
 from ha_report.incident.model import Source
 
-_SETTING = re.compile(
+_SETTING = when_used(
     r"""[ \t]*(?:export +)?(?P<name>SBD_[A-Z_]+)=(?:"(?P<double>[^"]*)"|'(?P<single>[^']*)'|(?P<bare>\S*))"""
 )
 

@@ -5,16 +5,16 @@ Source: print_status_info() of systemd (systemctl-show.c), which shows the exit 
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import EndedUnit, MachineFacts
 from ha_report.incident.model import Source
 
 FORMAT = "units"
-_UNIT = re.compile(r"^\W{0,3}(?P<unit>[\w@.:\\-]+\.service)(?: - .*)?$")
-_ACTIVE = re.compile(r"^\s+Active: (?P<state>[\w-]+)")
-_ENDED = re.compile(r"^\s+Main PID: \d+ \(code=(?P<code>\w+), (?:status|signal)=(?P<status>[^)\s]+)\)")
+_UNIT = when_used(r"^\W{0,3}(?P<unit>[\w@.:\\-]+\.service)(?: - .*)?$")
+_ACTIVE = when_used(r"^\s+Active: (?P<state>[\w-]+)")
+_ENDED = when_used(r"^\s+Main PID: \d+ \(code=(?P<code>\w+), (?:status|signal)=(?P<status>[^)\s]+)\)")
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:

@@ -19,6 +19,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import TypeVar
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Address, Interface, Neighbour, NetworkFacts, Route
 from ha_report.incident.model import Source
 from parsers.network.ifconfig import IfconfigReader
@@ -28,9 +29,9 @@ from parsers.text.plain_text import plain
 
 LONGEST = 10_000  # characters of a line that is read: with -br it has all addresses of an interface
 _COMMAND_MARKS = ("+ ", "$ ", "# ", "#####")  # before a command, in files with several outputs
-_INTERFACE = re.compile(r"^ *\d+: [^\s:]+: <", re.MULTILINE)
-_WHOLE_END = re.compile(r"valid_lft \w+ preferred_lft (?:forever|\d+sec)|link/\w+ \S+ (?:brd|peer) \S{7,}.*|link/none")
-_BEGUN = re.compile(
+_INTERFACE = when_used(r"^ *\d+: [^\s:]+: <", re.MULTILINE)
+_WHOLE_END = when_used(r"valid_lft \w+ preferred_lft (?:forever|\d+sec)|link/\w+ \S+ (?:brd|peer) \S{7,}.*|link/none")
+_BEGUN = when_used(
     r"\d+(?::|$)|(?:l|li|lin|i|in|ine|v|va|val|vali|valid_?|valid_l)$|link|valid_lf|inet(?!.* scope \w)"
 )  # lines
 

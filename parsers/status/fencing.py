@@ -4,7 +4,6 @@ reboot of node02 by node01 for pacemaker-controld.95@node01 last failed (No such
 reboot of node02 failed: delegate=node01, client=crmd.95, origin=node01, last-failed='Mon Nov 23 02:50:50 2026'
 """
 
-import re
 from collections.abc import Iterator, Sequence
 from datetime import tzinfo
 
@@ -19,10 +18,10 @@ _ENTRY = when_used(
     r"(?: \((?P<reason>[^()]*(?:\([^()]*\)[^()]*)*)\))?(?::| at (?P<time>\d\S* \S+)|$)(?P<more>.*)"
 )
 # The beginning of an entry's second line, if it has one.
-_SECOND_LINE = re.compile(r"(?:delegate|client|origin|completed|last-failed|last-successful)=")
-_DELEGATE = re.compile(r"\bdelegate=([^\s,]+)")
-_TIME = re.compile(r"(?:completed|last-failed|last-successful)='([^']+)'")
-_LATER = re.compile(r"\(a later attempt from (\S+) succeeded\)")
+_SECOND_LINE = when_used(r"(?:delegate|client|origin|completed|last-failed|last-successful)=")
+_DELEGATE = when_used(r"\bdelegate=([^\s,]+)")
+_TIME = when_used(r"(?:completed|last-failed|last-successful)='([^']+)'")
+_LATER = when_used(r"\(a later attempt from (\S+) succeeded\)")
 _ENDED = {"failed": "failed", "successful": "OK", "success": "OK"}
 
 

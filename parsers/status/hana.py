@@ -9,15 +9,15 @@ Source: SAPHana/test/SAPHanaSR-showAttr of SUSE/SAPHanaSR.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import Snapshot
 
 FORMAT = "hana-attributes"
-_SID = re.compile(r"\blpa_(\w+)_lpt\b")
-_ROLES = re.compile(r"(?<!\S)\d:[A-Z]:\S*")
-_SYNC_STATE = re.compile(r"(?<!\S)(?:PRIM|SOK|SFAIL|SWAIT)(?!\S)")
+_SID = when_used(r"\blpa_(\w+)_lpt\b")
+_ROLES = when_used(r"(?<!\S)\d:[A-Z]:\S*")
+_SYNC_STATE = when_used(r"(?<!\S)(?:PRIM|SOK|SFAIL|SWAIT)(?!\S)")
 
 
 def read(lines: Sequence[str], file: str) -> Snapshot:

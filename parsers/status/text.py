@@ -5,11 +5,11 @@ heading above it, not from its position.  Unknown lines between known ones are c
 and after them is ignored.
 """
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import tzinfo
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import NodeState, Snapshot, Source
 from parsers.status import fencing, nodes, resources
 from parsers.status import history as crm_mon_history
@@ -24,8 +24,8 @@ from parsers.status.sections import Section, is_known, section_of
 FORMAT = "crm_mon-text"
 
 # Both end the output: a shell's prompt, and a paragraph without bullet and indentation that is no heading.
-_PROMPT = re.compile(r"\[?[\w.-]+@[\w.-]+[^#$]*[#$](?: |$)|[#$] \S")
-_HEADING = re.compile(r"[A-Z][A-Za-z /-]+:")
+_PROMPT = when_used(r"\[?[\w.-]+@[\w.-]+[^#$]*[#$](?: |$)|[#$] \S")
+_HEADING = when_used(r"[A-Z][A-Za-z /-]+:")
 
 
 def _is_other_text(line: Line) -> bool:

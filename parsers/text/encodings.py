@@ -13,7 +13,7 @@ _MARKS = (
     (codecs.BOM_UTF32_LE, "utf-32"), (codecs.BOM_UTF32_BE, "utf-32"), (codecs.BOM_UTF8, "utf-8-sig"),
     (codecs.BOM_UTF16_LE, "utf-16"), (codecs.BOM_UTF16_BE, "utf-16"),
 )  # fmt: skip
-_DECLARED = re.compile(rb"\s*<\?xml[^>]{0,200}encoding=")
+_DECLARED = when_used(rb"\s*<\?xml[^>]{0,200}encoding=")
 # Encodings in which the letters of one script prove the encoding, and those letters.
 _SCRIPTS = (
     (

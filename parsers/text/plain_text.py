@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import re
+from ha_report.files.safe_regex import when_used
 
-_ANSI = re.compile(r"\x1b\[[0-9;]*[A-Za-z]")
+_ANSI = when_used(r"\x1b\[[0-9;]*[A-Za-z]")
 
 
 def plain(text: str) -> str:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from markupsafe import Markup
 
+from ha_report.files.safe_regex import when_used
 from ha_report.times import TimeWord, instant
 from ha_report.translation import with_words
 from reports.formatting import iso_time
@@ -15,7 +16,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
 # A place for a time while the sentence is translated and escaped; no log has these private characters (Unicode, 23.5).
-_PLACE = re.compile("\ue000(\\d{1,6})\ue001")
+_PLACE = when_used("\ue000(\\d{1,6})\ue001")
 
 
 def with_time_elements(text: str, markup: Callable[[str], Markup]) -> Markup:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from itertools import islice
 from typing import TYPE_CHECKING
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Topic
 from ha_report.incident.finding import Aspect
 from ha_report.incident.history.clones import multi_node_resources
@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 MOST_SERVICES = 12  # rows of the table
 MOST_FACTS = 2  # sentences on the cause
 MOST_OTHERS = 3  # further errors
-_PRONOUN = re.compile(r"^its?\b|\bthat it\b")  # for which a cause needs its title
+_PRONOUN = when_used(r"^its?\b|\bthat it\b")  # for which a cause needs its title
 _EXPLAINING = (Aspect.SAID, Aspect.DIFFERS, Aspect.CHANGED)
 
 

@@ -5,10 +5,10 @@ The plans of a cluster that starts are left out, as they answer no failure.
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from typing import TYPE_CHECKING
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import distinct_events, events_of
 from ha_report.incident.history.stays import placement
 from ha_report.incident.model import Evidence
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from ha_report.incident.history.stays import Stay
     from ha_report.incident.incident import Incident
 
-_ROLE = re.compile(
+_ROLE = when_used(
     r"\b(?:Started|Stopped|Promoted|Unpromoted|Master|Slave) (?=\S)"
 )  # "Started node01 -> node02" in Pacemaker 1.0
 _REPEATED = 60 * SECOND  # the scheduler plans again after each change, until the action is done

@@ -5,12 +5,11 @@ Sources: RFC 7468 (PEM), RFC 3986 3.2.1, RFC 7617, RFC 6750, crypt(5), and the m
 
 from __future__ import annotations
 
-import re
-
 from collectors.redaction.patterns.cloud_tokens import TOKENS
 from collectors.redaction.patterns.command_arguments import COMMANDS
 from collectors.redaction.patterns.pattern import SecretPattern
 from collectors.redaction.patterns.service_logs import SERVICES
+from ha_report.files.safe_regex import when_used
 
 BODY = rb"[A-Za-z0-9+/=\s\\:,.-]"
 
@@ -93,7 +92,7 @@ SECRET_PATTERNS = (
 )  # fmt: skip
 
 # Files that are secrets as a whole, by the last part of their path.
-SECRET_FILES = re.compile(
+SECRET_FILES = when_used(
     r"(?:.*[._/-])?(?:authkeys?|id_(?:rsa|dsa|ecdsa|ed25519)(?:_sk)?|g?shadow-?|\.?pgpass|krb5\.keytab|booth\.key|tokens|pcsd\.key|sasl_passwd|rsyncd\.secrets|chap-secrets|pap-secrets|ipsec\.secrets|smbpasswd|\.?htpasswd|\.?htdigest|opasswd|userlist\.txt|passwd\.client|\.erlang\.cookie|\.vault[_-](?:pass|token)(?:\.txt)?|\.?mylogin\.cnf|secrets\.tdb|passdb\.tdb)"
     r"|.+\.(?:key|keytab|p12|pfx|jks|kdbx|ppk|psk|keyring)"
 )

@@ -12,6 +12,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Literal
 
 from ha_report.diagnosis.advice.side_effects import side_effect_of
+from ha_report.files.safe_regex import when_used
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
 
@@ -20,13 +21,13 @@ if TYPE_CHECKING:
 
 Tool = Literal["pacemaker", "crm", "pcs", "fence agent", "system"]
 
-_PACEMAKER = re.compile(r"(?:crm_\w+|stonith_admin|attrd_updater|cibadmin)$")
-_NAME = re.compile(r"\{(\w+)(?:\|([^{}]*))?\}")
-_PUT = re.compile("\0(\\d+)\0")
+_PACEMAKER = when_used(r"(?:crm_\w+|stonith_admin|attrd_updater|cibadmin)$")
+_NAME = when_used(r"\{(\w+)(?:\|([^{}]*))?\}")
+_PUT = when_used("\0(\\d+)\0")
 _UNKNOWN = "\0?\0"
 # Parameters with several disks, which external/sbd separates by semicolons, and fence agents by commas or spaces.
 _DISK_LISTS = ("sbd_device", "devices")
-_DISK = re.compile(r"[^\s,;]+")
+_DISK = when_used(r"[^\s,;]+")
 
 
 class Command(str):

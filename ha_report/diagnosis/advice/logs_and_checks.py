@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, has_systemd, is_1_0, is_debian, is_heartbeat
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.lines.whole_text import whole_text
@@ -25,7 +26,7 @@ if TYPE_CHECKING:
 
 _BEFORE = 120 * SECOND
 _AFTER = 60 * SECOND
-_LIKE_FENCING = re.compile(r"fence|fencing|stonith|ipmi|^st_", re.IGNORECASE)  # names of fence devices
+_LIKE_FENCING = when_used(r"fence|fencing|stonith|ipmi|^st_", re.IGNORECASE)  # names of fence devices
 _RUN_BY_CRM_RESOURCE = ("ocf", "lsb")  # classes of agents that it can run
 DETAIL_LOG = "/var/log/pacemaker/pacemaker.log"
 # Pacemaker 1.1 writes to corosync's log if corosync.conf names one, as Red Hat's and Debian's do.

@@ -5,7 +5,6 @@ Sources: tools/crm_resource.c of Pacemaker 1.0 to 3.0; crm(8); pcs(8); Pacemaker
 
 from __future__ import annotations
 
-import re
 from shlex import quote
 from typing import TYPE_CHECKING
 
@@ -13,6 +12,7 @@ from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.restarts import is_fence_device, restart_warning
 from ha_report.diagnosis.advice.shell_syntax import for_each_shell, pcs_for, settings
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version, shells
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import configurations, parameters_of, parents_of, resource_of, states_of
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
@@ -39,7 +39,7 @@ _CLONES = ("clone", "master")
 _OF_PROMOTABLE = ("notify", "promotable", "promoted-max", "promoted-node-max", "master-max", "master-node-max")
 _CLONE_META = (0, 11, 6)  # pcs: attributes of a clone follow "meta"; without that word they are deprecated
 _DEFAULTS_UPDATE = (0, 10, 7)  # pcs: "resource defaults update"; in older versions the attribute follows "defaults"
-_SECONDS = re.compile(r"(\d{1,9}) ?(ms|msec|s|sec|m|min|h|hr)?")
+_SECONDS = when_used(r"(\d{1,9}) ?(ms|msec|s|sec|m|min|h|hr)?")
 _UNITS_S = {"ms": 0.001, "msec": 0.001, "m": 60, "min": 60, "h": 3600, "hr": 3600}
 _HOUR_S = 3600
 _FEWEST_HOURS = 4  # failures of a night must still be listed in the morning

@@ -5,7 +5,6 @@ Rows and rules are written for Pacemaker on corosync under systemd.
 
 from __future__ import annotations
 
-import re
 import shlex
 from collections.abc import Iterable
 from itertools import groupby, pairwise
@@ -15,6 +14,7 @@ from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.logs_and_checks import KERNEL, system_log
 from ha_report.diagnosis.advice.nodes import LINKS, QUORUM, show_links
 from ha_report.diagnosis.advice.tools_and_versions import has_systemd, is_debian, is_heartbeat, runs_pacemaker
+from ha_report.files.safe_regex import when_used
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -24,7 +24,7 @@ _HEARTBEAT_NODES = Command("cl_status nodestatus NODE")
 _OF_SYSTEMD = ("systemctl", "journalctl", "coredumpctl")
 _BEFORE_SEARCHED = ("-u", "--unit", "-t", "-e")  # options of journalctl, and of a grep after it
 _MEMBERS = ("crm_mon ", "crm_node -l")
-_PACEMAKERS_UNIT = re.compile(r"systemctl (?:start|stop|status) (?:pacemaker|pacemaker corosync|corosync pacemaker)")
+_PACEMAKERS_UNIT = when_used(r"systemctl (?:start|stop|status) (?:pacemaker|pacemaker corosync|corosync pacemaker)")
 _PACEMAKERS_PROGRAMS = ("pacemakerd ", "journalctl -u pacemaker ")
 
 

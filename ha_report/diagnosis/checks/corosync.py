@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Callable, Mapping
 from functools import wraps
@@ -33,6 +32,7 @@ from ha_report.diagnosis.checks.cluster import (
     using,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, Words, failing_if
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Link, StackFacts
 from ha_report.incident.configuration_lookups import node_list, properties_of, property_source
 from ha_report.incident.history.last_state import is_node_up
@@ -45,10 +45,10 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _SHARED = ("totem.", "quorum.", "nodelist.")
-_OF_NODE = re.compile(r"nodelist\.node\.(\d+)\.(.+)")
+_OF_NODE = when_used(r"nodelist\.node\.(\d+)\.(.+)")
 # Corosync adds keys of its own, so only of these is it known that they came from a file.
-_FROM_FILE = re.compile(r"totem\.(?:token|consensus)|quorum\.(?:two_node|auto_tie_breaker)|nodelist\..*_addr")
-_DOWN = re.compile(r"^disconnected|FAULTY|^dead")
+_FROM_FILE = when_used(r"totem\.(?:token|consensus)|quorum\.(?:two_node|auto_tie_breaker)|nodelist\..*_addr")
+_DOWN = when_used(r"^disconnected|FAULTY|^dead")
 _MOST_SETTINGS = 3  # that get a fault of their own
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter, defaultdict
 from typing import TYPE_CHECKING
 
@@ -32,6 +31,7 @@ from ha_report.diagnosis.checks.cluster import (
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, failing_if
 from ha_report.diagnosis.rules.held_back.start_refused import line_of as status_line
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Constraint
 from ha_report.incident.configuration_lookups import primitives_in, properties_of, property_source, states_of
 from ha_report.incident.model import Source
@@ -45,7 +45,7 @@ from ha_report.placement.model import Kind, Resource
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-_OF_PROMOTED = re.compile(r"role[=:] ?(?:Master|Promoted)\b")
+_OF_PROMOTED = when_used(r"role[=:] ?(?:Master|Promoted)\b")
 
 
 @needs_configuration

@@ -5,7 +5,6 @@ The tables are DataFrames.  pandas is slow to load, so it is imported when one i
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator
 from importlib.util import find_spec
 from typing import TYPE_CHECKING, NamedTuple
@@ -14,6 +13,7 @@ from ha_report.diagnosis.advice import cluster_daemons, set_timeout, system
 from ha_report.diagnosis.checks.cluster import devices, primitives, scheduled, seconds, timeout_ms, token_ms
 from ha_report.diagnosis.checks.verdicts import PASSED, Fault, Lacks, Verdicts, Words
 from ha_report.diagnosis.evidence.machines.stalls import milliseconds
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.event_lookups import between, distinct_events, events_of
@@ -29,11 +29,11 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 NEAR = 0.75  # of its limit; corosync warns at this share of the token timeout, too
-_DURATION = re.compile(r"(?:exec-time:|execution time )((?:[\d.]{1,15}(?:ms|s|m|h)?){1,4})")
-_PART = re.compile(r"(\d+(?:\.\d+)?)(ms|s|m|h)?")
+_DURATION = when_used(r"(?:exec-time:|execution time )((?:[\d.]{1,15}(?:ms|s|m|h)?){1,4})")
+_PART = when_used(r"(\d+(?:\.\d+)?)(ms|s|m|h)?")
 _UNITS_MS = {"ms": 1, "s": 1000, "": 1000, "m": 60_000, "h": 3_600_000}
-_THRESHOLD = re.compile(r"threshold is (\d{1,9}(?:\.\d+)?) ms")  # 80 % of the token timeout: exec/main.c of corosync
-_NO_PAUSE = re.compile("consensus|Dispatch function")
+_THRESHOLD = when_used(r"threshold is (\d{1,9}(?:\.\d+)?) ms")  # 80 % of the token timeout: exec/main.c of corosync
+_NO_PAUSE = when_used("consensus|Dispatch function")
 _COROSYNC_LOGS = ("corosync.log", "syslog", "messages", "journal")  # a quiet corosync has no line in them
 _OPERATIONS = ("start", "stop", "monitor", "promote", "demote", "migrate_to", "migrate_from")
 

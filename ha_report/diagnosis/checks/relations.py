@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.checks.cluster import TWO, configuration_of
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import Constraint
 from ha_report.incident.configuration_lookups import parents_of
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _OPTIONAL = ("Optional", "Serialize", "0")
-_STOPS = re.compile(r":(?:stop|demote)\b|\b(?:stop|demote) ")
+_STOPS = when_used(r":(?:stop|demote)\b|\b(?:stop|demote) ")
 
 
 class Relations(NamedTuple):

@@ -27,6 +27,7 @@ from ha_report.diagnosis.checks.cluster import (
     using,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdict, Verdicts, Words, failing_if
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import ConfiguredResource, SbdHeader, SbdSetting, SbdSlot
 from ha_report.incident.configuration_lookups import agent_type, fencing_option, properties_of, property_source
@@ -38,8 +39,8 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _NO_SETTINGS, _NO_HEADER = Lacks("sbd.env"), Lacks("sbd.txt")
-_DISK = re.compile(r"[^\s,;]+")
-_UNSTABLE = re.compile(r"/dev/(?:(?:sd|vd|xvd|hd)[a-z]+\d*|nvme\d+n\d+(?:p\d+)?|dm-\d+)")
+_DISK = when_used(r"[^\s,;]+")
+_UNSTABLE = when_used(r"/dev/(?:(?:sd|vd|xvd|hd)[a-z]+\d*|nvme\d+n\d+(?:p\d+)?|dm-\d+)")
 _DEFAULT_WATCHDOG_S = 5
 _DEFAULT_FENCING_MS = 60_000
 _DEFAULT_SYNC_MS = 30_000  # corosync-qdevice(8)

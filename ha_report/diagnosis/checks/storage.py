@@ -30,6 +30,7 @@ from ha_report.diagnosis.checks.cluster import (
 from ha_report.diagnosis.checks.relations import is_colocated, is_ordered, outermost
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdict, Verdicts, failing_if
 from ha_report.diagnosis.rules.held_back.start_refused import line_of as status_line
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import ConfiguredResource, DrbdConnection
 from ha_report.incident.configuration_lookups import properties_of, property_source
 from ha_report.incident.model import Source
@@ -42,7 +43,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _CLUSTER_FILE_SYSTEMS = ("gfs2", "ocfs2")
-_CONNECTED = re.compile(r"Connected|Established|Sync|PausedSync|Verify|WFBitMap|WFSyncUUID|StartingSync|Ahead|Behind")
+_CONNECTED = when_used(r"Connected|Established|Sync|PausedSync|Verify|WFBitMap|WFSyncUUID|StartingSync|Ahead|Behind")
 _HANA = ("SAPHana", "SAPHanaController")
 
 

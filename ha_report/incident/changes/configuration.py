@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.change import ADDED, RESOURCE, SETTING, Change
 from ha_report.incident.changes.patches import DAEMONS, Patch, patches_of
 from ha_report.incident.changes.revisions import Saved, saved_configurations
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 _MOST_READ = 200  # CIBs that are read again; of more, the latest half, and the older ones at even distances
 _LATE = 60 * SECOND  # an input of the scheduler can be older than a diff that was logged so long before it
 # What the cluster and the agents of SAP HANA, PostgreSQL, MySQL, Redis and Galera keep in the configuration.
-_STATE = re.compile(
+_STATE = when_used(
     r"property (?:dc-version|cluster-infrastructure|have-watchdog|last-lrm-refresh|expected-quorum-votes|\S+_REPL_INFO|hana_\S+)"
     r"|attributes (?:lpa_\w+_lpt|hana_\S+|\S+-data-status|master-\S+|\S+-(?:last-committed|no-grastate|safe-to-bootstrap))"
 )

@@ -7,7 +7,6 @@ their parents.
 
 from __future__ import annotations
 
-import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from html import unescape
@@ -15,6 +14,7 @@ from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple
 from xml.etree.ElementTree import Element
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.model import Event, Evidence, Source
 
@@ -28,13 +28,13 @@ Path = tuple[tuple[str, str | None], ...]  # tags and ids below <configuration>
 _FIRST_READ, _COMPRESSED_DIFF, _LONGEST_DIFF = 12, 100, 1000
 _MOST_BETWEEN = 10  # lines of other programs within a diff
 _MOST_PATCHES = 5000  # agents that keep their state in the CIB make one a minute
-_LINE = re.compile(r"\s*(?:[\w:]+:\s+){0,4}(?P<sign>\+\+|--|\+~|\+|-) +(?P<rest>[/<].*)")
-_NEXT_DIFF = re.compile(r"Diff: --- |Local-only Change: |cib:diff: - <cib ")
-_RESULT = re.compile(r"(?:Completed|complete: op) (?P<operation>cib_\w+) .*?origin=(?P<node>[^/ ]*)/(?P<client>[^/]*)/")
-_STEP = re.compile(r"/([\w-]+)(?:\[@id='([^']*)'\])?")
-_TAG = re.compile(r"<(?P<end>/?)(?P<tag>[\w-]+)")
-_ATTRIBUTE = re.compile(r' ([\w-]+)="([^"]*)"')
-_ASSIGNED = re.compile(r"(?:^|, )@([\w-]+)=?")
+_LINE = when_used(r"\s*(?:[\w:]+:\s+){0,4}(?P<sign>\+\+|--|\+~|\+|-) +(?P<rest>[/<].*)")
+_NEXT_DIFF = when_used(r"Diff: --- |Local-only Change: |cib:diff: - <cib ")
+_RESULT = when_used(r"(?:Completed|complete: op) (?P<operation>cib_\w+) .*?origin=(?P<node>[^/ ]*)/(?P<client>[^/]*)/")
+_STEP = when_used(r"/([\w-]+)(?:\[@id='([^']*)'\])?")
+_TAG = when_used(r"<(?P<end>/?)(?P<tag>[\w-]+)")
+_ATTRIBUTE = when_used(r' ([\w-]+)="([^"]*)"')
+_ASSIGNED = when_used(r"(?:^|, )@([\w-]+)=?")
 _MARKER = "__crm_diff_marker__"
 DAEMONS = frozenset({"crmd", "cib", "attrd", "pacemaker-controld", "pacemaker-based", "pacemaker-attrd"})
 

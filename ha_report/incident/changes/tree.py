@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, NamedTuple
 from xml.etree.ElementTree import Element
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.change import (
     ADDED,
     CHANGED,
@@ -34,7 +34,7 @@ _SETS = {"instance_attributes": "params", "meta_attributes": "meta", "utilizatio
 _HOLD_OBJECTS = frozenset({*SECTIONS, "fencing-topology"})
 _NAMING = ("name", "uname", "role", "rsc", "with-rsc", "first", "then")  # what an element keeps all its life
 # How crmsh, pcs and Pacemaker's tools name a setting after its set.
-_USUAL_ID = re.compile(r"(?P<set>cib-bootstrap-options|(?P<owner>.+?)-(?P<tag>(?:meta|instance)_attributes))-.+")
+_USUAL_ID = when_used(r"(?P<set>cib-bootstrap-options|(?P<owner>.+?)-(?P<tag>(?:meta|instance)_attributes))-.+")
 _DEEPEST = 30  # elements; real ones are nested less than ten deep
 
 

@@ -11,6 +11,8 @@ import re
 from collections.abc import Iterator
 from xml.etree.ElementTree import Element
 
+from ha_report.files.safe_regex import when_used
+
 GOES_ON = " \\\n"
 HOLDERS = ("group", "clone", "master", "bundle")
 RESOURCES = ("primitive", *HOLDERS)
@@ -23,12 +25,12 @@ DEFAULTS = {
     "resource_set": {"sequential": "true", "require-all": "true"},
 }
 
-_PLAIN = re.compile(r"[A-Za-z0-9_.-]+")
-_MISREAD = re.compile(r"\\\\|\\\"|\\$|[^\x20-\x7e]")  # by crmsh, even between quotes
-_WORD = re.compile(r"[^\s\"'\\]+", re.ASCII)
-_NAME = re.compile(r"[^\s\"'\\=$@][^\s\"'\\=]*", re.ASCII)
-_IDENTIFIER = re.compile(r"[A-Za-z_][A-Za-z0-9_.-]*")
-_SCORE = re.compile(r"[+-]?(?:INFINITY|[0-9]+)")
+_PLAIN = when_used(r"[A-Za-z0-9_.-]+")
+_MISREAD = when_used(r"\\\\|\\\"|\\$|[^\x20-\x7e]")  # by crmsh, even between quotes
+_WORD = when_used(r"[^\s\"'\\]+", re.ASCII)
+_NAME = when_used(r"[^\s\"'\\=$@][^\s\"'\\=]*", re.ASCII)
+_IDENTIFIER = when_used(r"[A-Za-z_][A-Za-z0-9_.-]*")
+_SCORE = when_used(r"[+-]?(?:INFINITY|[0-9]+)")
 _CONTROLS = {code: f"\\{code:03o}" for code in (*range(0x20), 0x7F)}
 _AS_CIBADMIN = str.maketrans(_CONTROLS | {ord("\t"): "    ", ord("\n"): r"\n", ord("\r"): r"\r"})
 _ENTITIES = str.maketrans({"&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;"})

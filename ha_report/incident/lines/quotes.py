@@ -16,6 +16,7 @@ from typing import BinaryIO
 
 from ha_report.files.compression import DAMAGE, opened
 from ha_report.files.kept_lines import KeptLines
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.lines.routine_lines import ROUTINE
 from ha_report.incident.model import Evidence, Source
 
@@ -25,8 +26,8 @@ NEARBY_LINES = 120  # lines before and after a failure in which its cause is sea
 _BLOCK, _FEW_LINES = 1 << 16, 1 << 12  # bytes that are read at once, and where it is known where a line begins
 _QUOTED_BYTES = 4 * LONGEST  # in which so many characters fit
 # crm_mon up to 2.0 breaks the line of a failure before its time (print_failed_action and print_stonith_action of crm_mon).
-_CONTINUED = re.compile(r".* (?:status|origin)=.*,")
-_CONTINUATION = re.compile(r"\s+(?:last-rc-change|last-failed|last-successful|completed)=")
+_CONTINUED = when_used(r".* (?:status|origin)=.*,")
+_CONTINUATION = when_used(r"\s+(?:last-rc-change|last-failed|last-successful|completed)=")
 _BACK = 300  # lines: up to this distance, reading backwards from a known place is faster
 _PAGE, _MOST_PAGES = 100, 100  # routine lines are passed in pages of so many lines, and in so many pages
 _Numbered = tuple[int, str]

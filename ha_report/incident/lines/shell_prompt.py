@@ -5,7 +5,6 @@ Such lines are "[root@node01 ~]# lsof /srv", "node01:~ # crm_node -p" and "$ ps 
 
 from __future__ import annotations
 
-import re
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
@@ -14,7 +13,7 @@ _PROMPT = when_used(
     r"\[?(?:[\w.-]{1,64}@(?P<host>[\w.-]{1,255})|(?P<bare>[\w.-]{1,255}):)[^#$]{0,255}[#$](?:\s+(?P<command>.*))?"
 )
 _WITHOUT_HOST = when_used(r"[#$] (?P<command>\S.*)")
-_SSH = re.compile(r"\bssh\b")  # then the prompt names another node than the one that answers
+_SSH = when_used(r"\bssh\b")  # then the prompt names another node than the one that answers
 LONGEST = 4096  # characters of a line that can be a prompt
 
 

@@ -8,10 +8,10 @@ without daemons is lost to the others, though the machine and corosync keep runn
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of
 from ha_report.incident.model import Event
@@ -25,7 +25,7 @@ _AFTER_SPLIT = 120 * SECOND
 _NOTICED = 15 * SECOND  # the other nodes notice within this time; fencing takes longer
 COROSYNC = "corosync"
 _STOPPED = 300 * SECOND  # an orderly stop of the cluster ends within this time
-_LAYER = re.compile("cluster layer|[Cc]orosync|OpenAIS|CPG API")
+_LAYER = when_used("cluster layer|[Cc]orosync|OpenAIS|CPG API")
 _ASKED = ("15", "2", "1")  # signals that ask a process to end
 
 

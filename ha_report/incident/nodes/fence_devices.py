@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import configurations, parameters_of, properties_of
 from ha_report.incident.event_lookups import events_of, file_rank, results_of
@@ -27,7 +28,7 @@ _STATEMENTS = ("fence-agent-output", "agent-error", "fencing-plugin-failed")
 _SBD = "sbd"  # the program, which the agents external/sbd and fence_sbd call; it writes to syslog itself
 _PLUGINS = ("external/", "stonith", "fence_")  # how programs are named that write for a fence device
 # What Python prints before the last line of an exception, and what fence agents print after each complaint.
-_NOISE = re.compile(
+_NOISE = when_used(
     r"^\s*$|^\s+(?:File|raise|return|self\.)|^During handling|Please use '-h' for usage|^[\s^~]*$"
     r"|Deprecat|InsecureRequestWarning|warnings\.warn|Ignoring (?:unknown )?option|Delay \d+ second"
 )

@@ -6,11 +6,11 @@ the other nodes.  A node that crashed logs nothing more.
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import between, distinct_events, events_of, written_by
 from ha_report.incident.model import Event
@@ -35,7 +35,7 @@ _PROOFS = (
     "fencing-scheduled",
     "fencing-requested",
 )  # the weaker proofs, in the order in which they are quoted
-_NODE_ID = re.compile(r"\bnodeid=([1-9]\d*)")
+_NODE_ID = when_used(r"\bnodeid=([1-9]\d*)")
 
 
 class Departure(NamedTuple):

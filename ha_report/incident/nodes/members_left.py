@@ -10,6 +10,7 @@ from bisect import bisect_left
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.event_lookups import between, events_of
@@ -21,7 +22,7 @@ if TYPE_CHECKING:
 
 _LEFT = re.compile(r"\bleft: ([\d ]+)")
 _JOINED = re.compile(r"\bjoined: ([\d ]+)")
-_ID = re.compile(r"\b(?:node)?id=([1-9]\d*)\b|^Node \S+\[(\d+)\]")
+_ID = when_used(r"\b(?:node)?id=([1-9]\d*)\b|^Node \S+\[(\d+)\]")
 _FENCINGS = ("fencing-scheduled", "fencing-requested", "fencing-result")
 _AT_ONCE = 5 * SECOND
 _TOGETHER = 90 * SECOND  # Pacemaker reports the same loss once the new membership is complete

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import between, events_of
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
@@ -15,7 +16,7 @@ if TYPE_CHECKING:
 
 _LINES_BEFORE = 400  # of the result, in which the agent's lines are looked for
 _LONGEST_RUN = 1200 * SECOND
-_LEVEL = re.compile(r"^\s*(?:<\d>\s*)?(?:info|debug|warning|error|crit)\s*:\s*", re.IGNORECASE)
+_LEVEL = when_used(r"^\s*(?:<\d>\s*)?(?:info|debug|warning|error|crit)\s*:\s*", re.IGNORECASE)
 _BEGAN = ("operation-started", "operation-requested")
 
 

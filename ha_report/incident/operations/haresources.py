@@ -6,11 +6,11 @@ The scripts in /etc/ha.d/resource.d name the resource after the script and its a
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import events_of
 from ha_report.times import SECOND
 
@@ -19,8 +19,8 @@ if TYPE_CHECKING:
     from ha_report.incident.model import Event
 
 _TOGETHER = 60 * SECOND  # between the agent's errors, its result and the consequences
-_TARGET = re.compile(r"_(?P<target>\d+\.\d+\.\d+\.\d+(?:/\S*)?|/\S+)$")
-_GIVEN_UP = re.compile(r"due to failure of (?P<script>[^\s:]+)(?:::(?P<arguments>\S+))?")
+_TARGET = when_used(r"_(?P<target>\d+\.\d+\.\d+\.\d+(?:/\S*)?|/\S+)$")
+_GIVEN_UP = when_used(r"due to failure of (?P<script>[^\s:]+)(?:::(?P<arguments>\S+))?")
 _NEAR_LINES = 5  # between an agent's errors and the result, if the lines have no time
 
 

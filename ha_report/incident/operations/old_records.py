@@ -6,10 +6,10 @@ monitor fails is restarted.
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from typing import TYPE_CHECKING
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import between, events_about, events_of
 from ha_report.incident.model import OcfRc, Source
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 _RECOVERED = 60 * SECOND  # by then the cluster has reacted to a failure
 _ONE_RUN = 5 * SECOND  # within which the scheduler logs a failure and what it plans
-_HAS_TIME = re.compile(r" at [A-Z][a-z]{2} +\d+ \d\d:")
+_HAS_TIME = when_used(r" at [A-Z][a-z]{2} +\d+ \d\d:")
 _REPEATED = ("operation-failed", "restart-prevented")
 _LASTING = ("banned-by-failures", "restart-prevented", "cannot-run")
 

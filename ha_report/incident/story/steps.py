@@ -5,10 +5,10 @@ A step summarises many lines of many files.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import failure_timeout_of
 from ha_report.incident.event_lookups import distinct_events, events_of
 from ha_report.incident.history.downtime import DOWN, Gap, downtime
@@ -32,8 +32,8 @@ from ha_report.times import SECOND
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-_USAGE = re.compile(r"\s*-{1,2}\w")  # the usage of a command that the agent called with wrong options
-_ROLE = re.compile(r"\bStarted (?=\S)")  # "Started node01 -> node02", as in Pacemaker 1.0
+_USAGE = when_used(r"\s*-{1,2}\w")  # the usage of a command that the agent called with wrong options
+_ROLE = when_used(r"\bStarted (?=\S)")  # "Started node01 -> node02", as in Pacemaker 1.0
 _PLANS = {"Move": "planned-move", "Migrate": "planned-move", "Recover": "planned-recovery"}
 
 

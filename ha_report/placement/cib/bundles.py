@@ -5,8 +5,7 @@ Source: Pacemaker's lib/pengine/bundle.c (pe__unpack_bundle).
 
 from __future__ import annotations
 
-import re
-
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cib_tree import Element
 from ha_report.placement.cib.elements import Implied, child
 from ha_report.placement.cib.nodes import add_node
@@ -16,9 +15,9 @@ from ha_report.placement.cluster_model import Moment
 from ha_report.placement.model import Place, Probes, Replica, Resource
 
 _CONTAINERS = ("docker", "podman", "rkt")
-_ADDRESS = re.compile(r"(\d{1,3}\.\d{1,3})\.(\d{1,3})\.(\d{1,3})")
+_ADDRESS = when_used(r"(\d{1,3}\.\d{1,3})\.(\d{1,3})\.(\d{1,3})")
 _LAST_HOST = 253  # of a network whose addresses end in 1 to 254
-_NOT_IN_AN_ID = re.compile(r"[^\w.-]")
+_NOT_IN_AN_ID = when_used(r"[^\w.-]")
 
 
 def read_bundle(moment: Moment, element: Element) -> Resource:

@@ -5,18 +5,18 @@ Source: Pacemaker's lib/pengine/failcounts.c.  Since Pacemaker 1.1.17, each oper
 
 from __future__ import annotations
 
-import re
 from typing import NamedTuple
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cib_tree import Element
 from ha_report.placement.cib.elements import children
 from ha_report.placement.cib.values import added, line_of, milliseconds, score_of, whole_number
 from ha_report.placement.cluster_model import Moment
 from ha_report.placement.model import Node, Resource
 
-_INSTANCE = re.compile(r":\d+$")
-_TRANSITION_KEY = re.compile(r"-?\d+:-?\d+:(\d+):")
-_ATTRIBUTE = re.compile(r"(fail-count|last-failure)-(.+?)(?:#(.+)_(\d+))?$")
+_INSTANCE = when_used(r":\d+$")
+_TRANSITION_KEY = when_used(r"-?\d+:-?\d+:(\d+):")
+_ATTRIBUTE = when_used(r"(fail-count|last-failure)-(.+?)(?:#(.+)_(\d+))?$")
 
 
 class FailCount(NamedTuple):

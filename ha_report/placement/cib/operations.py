@@ -5,9 +5,9 @@ Source: Pacemaker's lib/pengine/pe_actions.c (pcmk__parse_on_fail, pe__is_newer_
 
 from __future__ import annotations
 
-import re
 from enum import IntEnum
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cib_tree import Element
 from ha_report.placement.cib.elements import add_settings, children
 from ha_report.placement.cib.options import is_on
@@ -16,7 +16,7 @@ from ha_report.placement.cib.values import milliseconds, whole_number
 from ha_report.placement.cluster_model import Moment
 from ha_report.placement.model import Resource
 
-_MAGIC = re.compile(r"-?\d+:-?\d+;(\d+):(-?\d+):\d+:(\S+)")
+_MAGIC = when_used(r"-?\d+:-?\d+;(\d+):(-?\d+):\d+:(\S+)")
 _PROMOTED = ("promoted", "master")
 
 

@@ -13,13 +13,14 @@ from typing import TYPE_CHECKING, Any
 
 from dateutil.relativedelta import relativedelta
 
+from ha_report.files.safe_regex import when_used
 from ha_report.placement.cib.values import milliseconds, moment, whole_number
 
 if TYPE_CHECKING:
     from ha_report.incident.cib_tree import Element
 
-_SUBMATCH = re.compile(r"%(\d)")
-_RANGE = re.compile(r"(\d*)-?(\d*)")
+_SUBMATCH = when_used(r"%(\d)")
+_RANGE = when_used(r"(\d*)-?(\d*)")
 _DURATIONS = ("years", "months", "weeks", "days", "hours", "minutes", "seconds")
 _Comparison = Callable[[int], bool]
 _COMPARISONS: dict[str, _Comparison] = {

@@ -5,10 +5,11 @@ Source: Pacemaker's lib/common/scores.c, strings.c and iso8601.c.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable
 from datetime import datetime, timedelta, timezone
 from typing import TYPE_CHECKING
+
+from ha_report.files.safe_regex import when_used
 
 if TYPE_CHECKING:
     from typing_extensions import Self
@@ -19,13 +20,13 @@ MOST_INSTANCES = 1000  # of a clone or bundle: each is an object, and people wri
 _TRUE = frozenset({"true", "on", "yes", "y", "1"})
 _FALSE = frozenset({"false", "off", "no", "n", "0"})
 _INFINITE = {"INFINITY": INFINITY, "+INFINITY": INFINITY, "-INFINITY": -INFINITY}
-_NUMBER = re.compile(r"\s*([+-]?\d{1,18})")
-_INTERVAL = re.compile(r"\s*(\d{1,12})\s*([a-zA-Z]*)")
-_ISO_DURATION = re.compile(r"P(?:(\d{1,9})D)?(?:T(?:(\d{1,9})H)?(?:(\d{1,9})M)?(?:(\d{1,9})S)?)?")
+_NUMBER = when_used(r"\s*([+-]?\d{1,18})")
+_INTERVAL = when_used(r"\s*(\d{1,12})\s*([a-zA-Z]*)")
+_ISO_DURATION = when_used(r"P(?:(\d{1,9})D)?(?:T(?:(\d{1,9})H)?(?:(\d{1,9})M)?(?:(\d{1,9})S)?)?")
 _UNITS_MS = {"": 1000, "s": 1000, "sec": 1000, "ms": 1, "msec": 1, "us": 0.001, "usec": 0.001}
 _UNITS_MS |= {"m": 60_000, "min": 60_000, "h": 3_600_000, "hr": 3_600_000, "d": 86_400_000}
-_ORDINAL = re.compile(r"(\d{4})-?(\d{3})(?!\d)(?:T(.*))?")
-_DIGITS = re.compile(r"(\d+)")
+_ORDINAL = when_used(r"(\d{4})-?(\d{3})(?!\d)(?:T(.*))?")
+_DIGITS = when_used(r"(\d+)")
 
 
 class Setting(str):

@@ -23,8 +23,8 @@ _REFERENCE = when_used(r"&(?:amp;){0,3}(?:lt|gt|quot|apos|nbsp|#39|#x27|#34|#x22
 _MISREAD = when_used("[Â-ô][\x80-\xbf€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]{1,3}")
 _BULLET = when_used(r"^([ \t]*)[o§▪◦‣\uf0b7\uf0a7][ \t]+(?=[\w])", re.MULTILINE)
 _SEARCHED, _FEWEST_BULLETS = 20_000, 3
-_ESCAPED_BULLET = re.compile(r"^ *\\\* ", re.MULTILINE)
-_MARKDOWN_ESCAPE = re.compile(r"\\([*_\[\]'\"<>~#|`()!.-])")
+_ESCAPED_BULLET = when_used(r"^ *\\\* ", re.MULTILINE)
+_MARKDOWN_ESCAPE = when_used(r"\\([*_\[\]'\"<>~#|`()!.-])")
 
 
 def _has_references(head: str) -> bool:

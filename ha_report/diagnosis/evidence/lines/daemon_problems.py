@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.evidence.lines.ended_units import ends_of_units, is_about_other_unit
 from ha_report.diagnosis.evidence.lines.pasted_lines import open_lines
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import (
     END_OF_TIME,
@@ -39,8 +40,8 @@ _EXPECTED = 120 * SECOND  # after a start or stop, until the nodes of a healthy 
 _JOINED = 300 * SECOND  # a cluster that started is in a membership within this time
 _AT_ONCE = 30 * SECOND
 _NO_DIGITS = str.maketrans("", "", "0123456789")
-_SERVANT = re.compile(r"\s*(/\S+?):\s")
-_CHATTER = re.compile(r"\b(?:info|debug|trace)\b")
+_SERVANT = when_used(r"\s*(/\S+?):\s")
+_CHATTER = when_used(r"\b(?:info|debug|trace)\b")
 _MOST = 20  # problems of one kind on one node; a crafted log names thousands of nodes
 
 

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.evidence.lines.service_log_files import errors_in_service_log
 from ha_report.diagnosis.investigation.periods import good_periods, period_of
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.lines.quotes import NEARBY_LINES
 from ha_report.incident.model import Event, Evidence, InputFile, Source
@@ -29,7 +30,7 @@ _MOST_AHEAD = 2000  # places around which lines are read ahead
 _SHOWN = 160  # characters of a line that a sentence quotes
 _SECONDS = 30  # between lines that belong together
 _DAY_S = 86400
-_CLOCK = re.compile(r"(?<!\d)(\d\d):(\d\d):(\d\d)(?!\d)")
+_CLOCK = when_used(r"(?<!\d)(\d\d):(\d\d):(\d\d)(?!\d)")
 SERVICE_CLASSES = ("systemd", "service", "lsb")
 # Programs that log under another name than their unit, in the packages of Debian, Red Hat and SUSE.
 _PROGRAMS = {

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import MachineFacts, OpenFile
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.history.last_state import whereabouts
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 _MOST_NAMED = 3
 # LVM's name for /dev/VOLUME_GROUP/VOLUME; a hyphen in either of them is doubled (build_dm_name() of LVM's libdm).
-_MAPPED = re.compile(r"/dev/mapper/(?P<group>(?:[^-]|--)+)-(?P<volume>(?:[^-]|--)+)")
+_MAPPED = when_used(r"/dev/mapper/(?P<group>(?:[^-]|--)+)-(?P<volume>(?:[^-]|--)+)")
 
 
 def path_users(incident: Incident, resource: str | None, node: str | None, path: str) -> list[OpenFile]:

@@ -9,6 +9,7 @@ import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import agent_type, configurations, parents_of
 from ha_report.incident.history.last_state import is_node_up
 
@@ -18,11 +19,11 @@ if TYPE_CHECKING:
 
 _MINUS_INFINITY = ("-INFINITY", "-1000000")
 _AGENTS = ("ping", "pingd")
-_TEST = re.compile(
+_TEST = when_used(
     r"\b(?P<unary>not_defined|defined)\s+(?P<name>[\w.-]+)"
     r"|(?P<left>[\w.-]+)\s+(?P<operator>lte|gte|lt|gt|eq|ne)\s+(?:(?:integer|number|string|version)[: ]\s*)?'?(?P<right>[\w.-]+)"
 )
-_ALL = re.compile(r"\band\b|boolean-op=and")
+_ALL = when_used(r"\band\b|boolean-op=and")
 
 
 class AttributeBan(NamedTuple):

@@ -10,6 +10,7 @@ from collections import defaultdict
 from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import configurations, parents_of, resource_of
 from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
@@ -24,10 +25,8 @@ if TYPE_CHECKING:
 
 _OPTIONAL = ("Optional", "Serialize", "0")
 _PAIR = 2
-_OTHER_ACTIONS = re.compile(
-    r":(?:stop|demote|promote)\b|\b(?:stop|demote|promote) (?:resource )?\S+ then|(?:^| )[\[(] "
-)
-_IN_A_ROLE = re.compile(r":?(?:Master|Promoted|Slave|Unpromoted)\b", re.IGNORECASE)
+_OTHER_ACTIONS = when_used(r":(?:stop|demote|promote)\b|\b(?:stop|demote|promote) (?:resource )?\S+ then|(?:^| )[\[(] ")
+_IN_A_ROLE = when_used(r":?(?:Master|Promoted|Slave|Unpromoted)\b", re.IGNORECASE)
 
 
 class Dependency(NamedTuple):

@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import agent_of, agent_type
 from ha_report.incident.model import RUNNING, Evidence, Source
 from ha_report.incident.resource_names import base_name
@@ -24,7 +25,7 @@ _PROGRAMS = {
     "pgsql": _POSTGRESQL, "pgsqlms": _POSTGRESQL, "postgresql": _POSTGRESQL, "named": "named", "squid": "squid", "haproxy": "haproxy",
 }  # fmt: skip
 _FILE = "/sysstats.txt"  # of crm report and of ha-report collect
-_HEADER = re.compile(r"^\s*(?:USER\s+)?PID\s.*(?:COMMAND|CMD)\s*$")
+_HEADER = when_used(r"^\s*(?:USER\s+)?PID\s.*(?:COMMAND|CMD)\s*$")
 _MOST_LINES = 20_000
 
 

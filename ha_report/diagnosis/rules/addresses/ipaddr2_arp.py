@@ -5,7 +5,6 @@ Sources: `run_send_arp()` and `run_send_ua()` of heartbeat/IPaddr2, resource-age
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
@@ -13,6 +12,7 @@ from ha_report.diagnosis.advice import networking, set_parameter
 from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.rule import Rule
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
@@ -24,7 +24,7 @@ from ha_report.translation import Phrase
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-_NOT_ANNOUNCED = re.compile(
+_NOT_ANNOUNCED = when_used(
     r"Could not send (?P<what>gratuitous arps|ICMPv6 Unsolicited Neighbor Advertisements): rc=(?P<rc>\d+)"
 )
 

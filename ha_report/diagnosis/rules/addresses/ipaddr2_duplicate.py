@@ -5,7 +5,6 @@ Sources: heartbeat/IPaddr2 of resource-agents (`run_arping`, `ip_stop`).
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
@@ -15,6 +14,7 @@ from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.machines.ipaddr2_starts import addresses, is_address, other_stopped, sharing
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.network.contradicting_snapshots import separated_nodes
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.event_lookups import quotes
@@ -33,7 +33,7 @@ from ha_report.translation import Phrase
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-_COLLISION = re.compile(r"address collision \S+ \[DAD\]|IPv6 duplicate address|dadfailed|duplicate address")
+_COLLISION = when_used(r"address collision \S+ \[DAD\]|IPv6 duplicate address|dadfailed|duplicate address")
 _SAME_TIME = 120 * SECOND
 # The agent checks only whether the address exists, and removes it on a stop, whichever resource added it.
 _REFERENCE = "IPaddr2: an address that is up already is taken for its own, and ip_stop removes it whoever set it"

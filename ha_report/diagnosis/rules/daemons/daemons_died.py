@@ -5,7 +5,6 @@ Sources: `pcmk_process_exit()` of pacemakerd, heartbeat.c for its clients.
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Iterator
 from itertools import islice
@@ -15,6 +14,7 @@ from ha_report.diagnosis.advice import kernel_log, system, watch
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.rule import Rule
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Event
@@ -32,8 +32,8 @@ if TYPE_CHECKING:
 _EXECUTORS = ("pacemaker-execd", "lrmd")
 _NOT_EXECUTED = ("Internal communication failure", "Not connected", "No executor connection", "Cannot execute now")
 # `crm_ipc_read()`, `mainloop_gio_callback()`, `cluster_connect_cfg()`, `pcmk_cpg_dispatch()`.
-_BROKE = re.compile(r"IPC|Could not connect to|[Cc]onnection to .*(?:failed|closed|lost|terminated)|[Dd]isconnected")
-_NUMBER = re.compile(r"(?:0x)?[0-9a-f]*\d[0-9a-f]*")
+_BROKE = when_used(r"IPC|Could not connect to|[Cc]onnection to .*(?:failed|closed|lost|terminated)|[Dd]isconnected")
+_NUMBER = when_used(r"(?:0x)?[0-9a-f]*\d[0-9a-f]*")
 _BROKEN = 60 * SECOND
 _MOST_QUOTED = 8
 _HUNG = 120 * SECOND  # pacemakerd checks a daemon five times before it kills it

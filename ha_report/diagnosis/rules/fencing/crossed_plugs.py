@@ -5,12 +5,12 @@ Source: `build_port_aliases()` in daemons/fenced/fenced_commands.c of Pacemaker.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import list_fence_plugs, set_parameter
 from ha_report.diagnosis.rule import Rule
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.configuration_lookups import parameters_of, resource_of
 from ha_report.incident.event_lookups import between, events_of, quotes
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from ha_report.incident.model import Event
 
 _MAP = "pcmk_host_map"
-_ENTRY = re.compile(r"(?<![^\s;])([^\s;:=]+)[:=]([^\s;]+)")
+_ENTRY = when_used(r"(?<![^\s;])([^\s;:=]+)[:=]([^\s;]+)")
 _AROUND = 30 * SECOND  # the device answers when the machine is off or on again, and the others notice the loss later
 
 

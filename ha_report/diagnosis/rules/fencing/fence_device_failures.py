@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterator
 from typing import TYPE_CHECKING
 
@@ -11,6 +10,7 @@ from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.build_finding import Conclusion, finding_from, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.fencing.fence_explanations import Explanation, explain
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.finding import Finding
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _COMMAND_ABOVE = 12  # lines
-_AGENT = re.compile(r"\bfence_[a-z]\w+")
+_AGENT = when_used(r"\bfence_[a-z]\w+")
 _RETRY = 120 * SECOND  # after an agent's error, in which a success shows that a retry worked
 
 

@@ -5,12 +5,12 @@ Source: sbd(8), SBD_STARTMODE; servant_md() in src/sbd-md.c.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import boot_history, cluster_daemons, fence_devices, look_for_node, watch
 from ha_report.diagnosis.rule import Rule
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import MachineFacts, SbdSetting, SbdSlot
 from ha_report.incident.configuration_lookups import sbd_settings
 from ha_report.incident.event_lookups import quotes
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _HARMLESS = ("clear", "test", "exit")
-_START_MODE = re.compile(r"(?:^|\s)-S\s*(\d)")  # in SBD_OPTS
+_START_MODE = when_used(r"(?:^|\s)-S\s*(\d)")  # in SBD_OPTS
 
 
 def slot_not_clear(incident: Incident) -> Iterator[Finding]:

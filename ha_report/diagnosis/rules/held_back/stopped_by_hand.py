@@ -6,12 +6,12 @@ the flags "disabled" and "unmanaged" in a status.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import manage, start, watch
 from ha_report.diagnosis.rules.held_back.start_refused import RULE, in_maintenance, line_of
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import configurations, parents_of, resource_of, states_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _FALSE = ("false", "off", "no", "0")
-_DISABLED = re.compile(r"\([^()]*\bdisabled\b|target_role=\"Stopped\"")
+_DISABLED = when_used(r"\([^()]*\bdisabled\b|target_role=\"Stopped\"")
 
 
 class ByHand(NamedTuple):

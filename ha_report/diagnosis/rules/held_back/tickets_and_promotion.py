@@ -16,6 +16,7 @@ from ha_report.diagnosis.rules.held_back.inactive_cluster import needs_quorum
 from ha_report.diagnosis.rules.held_back.no_eligible_node import no_healthy_node, no_node_opted_in
 from ha_report.diagnosis.rules.held_back.scheduler_reasons import promotion_obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import RULE, TRUE
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim
 from ha_report.incident.configuration import ConfiguredResource, Constraint
 from ha_report.incident.configuration_lookups import (
@@ -35,9 +36,9 @@ from ha_report.translation import Phrase
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-_PROMOTED_ROLE = re.compile(r"role=['\"]?(?:Master|Promoted)", re.IGNORECASE)
+_PROMOTED_ROLE = when_used(r"role=['\"]?(?:Master|Promoted)", re.IGNORECASE)
 _PAIR = 2  # resources of a colocation
-_TICKET = re.compile(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")
+_TICKET = when_used(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")
 
 
 def waiting(incident: Incident, stopped: list[str]) -> Iterator[Finding]:

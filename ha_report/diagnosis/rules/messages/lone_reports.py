@@ -15,6 +15,7 @@ from ha_report.diagnosis.evidence.lines.pasted_lines import is_unanswered, open_
 from ha_report.diagnosis.investigation.candidate_tests import Scene
 from ha_report.diagnosis.investigation.candidates import verdict_on
 from ha_report.diagnosis.rule import Rule
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.overtaken import is_about_unnamed_dc, is_node_accounted_for, is_overtaken
@@ -33,7 +34,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _QUOTED = 4
-_LEFTOVER = re.compile(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `crm_resource --move` and `--ban` give
+_LEFTOVER = when_used(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `crm_resource --move` and `--ban` give
 
 
 def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.evidence.lines.original_words import bare_message, with_clue
@@ -13,6 +12,7 @@ from ha_report.diagnosis.evidence.lines.pasted_lines import (
 from ha_report.diagnosis.investigation.candidate_tests import Scene
 from ha_report.diagnosis.symptom_match import FoundSymptom, symptom_in_messages
 from ha_report.diagnosis.symptom_search import cause_of, examined
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.finding import Finding
 from ha_report.incident.lines.message_clarity import Clarity
@@ -28,7 +28,7 @@ _SHOWN = 6  # lines that are quoted
 _LONG_MATCH = 30  # characters
 _THE_LOG = Phrase("The log")
 _ANY_AGENT = "ocf:any:any"  # of which no row is
-_STEM = re.compile(r"[A-Z]{3,}(?=[A-Z][a-z]|[-_\d])|[a-z]{3,}(?=server)|[A-Za-z]+\d*")
+_STEM = when_used(r"[A-Z]{3,}(?=[A-Z][a-z]|[-_\d])|[a-z]{3,}(?=server)|[A-Za-z]+\d*")
 
 
 def known_error(incident: Incident, lines: list[PastedLine]) -> Finding | None:

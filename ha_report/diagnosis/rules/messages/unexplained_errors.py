@@ -18,6 +18,7 @@ from ha_report.diagnosis.evidence.lines.pasted_lines import (
 )
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.messages.pasted_errors import known_error, unknown_error
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.event_lookups import LONGEST, quotes
 from ha_report.incident.finding import Finding
@@ -46,9 +47,9 @@ _OF_OPERATIONS = (
 _GRAVE = ("error", "crit")
 _SHOWN = 6  # groups that are quoted
 _LONGEST = 200  # characters of a message in a title
-_VARIABLE = re.compile(r"\b(?:0x)?[0-9a-f]*\d[0-9a-f]*\b")
-_LEVEL = re.compile(r"^\s*(?:error|crit|emerg|alert): ", re.IGNORECASE)
-_FUNCTION = re.compile(r"^\s*\w+:\s+")  # the daemon's function, which old versions name first
+_VARIABLE = when_used(r"\b(?:0x)?[0-9a-f]*\d[0-9a-f]*\b")
+_LEVEL = when_used(r"^\s*(?:error|crit|emerg|alert): ", re.IGNORECASE)
+_FUNCTION = when_used(r"^\s*\w+:\s+")  # the daemon's function, which old versions name first
 
 
 class Complaint(NamedTuple):

@@ -5,7 +5,6 @@ Sources: libknet/threads_heartbeat.c and host.c of kronosnet; exec/totemrrp.c of
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
@@ -16,6 +15,7 @@ from ha_report.diagnosis.evidence.lines.daemon_problems import daemon_problems
 from ha_report.diagnosis.evidence.machines.network_cards import card_fault
 from ha_report.diagnosis.evidence.machines.stalls import deciding_timeout
 from ha_report.diagnosis.rules.network.watched_interfaces import dead_interfaces
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.overtaken import is_overtaken
@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 _CANNOT_FORM = "corosync-cannot-form"
 _NEAR = 20 * SECOND
 _LONGEST_TOKEN = 180 * SECOND  # until a node without links is lost
-_LINK = re.compile(r"host: (\d+) link: (\d+)")
+_LINK = when_used(r"host: (\d+) link: (\d+)")
 
 
 def links_down(incident: Incident) -> Iterator[Finding]:

@@ -6,13 +6,13 @@ then keep resources away from the node.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import LINKS, networking, watch_attributes
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.evidence.machines.network_cards import card_fault
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
@@ -24,9 +24,9 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import Event
 
-_FAILED = re.compile(r"Monitoring of \S+ failed")
+_FAILED = when_used(r"Monitoring of \S+ failed")
 _NEAR = 60 * SECOND  # its retries last this long, and the cluster may act on another sign first
-_TARGET = re.compile(r"-> (?:\w+ )?(?P<node>[^\s)]+)")
+_TARGET = when_used(r"-> (?:\w+ )?(?P<node>[^\s)]+)")
 
 
 class DeadInterface(NamedTuple):

@@ -5,13 +5,13 @@ Sources: `pe_create_node()` of the scheduler; `attrd_peer_remove()` of the attri
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from itertools import islice
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import cluster_daemons, remove_node_entry, watch
 from ha_report.diagnosis.rule import Rule
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration_lookups import node_list
 from ha_report.incident.event_lookups import quotes
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _LONGEST_STATUS = 400  # lines of a status in which the entry is searched
-_WORD = re.compile(r"[\w.-]+")
+_WORD = when_used(r"[\w.-]+")
 
 
 def node_listed_twice(incident: Incident) -> Iterator[Finding]:

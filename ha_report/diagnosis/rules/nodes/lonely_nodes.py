@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim
 from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.finding import Finding
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from ha_report.incident.model import Event
 
 _SOON = 20 * SECOND
-_MEMBERS = re.compile(r"\bmembers=(\d+)|Members\[(\d+)\]")
+_MEMBERS = when_used(r"\bmembers=(\d+)|Members\[(\d+)\]")
 _LINK = 60 * SECOND  # between the fault of an interface and the loss of the others: the token and consensus timeouts
 
 

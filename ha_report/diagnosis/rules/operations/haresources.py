@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from itertools import takewhile
 from typing import TYPE_CHECKING, NamedTuple
@@ -13,6 +12,7 @@ from ha_report.diagnosis.investigation.candidate_tests import Line, Scene
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_match import symptom_in_messages
 from ha_report.diagnosis.symptom_search import cause_of, examined
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.lines.message_clarity import clarity, clearest_message
@@ -27,8 +27,8 @@ if TYPE_CHECKING:
 
 _QUOTED = 4
 # Messages of `check_binary()` in ocf-shellfuncs, and of shells.
-_MISSING = re.compile(r"couldn't find command: (?P<agent>\S+)|(?P<shell>[\w./-]+): (?:command )?not found")
-_LOGGED = re.compile(r"\d\d:\d\d:\d\d|\b(?:info|INFO|debug): ")
+_MISSING = when_used(r"couldn't find command: (?P<agent>\S+)|(?P<shell>[\w./-]+): (?:command )?not found")
+_LOGGED = when_used(r"\d\d:\d\d:\d\d|\b(?:info|INFO|debug): ")
 _NO_SCRIPT = "Cannot locate resource script"
 _PACKAGES = {
     "fuser": "psmisc",

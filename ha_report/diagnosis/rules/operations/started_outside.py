@@ -6,7 +6,6 @@ Sources: Pacemaker Explained, on probes and multiple-active; `abort_transition_g
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -16,6 +15,7 @@ from ha_report.diagnosis.evidence.machines.ipaddr2_starts import ADDRESS_AGENTS
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.held_back.start_refused import line_of
 from ha_report.diagnosis.rules.network.contradicting_snapshots import separated_nodes
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of, parents_of, states_of
 from ha_report.incident.event_lookups import between, events_of, file_rank, quotes, results_of
 from ha_report.incident.finding import Finding
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 _SOON = 60 * SECOND
 _UP = (OcfRc.OK, OcfRc.RUNNING_PROMOTED)
-_CREATED = re.compile(r"(?:primitive|group|clone|master)\.(\S+) 'create'")
+_CREATED = when_used(r"(?:primitive|group|clone|master)\.(\S+) 'create'")
 _TWO = 2
 
 

@@ -6,7 +6,6 @@ hana_SID_roles is P (primary), S (secondary) or N (no replication).
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -14,6 +13,7 @@ from ha_report.diagnosis.advice import sap, watch_attributes
 from ha_report.diagnosis.build_finding import Conclusion, finding_from, related_failures
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.held_back.start_refused import line_of
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Evidence
 from ha_report.incident.operations.failure_wording import failure_title
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
     from ha_report.incident.operations.failure import Failure
 
-_ATTRIBUTE = re.compile(r"hana_(?P<sid>\w+)_(?P<name>sync_state|roles)")
+_ATTRIBUTE = when_used(r"hana_(?P<sid>\w+)_(?P<name>sync_state|roles)")
 _AGENTS = ("SAPHana", "SAPHanaController")
 _NO_REPLICATION = "N"
 
