@@ -18,9 +18,6 @@ import time
 from datetime import datetime, timedelta, timezone, tzinfo
 from typing import TYPE_CHECKING, Any
 
-from dateutil import tz
-from dateutil.relativedelta import relativedelta
-
 if TYPE_CHECKING:
     from typing_extensions import Self
 
@@ -65,6 +62,8 @@ def is_time_of_day(text: str) -> bool:
 
 def _ago(now: datetime, number: int, unit: str, text: str) -> datetime:
     """Return `number` units before `now`; hours and less are counted in real time, also where clocks change."""
+    from dateutil.relativedelta import relativedelta  # noqa: PLC0415 - only for --from and --to
+
     try:
         if unit in "HhMS":
             return (now.astimezone(timezone.utc) - timedelta(**{_UNITS[unit]: number})).astimezone(now.tzinfo)
@@ -158,6 +157,8 @@ def named_zone(name: str) -> tzinfo | None:
         return timezone(-offset if found[1] == "-" else offset) if offset < timedelta(days=1) else None
     if not re.match(r"[A-Za-z]", name):
         return None
+    from dateutil import tz  # noqa: PLC0415 - takes a hundredth of a small report
+
     return tz.gettz(name)
 
 
@@ -165,4 +166,6 @@ def local_zone() -> tzinfo:
     """Return the zone of the reader's own machine."""
     if not time.daylight:
         return timezone(timedelta(seconds=-time.timezone))
+    from dateutil import tz  # noqa: PLC0415 - as above
+
     return tz.tzlocal()

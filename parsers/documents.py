@@ -16,7 +16,7 @@ from typing import NamedTuple
 from ha_report.incident.configuration import Configuration, MachineFacts, NetworkFacts, StackFacts, VersionFacts
 from ha_report.incident.model import CLUSTER_STOPPED, Evidence, InputFile, Snapshot, Source
 from ha_report.incident.system_facts import SystemFacts
-from parsers.configuration import cib_configuration, cib_snapshot
+from parsers.configuration import cib_configuration
 from parsers.configuration import text as configuration_text
 from parsers.layouts import UNRELATED, kind_of_section
 from parsers.logs.log_file import EXAMPLE_LENGTH, EXAMPLES
@@ -205,6 +205,8 @@ def _read_xml(data: bytes, known_format: str, file: str, zone: tzinfo, document:
         document.facts.append(cluster_conf.read(tree.root, file))
         return
     if known_format == "cib":
+        from parsers.configuration import cib_snapshot  # noqa: PLC0415 - a report without a CIB needs no scheduler
+
         document.snapshots.append(cib_snapshot.read(tree.root, file))
         document.facts.append(cib_configuration.read(tree.root, file))
     else:

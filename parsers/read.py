@@ -28,7 +28,7 @@ from parsers.bundle_file import (
     skip_own_reports,
 )
 from parsers.bundles import files_of
-from parsers.configuration import cib_snapshot, cib_tree
+from parsers.configuration import cib_tree
 from parsers.dating import BundleDates, DatedFile
 from parsers.documents import pasted_outputs, read_file
 from parsers.logs import event_limit
@@ -260,7 +260,7 @@ def _add_document(file: BundleFile, zone: tzinfo, collected_us: int, readings: R
         entry.last_time_us = entry.last_time_us or snapshot.time_us
         readings.records += snapshot.operations
     readings.snapshots += document.snapshots
-    if any(snapshot.format == cib_snapshot.FORMAT for snapshot in document.snapshots):
+    if any(snapshot.format == "cib" for snapshot in document.snapshots):
         readings.cibs[entry.path] = partial(cib_tree.read, file.found.path)
     readings.facts += [FileFacts(entry.path, entry.node, None, facts) for facts in document.facts]
     entry.undecoded_count += len(document.undecoded)

@@ -18,7 +18,7 @@ from ha_report.placement.cib.fail_counts import base_name
 from ha_report.placement.cib.resources import KINDS
 from ha_report.placement.model import Kind, Node, Resource
 from ha_report.placement.reasons.reason import Situation
-from ha_report.placement.schedule import assign_all
+from ha_report.placement.schedule import assign_all, situation_of
 
 _SMALL = 100_000  # resources times nodes, over the losses of all nodes: about two seconds
 _FEW = 20  # outermost resources, up to which each failure is decided for the whole cluster
@@ -114,7 +114,7 @@ class Parts:
             loads = min(self._loads(names - self._everywhere), key=lambda load: sum(load.values()), default={})
             for node in moment.nodes:
                 node.assigned = loads.get(node.id, 0)
-        return Situation.of(moment, assign_all(moment, with_all_scores=False))
+        return situation_of(moment, assign_all(moment, with_all_scores=False))
 
     def _loads(self, names: set[str]) -> Iterator[dict[str, int]]:
         loads = self._stage.before.assigner.loads

@@ -14,7 +14,7 @@ from ha_report.placement.cib.values import is_true
 from ha_report.placement.cluster_model import Moment
 from ha_report.placement.model import Kind, Node, Resource, Role
 from ha_report.placement.reasons.reason import Situation, shown_name
-from ha_report.placement.schedule import assign_all, evaluate, read_moment
+from ha_report.placement.schedule import assign_all, evaluate, read_moment, situation_of
 
 
 class Instance(NamedTuple):
@@ -73,7 +73,7 @@ class Stage:
     def of(cls, root: Element, now: datetime | None) -> Stage:
         """Return the cluster that a CIB describes."""
         is_assumed = not any(children(child(root, "status"), "node_state"))
-        before = Situation.of(*evaluate(_started(root, now) if is_assumed else root, now))
+        before = situation_of(*evaluate(_started(root, now) if is_assumed else root, now))
         return cls.at(before, is_assumed=is_assumed)
 
     @classmethod
@@ -106,7 +106,7 @@ class Stage:
     def decide(self, root: Element) -> Situation:
         """Return what the scheduler makes of a changed copy of the CIB."""
         moment = self.read(root)
-        return Situation.of(moment, assign_all(moment, with_all_scores=False))
+        return situation_of(moment, assign_all(moment, with_all_scores=False))
 
 
 def _is_settled(top: Resource, instances: list[Instance]) -> bool:
@@ -120,6 +120,6 @@ def _is_settled(top: Resource, instances: list[Instance]) -> bool:
 def _started(root: Element, now: datetime | None) -> Element:
     """Return a CIB without a status as it is some time after all nodes were started."""
     online = what_if.all_online(root, evaluate(root, now)[0])
-    situation = Situation.of(*evaluate(online, now))
+    situation = situation_of(*evaluate(online, now))
     started = (instance.resource for top in situation.moment.resources for instance in instances_of(situation, top))
     return what_if.with_started(online, started)

@@ -8,9 +8,7 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.placement_remedies import remedies
 from ha_report.incident.model import Source
 from ha_report.incident.node_answers import AnswerReason, ClusterAnswers, NodeAnswer, ResourceAnswers, Statement
-from ha_report.placement.held_back import instances_by_name, is_held_back
 from ha_report.placement.moments import latest, up_to_date
-from ha_report.placement.reasons.explain import Explainer
 from ha_report.times import utc
 
 if TYPE_CHECKING:
@@ -28,7 +26,9 @@ def answers_of(incident: Incident) -> ClusterAnswers | None:
     state = latest(incident)
     if state is None:
         return None
-    moment, explainer = state.situation.moment, Explainer(state.situation)
+    from ha_report.placement.held_back import instances_by_name, is_held_back  # noqa: PLC0415 - a report without a CIB needs no scheduler
+
+    moment, explainer = state.situation.moment, state.explainer()
     instances, nodes = instances_by_name(moment), len(moment.nodes)
     held_back = [name for name, found in instances.items() if is_held_back(moment, found)]
     fits = len(instances) * nodes <= FEW_ANSWERS

@@ -14,12 +14,12 @@ from ha_report.incident.history.last_state import whereabouts
 from ha_report.placement.cib.elements import child, children
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.reasons.reason import Answer, Reason, Situation, Verdict
-from ha_report.placement.schedule import evaluate
 from ha_report.times import instant
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
+    from ha_report.placement.reasons.explain import Explainer
 
 _VERSION = ("admin_epoch", "epoch", "num_updates")
 
@@ -38,6 +38,12 @@ class Evaluated(NamedTuple):
     file: str
     time_us: int | None
     situation: Situation
+
+    def explainer(self) -> Explainer:
+        """Return what tells why each resource may run on a node or not."""
+        from ha_report.placement.reasons.explain import Explainer  # noqa: PLC0415 - a report without a CIB needs no scheduler
+
+        return Explainer(self.situation)
 
 
 def scheduler_inputs(incident: Incident) -> list[tuple[int, str]]:
@@ -99,8 +105,9 @@ def _version(root: Element) -> tuple[int, ...]:
 
 def evaluated(incident: Incident, state: StateFile) -> Evaluated:
     """Return the evaluation of a CIB for its time, or for the time when the files were gathered."""
-    moment, assigner = evaluate(state.root, time_of(incident, state))
-    return Evaluated(state.file, state.time_us, Situation.of(moment, assigner))
+    from ha_report.placement.schedule import evaluate, situation_of  # noqa: PLC0415 - a report without a CIB needs no scheduler
+
+    return Evaluated(state.file, state.time_us, situation_of(*evaluate(state.root, time_of(incident, state))))
 
 
 def time_of(incident: Incident, state: StateFile) -> datetime | None:

@@ -10,6 +10,7 @@ from datetime import datetime, timezone
 
 from ha_report.incident.cib_tree import Element
 from ha_report.placement.assignment.assign import Assigner, reaches_threshold
+from ha_report.placement.assignment.blocked import find_blocks
 from ha_report.placement.assignment.capacity import strategy
 from ha_report.placement.assignment.sort_resources import sort_resources
 from ha_report.placement.cib.bundles import read_bundle
@@ -25,6 +26,7 @@ from ha_report.placement.cib.rules import Circumstances
 from ha_report.placement.cib.values import INFINITY, added, is_true, score_of, whole_number
 from ha_report.placement.cluster_model import Moment
 from ha_report.placement.model import Kind, Location, Node, Place, Probes, Resource, Role
+from ha_report.placement.reasons.reason import Situation
 
 _LAST_TIME = 253_402_300_800  # the year 10000, in seconds since 1970
 _LARGE = 10_000  # resources times nodes: from here, the scores that decide nothing take seconds
@@ -38,6 +40,11 @@ def evaluate(root: Element, now: datetime | None = None) -> tuple[Moment, Assign
         now = datetime.fromtimestamp(recorded, timezone.utc)
     moment = read_moment(Document(root), now or datetime.now(timezone.utc))
     return moment, assign_all(moment, with_all_scores=len(moment.by_id) * len(moment.nodes) < _LARGE)
+
+
+def situation_of(moment: Moment, assigner: Assigner) -> Situation:
+    """Return a decided moment with what cannot start yet."""
+    return Situation(moment, assigner, find_blocks(moment))
 
 
 def assign_all(moment: Moment, *, with_all_scores: bool = True) -> Assigner:

@@ -24,8 +24,6 @@ from parsers.status.nodes import NodeFlags
 from parsers.status.printed_times import epoch_us
 from parsers.text.xml_tree import Element
 
-FORMAT = "cib"
-
 # The role that crm_mon shows while an operation has not ended.
 _PENDING = {
     "start": "Starting",
@@ -39,7 +37,7 @@ _PENDING = {
 
 def read(root: Element, file: str) -> Snapshot:
     """Return the snapshot in a CIB or a part of it, such as its status section."""
-    snapshot = Snapshot(file, FORMAT, epoch_us(root.get("execution-date")))
+    snapshot = Snapshot(file, "cib", epoch_us(root.get("execution-date")))
     document = Document(cib_tree.completed(root))
     snapshot.last_operation_us = cib_history.last_operation_us(root)
     moment = read_moment(document, utc(snapshot.time_us or snapshot.last_operation_us) or datetime.now(timezone.utc))

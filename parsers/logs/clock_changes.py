@@ -10,8 +10,6 @@ from operator import sub
 from pathlib import Path
 from typing import NamedTuple
 
-from dateutil import tz
-
 from ha_report.files.compression import DAMAGE, opened
 from ha_report.times import instant, named_zone
 from parsers.logs.clock import SECOND, FileClock, Moment
@@ -103,6 +101,8 @@ def changes_between(before_us: int, after_us: int) -> Iterator[ClockChange]:
         )
         if zone is None or len(offsets) == 1:
             continue
+        from dateutil import tz  # noqa: PLC0415 - few logs have a change of the clock
+
         if after < before and all(tz.datetime_ambiguous(time, zone) for time in (before, after)):
             yield ClockChange(name, zone, offsets, None)
         elif [tz.datetime_exists(time, zone) for time in (before, middle, after)] == [True, False, True]:

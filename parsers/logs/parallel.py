@@ -55,7 +55,7 @@ def read_logs(logs: Sequence[Log], jobs: int, on_read: OnRead = ignore_progress)
     sizes = [_size(log) for log in logs]
     in_processes = sum(sizes) >= _MIN_SIZE and jobs > 1 and may_fork()
     tasks = [task for number, log in enumerate(logs) for task in _tasks(number, log, jobs if in_processes else 1)]
-    if not in_processes:
+    if not in_processes or len(tasks) == 1:
         yield from _joined(logs, _counted(tasks, map(_read, tasks), sizes, on_read), jobs)
         return
     # So all processes end at about the same time.

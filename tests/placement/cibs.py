@@ -5,8 +5,7 @@ from datetime import datetime, timezone
 from ha_report.placement.cib.fail_counts import base_name
 from ha_report.placement.model import Kind
 from ha_report.placement.reasons.explain import Explainer
-from ha_report.placement.reasons.reason import Situation
-from ha_report.placement.schedule import evaluate
+from ha_report.placement.schedule import evaluate, situation_of
 from parsers.text import xml_tree
 
 NOW = datetime(2026, 11, 23, 12, 0, tzinfo=timezone.utc)
@@ -80,7 +79,7 @@ def cib(resources=APP, constraints="", states=(), quorum="1", standby=None, **pr
 
 def situation(text):
     """Return what the cluster decides on a CIB."""
-    return Situation.of(*evaluate(xml_tree.parse(text.encode()).root, NOW))
+    return situation_of(*evaluate(xml_tree.parse(text.encode()).root, NOW))
 
 
 def answers(text, name="app"):

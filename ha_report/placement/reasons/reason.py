@@ -4,13 +4,16 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from enum import Enum
+from typing import TYPE_CHECKING
 
-from ha_report.placement.assignment.assign import Assigner
-from ha_report.placement.assignment.blocked import Blocks, find_blocks
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Node, Resource
 from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.placement.assignment.assign import Assigner
+    from ha_report.placement.assignment.blocked import Blocks
+    from ha_report.placement.cluster_model import Moment
+    from ha_report.placement.model import Node, Resource
 
 
 class Verdict(Enum):
@@ -54,12 +57,7 @@ class Situation:
 
     moment: Moment
     assigner: Assigner
-    blocks: Blocks
-
-    @classmethod
-    def of(cls, moment: Moment, assigner: Assigner) -> Situation:
-        """Return the situation with what cannot start yet."""
-        return cls(moment, assigner, find_blocks(moment))
+    blocks: Blocks  # what cannot start yet
 
     def score(self, resource: Resource, node: Node) -> int:
         """Return the score of a node for a primitive when the scheduler decided."""

@@ -15,7 +15,6 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
 from ha_report.incident.model import Source
 from ha_report.placement.moments import latest
-from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.reason import Reason, Verdict
 from ha_report.translation import Phrase
 
@@ -60,7 +59,7 @@ def obstacles(incident: Incident) -> dict[str, Obstacles]:
     state = latest(incident) if stopped else None
     if state is None:
         return {}
-    explainer, found = Explainer(state.situation), {}
+    explainer, found = state.explainer(), {}
     for name in stopped[:_MOST_RESOURCES]:
         answers = explainer.answers(name)
         if answers and all(answer.verdict == Verdict.MAY_NOT_RUN and answer.reasons for answer in answers):
@@ -130,7 +129,7 @@ def promotion_obstacles(incident: Incident, name: str) -> Obstacles | None:
     state = latest(incident)
     if state is None:
         return None
-    running = [answer for answer in Explainer(state.situation).answers(name) if answer.verdict == Verdict.RUNS]
+    running = [answer for answer in state.explainer().answers(name) if answer.verdict == Verdict.RUNS]
     if not running or not all(answer.reasons and answer.reasons[0].kind in _AGAINST_PROMOTION for answer in running):
         return None
     roots = dict.fromkeys(answer.reasons[0] for answer in running)
