@@ -26,7 +26,7 @@ TWO_DIGITS = 10
 DURATIONS = ((1, "{count} s"), (60, "{count} min"), (3600, "{count} h"), (86400, "{count} days"))
 MOST_OF_A_UNIT = 100  # "95 s", but "2 min"
 LINES_AT_ONCE = 1000  # of a long file that are joined and written
-_MINUTE, _LEADING_ONE = 60 * SECOND, 100 * SECOND
+_HOUR = 3600 * SECOND
 FAILED = {
     "start": "{resource} failed to start on {node}",
     "stop": "{resource} failed to stop on {node}",
@@ -40,17 +40,18 @@ FAILED_OTHERWISE = "{resource} failed its {operation} on {node}"
 
 
 def iso_times(times_us: Iterable[int | None]) -> Iterator[str]:
-    """Yield times as "2026-11-23T02:01:35.575000+00:00", "" for None; four times as fast as isoformat."""
-    minute, prefix = None, ""
+    """Yield times as "2026-11-23T02:01:35.575000+00:00", "" for None; three times as fast as isoformat."""
+    hour, prefix = None, ""
     for time_us in times_us:
         if time_us is None:
             yield ""
             continue
-        if time_us // _MINUTE != minute:
-            minute = time_us // _MINUTE
-            prefix = instant(minute * _MINUTE).isoformat()[:17]
-        digits = str(_LEADING_ONE + time_us % _MINUTE)
-        yield f"{prefix}{digits[1:3]}.{digits[3:]}+00:00"
+        if time_us // _HOUR != hour:
+            hour = time_us // _HOUR
+            prefix = instant(time_us).isoformat()[:14]
+        minute, rest_us = divmod(time_us % _HOUR, 60 * SECOND)
+        digits = str((100 + minute) * 100 * SECOND + rest_us)  # 1MMSSffffff
+        yield f"{prefix}{digits[1:3]}:{digits[3:5]}.{digits[5:]}+00:00"
 
 
 def each_once(convert: Callable[[Any], str], column: Sequence[Hashable]) -> Iterator[str]:

@@ -45,7 +45,7 @@ _SKIPPABLE_FRAME = b"\x2a\x4d\x18"  # pzstd puts one first; the byte before it v
 _LARGE = 1 << 18  # bytes of a packed file, from which on the fast decoder is worth starting
 _BUFFER = 1 << 15  # bytes; who asks for more is given it without a copy
 _SKIPPED = 1 << 17  # bytes at a time
-AT_ONCE = 1 << 16  # bytes to ask a decoder for: of a file that is cut off so many may be lost
+AT_ONCE = 1 << 16  # bytes to ask a standard decoder for: of a file that is cut off so many may be lost
 # Of bzip2.  Two at least, as a single one gives blocks before it has proved their sums; of a bomb each holds up to 100 MB.
 _THREADS = 2, 4
 MAGIC_BYTES = 6  # that tell the format
@@ -79,7 +79,7 @@ class Contents(io.BufferedReader):
         size = 0
         while size < len(room) and self._damage is None:
             try:
-                more = self.readinto1(room[size : size + AT_ONCE])
+                more = self.readinto1(room[size:])
             except Exception as problem:  # noqa: BLE001 - raised again below
                 self._damage = problem
             else:
@@ -180,7 +180,7 @@ class _Decoding(io.RawIOBase):
     def _standard(self, room: Any) -> int:
         try:
             self._decoder = self._decoder or _STANDARD[self._kind](self._file)
-            return cast("int", self._decoder.readinto1(room))
+            return cast("int", self._decoder.readinto1(room[:AT_ONCE]))
         except (*DAMAGE, MemoryError):
             raise
         except Exception as problem:  # each decoder has an error of its own

@@ -18,7 +18,7 @@ from ha_report.knowledge.base import cached_by_site
 from parsers.logs import event_limit
 from parsers.logs.clock import FileClock, Moment
 from parsers.logs.context_lines import ContextRecorder
-from parsers.logs.decompression import one_block_ahead
+from parsers.logs.decompression import blocks_ahead
 from parsers.logs.headers import AroundTime, Header, LineReader
 from parsers.logs.message_matching import EventFields, MatchedMessage, message_matcher, scanner
 from parsers.logs.newlines import Buffer, Candidate
@@ -60,7 +60,7 @@ def read_log(path: Path, log: ParsedLog, part: slice | None = None) -> None:
                 log.places.passed = []
             return
         large = path.stat().st_size >= _LARGE
-        with one_block_ahead(file.fill) if large else nullcontext(file.fill) as readinto:
+        with blocks_ahead(file.fill) if large else nullcontext(file.fill) as readinto:
             read_blocks(blocks_of(readinto), log, keep_context=True)
     log.places.passed = []
 

@@ -198,7 +198,8 @@ def finding_ids(report: Report) -> Callable[[Finding], str]:
 
 def shell_switch(report: Report) -> str | None:
     """Return the first section with commands for both crm and pcs, which is the place of the switch between them."""
-    for section, findings in (("verdict", report.headlines), ("findings", report.findings_below)):
+    below = findings_below(report)
+    for section, findings in (("verdict", report.headlines), ("findings", (*below.shown, *below.advice))):
         for finding in findings:
             if any(map(has_alternatives, all_steps(finding, report.node_names))):
                 return section

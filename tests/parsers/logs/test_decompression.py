@@ -11,7 +11,7 @@ import pytest
 
 from collectors.redaction.compressed_files import zstd
 from ha_report.files.compression import AT_ONCE, DAMAGE, opened
-from parsers.logs.decompression import one_block_ahead
+from parsers.logs.decompression import blocks_ahead
 from parsers.logs.scan import BLOCK
 
 TEXT = b"".join(b"%d line %s\n" % (number, b"x" * (number % 97)) for number in range(60_000))
@@ -42,7 +42,7 @@ def read(path, ahead):
     return found, None
 
 
-@pytest.mark.parametrize("ahead", [nullcontext, one_block_ahead])
+@pytest.mark.parametrize("ahead", [nullcontext, blocks_ahead])
 def test_it_comes_whole_and_in_full_blocks(tmp_path, packed, ahead):
     (tmp_path / "log").write_bytes(packed[TEXT])
     found, problem = read(tmp_path / "log", ahead)
@@ -50,7 +50,7 @@ def test_it_comes_whole_and_in_full_blocks(tmp_path, packed, ahead):
     assert {len(block) for block in found[:-1]} == {BLOCK}
 
 
-@pytest.mark.parametrize("ahead", [nullcontext, one_block_ahead])
+@pytest.mark.parametrize("ahead", [nullcontext, blocks_ahead])
 def test_all_before_the_damage_comes_and_then_the_damage(tmp_path, packed, ahead):
     cut_off = packed[NOISE][: len(packed[NOISE]) * 2 // 3]
     (tmp_path / "log").write_bytes(cut_off)
@@ -61,8 +61,8 @@ def test_all_before_the_damage_comes_and_then_the_damage(tmp_path, packed, ahead
 
 
 def test_who_wants_no_more_need_not_read_to_the_end(tmp_path):
-    (tmp_path / "log").write_bytes(gzip.compress(TEXT, 1))
+    (tmp_path / "log").write_bytes(gzip.compress(3 * TEXT, 1))
     with opened(tmp_path / "log") as file:
-        with one_block_ahead(file.fill) as readinto:
+        with blocks_ahead(file.fill) as readinto:
             assert readinto(memoryview(bytearray(BLOCK))) == BLOCK
-        assert file.tell() < len(TEXT)
+        assert file.tell() < 2 * len(TEXT)

@@ -30,7 +30,7 @@ _MOST_AHEAD = 2000  # places around which lines are read ahead
 _SHOWN = 160  # characters of a line that a sentence quotes
 _SECONDS = 30  # between lines that belong together
 _DAY_S = 86400
-_CLOCK = when_used(r"(?<!\d)(\d\d):(\d\d):(\d\d)(?!\d)")
+_CLOCK = when_used(r"(?<!\d)\d\d:\d\d:\d\d(?!\d)")
 SERVICE_CLASSES = ("systemd", "service", "lsb")
 # Programs that log under another name than their unit, in the packages of Debian, Red Hat and SUSE.
 _PROGRAMS = {
@@ -221,11 +221,15 @@ def _read_ahead(incident: Incident) -> None:
             incident.quotes.read_ahead(file, missing)
 
 
-@lru_cache(maxsize=2048)  # the lines near one failure are also near the next
 def clock_of(text: str) -> int | None:
     """Return the second of the day in the header of a line."""
-    found = _CLOCK.search(text[:60])
-    return int(found[1]) * 3600 + int(found[2]) * 60 + int(found[3]) if found else None
+    found = _CLOCK.search(text, 0, 60)
+    return _second_of(found[0]) if found else None
+
+
+@lru_cache(maxsize=2048)  # a busy log has many lines in each second
+def _second_of(clock: str) -> int:
+    return int(clock[:2]) * 3600 + int(clock[3:5]) * 60 + int(clock[6:])
 
 
 def words_of(line: Evidence) -> str:

@@ -82,6 +82,8 @@ class _Section(NamedTuple):
 
 def errors_in_service_log(incident: Incident, failure: Failure, *, with_logs: bool = True) -> list[Evidence]:
     """Return the lines that tell of trouble, near the failure: in checks of the service, and in its logs."""
+    if not _sections(incident, failure.node):
+        return []
     kind = _kind(failure)
     clocks, before_s = _clocks(incident, failure), _length_s(incident, failure)
     found: list[Evidence] = []
