@@ -1,6 +1,7 @@
 """Reads values, references and places of elements in a CIB, for the readers of its sections."""
 
 import re
+from functools import lru_cache
 from typing import NamedTuple
 
 from ha_report.incident import cib_tree
@@ -27,6 +28,7 @@ class CibDocument(NamedTuple):
         return self.by_id.get(element.get("id-ref") or "", element)
 
 
+@lru_cache(maxsize=1024)  # a history repeats few values thousands of times
 def number(text: str | None) -> int | None:
     """Return an integer; None for other text and for more than 15 digits."""
     return int(text) if text and re.fullmatch(r"[+-]?\d{1,15}", text) else None

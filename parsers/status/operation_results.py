@@ -5,6 +5,7 @@ names, lib/pengine/unpack.c (unpack_rsc_op, remap_operation) for which operation
 """
 
 import re
+from functools import lru_cache
 
 from ha_report.incident.model import CANCELLED, COMPLETE, PENDING, TIMED_OUT
 from ha_report.incident.operations.return_codes import RC_OF_TEXT, failed
@@ -63,6 +64,7 @@ def status_text(code: int | None) -> str | None:
     return None if code is None else STATUS_TEXT.get(code, "UNKNOWN!")
 
 
+@lru_cache(maxsize=1024)  # a history repeats few values thousands of times
 def split_key(key: str | None) -> tuple[str, str, int] | None:
     """Return resource, operation and interval (ms) of an operation key such as "r_ip_monitor_10000".
 

@@ -149,20 +149,21 @@ def status_observations(status: Status, name: str, instances: list[ResourceState
     """Yield the state of a resource on each node that a status can know."""
     active = {instance.node or ANY_NODE: instance for instance in instances if instance.runs}
     nodes = () if ANY_NODE in active else status.node_states or (ANY_NODE,) * (not active)
+    source = status.source
     for node in dict.fromkeys([*nodes, *active]):
         if node in status.blind_to and node not in status.node_states:
             continue
         if node in active:
             state, role, cause = _as_shown(active[node], status.node_states.get(node))
-            yield Observation(status.time_us, name, node, state, status.source, None, role, cause, is_exact=False)
+            yield Observation(status.time_us, name, node, state, source, None, role, cause, is_exact=False)
         elif node not in status.blind_to and not _awaits_probe(status, name, node):
-            yield Observation(status.time_us, name, node, State.STOPPED, status.source, is_exact=False)
+            yield Observation(status.time_us, name, node, State.STOPPED, source, is_exact=False)
 
 
 def _awaits_probe(status: Status, name: str, node: str) -> bool:
     """Say whether a scheduler input has no history of a resource on an active node, as after a clean-up or a restart."""
     is_member = status.node_states.get(node, "").startswith((*MEMBER, "pending"))
-    return is_member and status.snapshot.input_name is not None and (name, node) not in status.snapshot.last_actions
+    return is_member and (name, node) not in status.snapshot.last_actions and status.snapshot.input_name is not None
 
 
 def _as_shown(instance: ResourceState, node_state: str | None) -> tuple[State, str | None, Cause | None]:

@@ -39,9 +39,9 @@ class Document:
         waiting = [root]
         while waiting:
             element = waiting.pop()
-            if "id" in element.attrib and element.tag not in ("lrm_rsc_op", "lrm_resource", "node_state"):
+            if "id" in element.attrib and element.tag != "node_state":
                 self._by_id.setdefault((element.tag, element.attrib["id"]), element)
-            waiting += element.children
+            waiting += element.children if element.tag != "lrm" else ()  # nothing refers to the history
 
     def with_root(self, root: Element) -> Document:
         """Return a changed copy of the CIB, whose references still lead to the elements of this one."""

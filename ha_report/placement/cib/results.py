@@ -48,9 +48,10 @@ class Result:
     @property
     def is_missing_agent(self) -> bool:
         """Whether a probe found that the agent or its configuration is missing, which only keeps this node out."""
-        recorded = whole_number(self.entry.attrib.get("rc-code")), whole_number(self.entry.attrib.get("op-status"))
-        is_missing = recorded[0] in (_MISSING, _INVALID) or recorded[1] == NOT_INSTALLED
-        return self.is_probe and is_missing and not self.resource.is_bundled
+        if not self.is_probe:
+            return False
+        rc, status = whole_number(self.entry.attrib.get("rc-code")), whole_number(self.entry.attrib.get("op-status"))
+        return (rc in (_MISSING, _INVALID) or status == NOT_INSTALLED) and not self.resource.is_bundled
 
 
 def apply_result(

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta, timezone
+from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
@@ -58,6 +59,7 @@ def boolean(text: str | None) -> bool | None:
     return True if lower in _TRUE else False if lower in _FALSE else None
 
 
+@lru_cache(maxsize=1024)  # a history repeats few values thousands of times
 def whole_number(text: str | None) -> int | None:
     """Return the whole number with which a text begins."""
     found = _NUMBER.match(text or "")
