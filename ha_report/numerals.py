@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
-from ha_report.files.safe_regex import when_used
+import re
 
 _MOST_DIGITS = 30  # no program writes more
-_STEPS = when_used(r"([^0-9]*)([0-9]*)")
+_STEPS = re.compile(r"([^0-9]*)([0-9]*)")
 
 
 def whole_number(text: str | None, most: int = _MOST_DIGITS) -> int | None:

@@ -8,8 +8,9 @@ from typing import TYPE_CHECKING, Any
 
 from ha_report.incident.model import Event, Source
 from ha_report.times import SECOND, utc
+from reports.event_table import EventRow, EventTable
 from reports.formatting import message_text
-from reports.report_data import EventRow, EventTable, MergedEvent
+from reports.report_data import MergedEvent
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping, Sequence

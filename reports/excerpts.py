@@ -19,7 +19,8 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from ha_report.incident.model import Source
-    from reports.report_data import EventRow, EventTable, StoryStep
+    from reports.event_table import EventRow, EventTable
+    from reports.report_data import StoryStep
 
 NEAR = timedelta(minutes=2)  # most events that belong to a failure are this close to it
 LEAD_IN = timedelta(seconds=2)  # what is no error matters only from this long before a failure

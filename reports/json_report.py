@@ -25,8 +25,9 @@ if TYPE_CHECKING:
     from ha_report.incident.model import Evidence, FailedOperation, ResourceState, Source
     from ha_report.incident.node_answers import AnswerReason, ClusterAnswers
     from ha_report.incident.node_differences import Difference
+    from reports.event_table import EventTable
     from reports.node_cards import CountsByResource
-    from reports.report_data import EventTable, InputRow, Report, StoryStep
+    from reports.report_data import InputRow, Report, StoryStep
 
 
 def render(report: Report) -> str:

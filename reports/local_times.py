@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING, Any
 
 from ha_report.times import TimeWord
 from ha_report.translation import with_words
-from reports.report_data import EventTable, Excerpt
+from reports.event_table import EventTable
+from reports.report_data import Excerpt
 
 if TYPE_CHECKING:
     from reports.report_data import Report

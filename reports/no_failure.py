@@ -11,8 +11,9 @@ from ha_report.incident.history.periods import history_of
 from ha_report.times import local
 from ha_report.translation import Phrase
 from reports.answer import count_parts
+from reports.event_table import EventTable
 from reports.formatting import list_text, window_text
-from reports.report_data import EventTable, Verdict
+from reports.report_data import Verdict
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Sequence

@@ -20,7 +20,8 @@ if TYPE_CHECKING:
     from ha_report.incident.finding import Finding
     from ha_report.incident.model import Evidence, FailedOperation
     from ha_report.knowledge.model import Symptom
-    from reports.report_data import EventRow, EventTable, Verdict
+    from reports.event_table import EventRow, EventTable
+    from reports.report_data import Verdict
 
 SHORTEST_PIECE = 8  # characters of a part of a message that is marked by itself
 # Where a header ends and a message can begin: "nginx(web)[1575]: ERROR: ...", "error output [ ... ]".

@@ -11,9 +11,10 @@ from ha_report.incident.model import Evidence
 from ha_report.incident.story.chapters import is_outdated
 from ha_report.times import instant
 from ha_report.translation import Phrase
+from reports.event_table import EventRow, EventTable
 from reports.formatting import failure_text, list_text, message_text
 from reports.no_failure import counted_failures, no_failure_verdict, snapshot_problems
-from reports.report_data import EventRow, EventTable, FailureGroup, Verdict
+from reports.report_data import FailureGroup, Verdict
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

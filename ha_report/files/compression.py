@@ -180,7 +180,7 @@ class _Decoding(io.RawIOBase):
     def _standard(self, room: Any) -> int:
         try:
             self._decoder = self._decoder or _STANDARD[self._kind](self._file)
-            return cast("int", self._decoder.readinto1(room[:AT_ONCE]))
+            return cast("int", self._decoder.readinto1(memoryview(room)[:AT_ONCE]))
         except (*DAMAGE, MemoryError):
             raise
         except Exception as problem:  # each decoder has an error of its own

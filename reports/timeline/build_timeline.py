@@ -44,7 +44,8 @@ if TYPE_CHECKING:
 
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import Source
-    from reports.report_data import EventRow, EventTable, Mark
+    from reports.event_table import EventRow, EventTable
+    from reports.report_data import Mark
 
 UNNAMED = frozenset({"(null)"})  # in logs of Pacemaker, a node whose name is not known yet
 MOST_BARS = 3_000

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     import pandas as pd
 
     from ha_report.incident.incident import Incident
-    from reports.report_data import EventRow
+    from reports.event_table import EventRow
 
     Rows = Mapping[Source, EventRow]  # the event rows by their lines
 
