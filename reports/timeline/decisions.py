@@ -9,10 +9,11 @@ from collections import defaultdict
 from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.event_lookups import distinct_events, events_of
+from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of
 from ha_report.incident.history.stays import placement
 from ha_report.incident.model import Evidence
 from ha_report.incident.resource_names import base_name
+from ha_report.incident.time_index import TimeIndex
 from ha_report.times import SECOND, instant, microseconds
 from reports.report_data import Mark
 from reports.timeline.marks import LONGEST_QUOTE
@@ -37,6 +38,7 @@ def decision_marks(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -
     stays: dict[str, list[Stay]] = defaultdict(list)
     for stay in placement(incident):
         stays[stay.resource].append(stay)
+    running = {name: TimeIndex(of_one, _running) for name, of_one in stays.items()}
     for event in distinct_events(events_of(incident, "action-planned")):
         if event.resource is None or event.time_us is None or "#" in event.resource:  # "#011" is a tab in old syslogs
             continue
@@ -45,7 +47,7 @@ def decision_marks(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -
         last[name] = plan, event.time_us
         if event.time_us <= first.get(name, event.time_us) or (before == plan and event.time_us - time_us < _REPEATED):
             continue
-        if event.operation == "Stop" and not _runs(stays[name], event.time_us):
+        if event.operation == "Stop" and not (name in running and running[name].touching(event.time_us, event.time_us)):
             continue  # it makes sure that nothing is left on a node that was lost
         places = _ROLE.sub("", event.value or "").removeprefix("-> ").replace(" -> ", " → ")
         words = {"resource": name, "node": event.writer or "?", "how": event.operation or "", "places": places}
@@ -54,8 +56,8 @@ def decision_marks(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -
     return marks
 
 
-def _runs(stays: Sequence[Stay], time_us: int) -> bool:
-    return any(stay.begin_us <= time_us and (stay.end_us is None or time_us < stay.end_us) for stay in stays)
+def _running(stay: Stay) -> tuple[int, int]:
+    return stay.begin_us, END_OF_TIME if stay.end_us is None else stay.end_us - 1
 
 
 def _first_times(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -> dict[str, int]:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.incident.event_lookups import between, events_about, events_of
 from ha_report.incident.history.model import Cause, Span
+from ha_report.incident.time_index import TimeIndex
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -26,13 +27,17 @@ class Causes:
     def __init__(
         self, incident: Incident, unwanted: Mapping[str, Sequence[Span]], modes: Mapping[str, Sequence[Span]]
     ) -> None:
-        self._incident, self._unwanted, self._modes = incident, unwanted, modes
+        self._incident = incident
+        self._unwanted, self._modes = (
+            {name: TimeIndex(spans, lambda span: span[:2]) for name, spans in by_name.items()}
+            for by_name in (unwanted, modes)
+        )
 
     def of_stop(self, resource: str, node: str, running_since_us: int, time_us: int) -> Cause | None:
         """Return why the cluster stopped or demoted a healthy resource; None if the files do not show it."""
         begin_us = max(running_since_us, time_us - _LONGEST_STOP)
-        spans = (*self._unwanted.get(resource, ()), *self._modes.get(node, ()))
-        if any(span.what != "maintenance" and span.covers(time_us, time_us) for span in spans):
+        indexes = filter(None, (self._unwanted.get(resource), self._modes.get(node)))
+        if any(span.what != "maintenance" for index in indexes for span in index.touching(time_us, time_us)):
             return Cause.REQUEST
         if any(_is_about(event, node) for event in between(events_of(self._incident, *_SHUTDOWNS), begin_us, time_us)):
             return Cause.REQUEST

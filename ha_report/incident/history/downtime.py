@@ -63,12 +63,16 @@ def downtime(incident: Incident) -> tuple[Gap, ...]:
     return tuple(sorted(found, key=lambda gap: (gap.begin_us, stays_of(incident, gap.resource)[0].begin_us)))
 
 
+def downtime_from(incident: Incident, begin_us: int, end_us: int) -> list[Gap]:
+    """Return the downtime that began in a time."""
+    return _ends_and_begins(incident)[1].touching(begin_us, end_us)
+
+
 def downtime_after_leaving(incident: Incident, node: str, time_us: int, slack_us: int = 0) -> list[Gap]:
     """Return the downtime of the resources that ran on a node until it left, give or take `slack_us`."""
-    ends, begins = _ends_and_begins(incident)
-    stays = ends.touching(time_us - slack_us, time_us + slack_us)
+    stays = _ends_and_begins(incident)[0].touching(time_us - slack_us, time_us + slack_us)
     names = {stay.resource for stay in stays if stay.node == node and stay.begin_us < time_us}
-    return [gap for gap in begins.touching(time_us - slack_us, time_us + slack_us) if gap.resource in names]
+    return [gap for gap in downtime_from(incident, time_us - slack_us, time_us + slack_us) if gap.resource in names]
 
 
 @per_incident

@@ -16,6 +16,7 @@ from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.incident.time_index import TimeIndex
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -67,11 +68,13 @@ def _has_death(event: Event, died: list[Event]) -> bool:
 
 
 def _after_split(incident: Incident, event: Event) -> bool:
-    return event.time_us is not None and any(
-        departure.kind == "cut off"
-        and departure.time_us <= event.time_us <= (departure.back_us or departure.time_us) + _AFTER_SPLIT
-        for departure in departures(incident)
-    )
+    return event.time_us is not None and bool(_splits(incident).touching(event.time_us, event.time_us))
+
+
+@per_incident
+def _splits(incident: Incident) -> TimeIndex[Departure]:
+    cut_off = (departure for departure in departures(incident) if departure.kind == "cut off")
+    return TimeIndex(cut_off, lambda each: (each.time_us, (each.back_us or each.time_us) + _AFTER_SPLIT))
 
 
 def causing_death(incident: Incident, departure: Departure) -> Event | None:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left, bisect_right
+from operator import attrgetter
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.cache import per_incident
@@ -41,10 +43,10 @@ class Partition(NamedTuple):
 def seen_only_by_cut_off(incident: Incident, departure: Departure) -> bool:
     """Say whether only nodes that were cut off themselves report a loss, which then is their view of the partition."""
     writers = {event.writer for event in departure.reports}
-    return any(
-        abs(partition.begin_us - departure.time_us) <= _TOGETHER and writers <= set(partition.cut_off)
-        for partition in partitions(incident)
-    )
+    found, begin = partitions(incident), attrgetter("begin_us")
+    first = bisect_left(found, departure.time_us - _TOGETHER, key=begin)
+    near = found[first : bisect_right(found, departure.time_us + _TOGETHER, key=begin)]
+    return any(writers <= set(partition.cut_off) for partition in near)
 
 
 def departures_from_cluster(incident: Incident) -> list[Departure]:

@@ -36,9 +36,9 @@ from ha_report.diagnosis.rules.network.split_brain import is_split, links_lost, 
 from ha_report.diagnosis.rules.network.watched_interfaces import watched_interfaces
 from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.configuration_lookups import property_source, serves
-from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
+from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
-from ha_report.incident.history.downtime import downtime
+from ha_report.incident.history.downtime import downtime, downtime_from
 from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.fencing import Fencing, fencings
@@ -163,9 +163,7 @@ def _cut_off_cause(
     incident: Incident, partition: Partition, nodes: tuple[str, ...], fenced: list[Fencing]
 ) -> Iterator[str]:
     others = [name for name in _nodes(partition) if name not in nodes]
-    gaps = [
-        gap for gap in downtime(incident) if partition.begin_us <= gap.begin_us <= (partition.end_us or gap.begin_us)
-    ]
+    gaps = downtime_from(incident, partition.begin_us, partition.end_us or END_OF_TIME)
     if others:
         yield Phrase("{nodes} kept running but lost contact with {others}.", nodes=listed(nodes), others=listed(others))
     if set(nodes) & set(partition.without_quorum) and gaps:

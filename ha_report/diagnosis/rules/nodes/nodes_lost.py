@@ -32,6 +32,7 @@ from ha_report.diagnosis.rules.nodes.lonely_nodes import cut_off, lonely_nodes
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_nodes
 from ha_report.diagnosis.symptom_match import FoundSymptom, symptom_in_messages
 from ha_report.diagnosis.symptom_search import cause_of, examined, names_of
+from ha_report.incident.cache import per_incident
 from ha_report.incident.claim import Claim, Depth, Topic
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, quotes, written_by
 from ha_report.incident.finding import Finding
@@ -43,6 +44,7 @@ from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.nodes.members_left import name_of
 from ha_report.incident.nodes.partitions import seen_only_by_cut_off
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, result_lines
 from ha_report.incident.phrases import clock
 from ha_report.times import SECOND, utc
@@ -88,9 +90,7 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
         None,
     )
     last = last_line(incident, departure)
-    remote = [
-        failure for failure in failures(incident) if failure.resource == departure.node and failure.is_remote_connection
-    ]
+    remote = _failed_connections(incident, departure.node)
     sure = any(event.kind in ("node-left-unclean", "remote-node-lost") for event in departure.proof) or last is not None
     corosync = _without_corosync(incident, departure)
     blind = blind_observer(incident, departure) if last is None or (fence is not None and fence.done) else None
@@ -212,6 +212,11 @@ def _without_corosync(incident: Incident, departure: Departure) -> Event | None:
     return next((event for event in near if event.writer == departure.node and "cluster layer" in event.text), None)
 
 
+@per_incident
+def _failed_connections(incident: Incident, node: str) -> list[Failure]:
+    return [failure for failure in failures(incident) if failure.resource == node and failure.is_remote_connection]
+
+
 def _lost_quorum(incident: Incident, departure: Departure) -> Event | None:
     """Return the line that the node which reported the loss has no quorum since, if the lost node was not fenced."""
     writers = {event.writer for event in departure.reports}
@@ -276,9 +281,7 @@ def last_line(incident: Incident, departure: Departure) -> Event | None:
     events = written_by(incident, departure.node)
     before = between(events, 0, departure.time_us)
     began = written_by(incident, departure.node, ("stack-started",))
-    booted = min(
-        (event.time_us or 0 for event in between(began, departure.time_us, END_OF_TIME - 1)), default=END_OF_TIME
-    )
+    booted = next((event.time_us or 0 for event in between(began, departure.time_us, END_OF_TIME - 1)), END_OF_TIME)
     after = between(events, departure.time_us + _CLOCKS, min(departure.time_us + _SOON, booted) - 1)
     return before[-1] if before and not after else None
 
