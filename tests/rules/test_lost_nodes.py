@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.incident import excerpts
 from tests.rules.incidents import diagnosed
 
 COROSYNC = "May  4 {time} red corosync[7]:  {text}\n"
@@ -104,3 +105,11 @@ def test_a_lost_node_may_still_run_its_resources_unless_it_was_fenced(tmp_path, 
     assert said in lost.cause
     assert ("it may still be running its resources" in lost.cause) == may_run
     assert any("stop the cluster there immediately" in step for step in lost.remedy) == may_run
+
+
+@pytest.mark.parametrize(("second", "is_of_the_loss"), [(30, True), (70, True), (3000, False)])
+def test_a_fencing_long_after_a_node_was_back_is_not_that_of_its_loss(tmp_path, second, is_of_the_loss):
+    lines = {10: excerpts.lost(10, "blue"), 60: excerpts.back(60, "blue"), second: excerpts.fenced(second, "blue")}
+    (tmp_path / "syslog").write_text("".join(lines[time] for time in sorted(lines)))
+    loss = min((each for each in diagnosed(tmp_path) if each.rule == "node-lost"), key=lambda each: each.time)
+    assert ("red fenced it" in loss.cause) is is_of_the_loss

@@ -9,9 +9,10 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
-from ha_report.incident.event_lookups import between, distinct_events, events_of
+from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fence_devices import agent_statements
+from ha_report.incident.time_index import TimeIndex
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -19,6 +20,7 @@ if TYPE_CHECKING:
 
 _GOOD = {"ok", "success", "succeeded", "passed", "reset", "assumed complete"}
 _APART = 600 * SECOND
+_STILL_PENDING = 60 * SECOND  # a node is fenced even if it came back after the request
 LISTED = "crm_mon"  # the program of results that only snapshots list
 # -ENODEV of 1.1 to 2.1, PCMK_EXEC_NO_FENCE_DEVICE of 2.1.3 and later: no device that could fence the node was found.
 _NO_DEVICE = re.compile(r"[Nn]o such device|No fence device")
@@ -76,6 +78,16 @@ def fencings(incident: Incident) -> tuple[Fencing, ...]:
         by_node.setdefault(node, events)  # logs say more than snapshots
     found = [_fencing(incident, node, run) for node, events in by_node.items() for run in _runs(events)]
     return tuple(sorted(found, key=lambda fencing: fencing.begin_us))
+
+
+def fencings_while_away(incident: Incident, left_us: int, back_us: int | None) -> list[Fencing]:
+    """Return the attempts to fence any node during an absence; later ones belong to another incident."""
+    return _by_time(incident).touching(left_us, END_OF_TIME if back_us is None else back_us + _STILL_PENDING)
+
+
+@per_incident
+def _by_time(incident: Incident) -> TimeIndex[Fencing]:
+    return TimeIndex(fencings(incident), lambda fencing: (fencing.begin_us, fencing.end_us))
 
 
 def _listed(incident: Incident) -> dict[str, list[Event]]:

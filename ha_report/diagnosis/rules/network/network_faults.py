@@ -41,7 +41,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.history.downtime import downtime, downtime_from
 from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.model import Event, Source
-from ha_report.incident.nodes.fencing import Fencing, fencings
+from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.nodes.partitions import Partition, partitions
 from ha_report.incident.phrases import clock, listed
@@ -74,8 +74,8 @@ def network_link_lost(incident: Incident) -> Iterator[Finding]:
 def _cut_off(incident: Incident, partition: Partition) -> Finding:
     fenced = [
         fencing
-        for fencing in fencings(incident)
-        if fencing.done and partition.begin_us <= fencing.end_us and fencing.node in _nodes(partition)
+        for fencing in fencings_while_away(incident, partition.begin_us, partition.end_us)
+        if fencing.done and fencing.node in _nodes(partition)
     ]
     nodes = partition.cut_off or tuple(dict.fromkeys(fencing.node for fencing in fenced)) or _nodes(partition)
     sides = len(nodes) < len(_nodes(partition))

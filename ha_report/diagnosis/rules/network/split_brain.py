@@ -26,7 +26,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.history.stays import doubles_during
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.fence_devices import fencing_is_off
-from ha_report.incident.nodes.fencing import fencings
+from ha_report.incident.nodes.fencing import fencings_while_away
 from ha_report.incident.nodes.partitions import Partition, partitions, stops_without_quorum
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc
@@ -42,7 +42,8 @@ def is_split(incident: Incident, partition: Partition) -> bool:
     """Say whether both parts kept running resources: something ran twice, or neither quorum nor fencing stopped a part."""
     if doubles_during(incident, partition) or partition.active_twice_events:
         return not (partition.without_quorum and stops_without_quorum(incident))
-    fenced = {fencing.node for fencing in fencings(incident) if fencing.done and fencing.begin_us >= partition.begin_us}
+    during = fencings_while_away(incident, partition.begin_us, partition.end_us)
+    fenced = any(fencing.done and fencing.begin_us >= partition.begin_us for fencing in during)
     return (
         not partition.without_quorum
         and not fenced

@@ -40,7 +40,7 @@ from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.daemon_deaths import causing_death
 from ha_report.incident.nodes.fence_devices import fencing_is_off
-from ha_report.incident.nodes.fencing import Fencing, fencings
+from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.nodes.members_left import name_of
 from ha_report.incident.nodes.partitions import seen_only_by_cut_off
@@ -81,14 +81,7 @@ def node_lost(incident: Incident) -> Iterator[Finding]:
 
 
 def _lost(incident: Incident, departure: Departure) -> Finding:
-    fence = next(
-        (
-            fencing
-            for fencing in fencings(incident)
-            if fencing.node == departure.node and fencing.begin_us >= departure.time_us - _SOON
-        ),
-        None,
-    )
+    fence = next((each for each in _fencings(incident, departure) if each.begin_us >= departure.time_us - _SOON), None)
     last = last_line(incident, departure)
     remote = _failed_connections(incident, departure.node)
     sure = any(event.kind in ("node-left-unclean", "remote-node-lost") for event in departure.proof) or last is not None
@@ -212,6 +205,11 @@ def _without_corosync(incident: Incident, departure: Departure) -> Event | None:
     return next((event for event in near if event.writer == departure.node and "cluster layer" in event.text), None)
 
 
+def _fencings(incident: Incident, departure: Departure) -> list[Fencing]:
+    during = fencings_while_away(incident, departure.time_us - _SOON, departure.back_us)
+    return [fencing for fencing in during if fencing.node == departure.node]
+
+
 @per_incident
 def _failed_connections(incident: Incident, node: str) -> list[Failure]:
     return [failure for failure in failures(incident) if failure.resource == node and failure.is_remote_connection]
@@ -222,7 +220,7 @@ def _lost_quorum(incident: Incident, departure: Departure) -> Event | None:
     writers = {event.writer for event in departure.reports}
     near = between(events_of(incident, "quorum"), departure.time_us - _SOON, departure.time_us + _SOON)
     last = next((event for event in reversed(near) if event.writer in writers), None)
-    fenced = any(fencing.node == departure.node and fencing.done for fencing in fencings(incident))
+    fenced = any(fencing.done for fencing in _fencings(incident, departure))
     return last if last is not None and last.value in ("lost", "non-primary") and not fenced else None
 
 
@@ -244,10 +242,8 @@ def _fenced(incident: Incident, departure: Departure) -> Finding:
     )
     by_hand = "termination was requested" in (reason or "")
     requested = departure.proof[0].time_us or departure.time_us
-    done = next(
-        (fencing for fencing in fencings(incident) if fencing.node == departure.node and fencing.end_us >= requested),
-        None,
-    )
+    during = fencings_while_away(incident, requested, departure.back_us)
+    done = next((fencing for fencing in during if fencing.node == departure.node), None)
     return Finding(
         rule="node-lost",
         severity="notice" if by_hand else "error",
