@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from benchmarks import growing
+from benchmarks import generate, growing
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.model import OperationRecord, Source
 from ha_report.incident.operations.failed_operations import failed_operations
@@ -18,7 +18,8 @@ from tests.incident.test_failed_operations import BASE, SYSLOG
 from tests.rules.incidents import incident_of
 
 OURS = tuple(f"{Path(__file__).parents[1] / name}/" for name in ("ha_report", "parsers", "reports"))
-CACHED = ("clock_of", "_is_routine")
+LESS_WHEN_SMALL = ("clock_of", "_is_routine", "merge_bars", "merge_marks")
+READING = ("/parsers/logs/", "/knowledge/", "/return_codes.py")  # equal messages are parsed once
 
 
 @contextmanager
@@ -39,12 +40,22 @@ def lines_run():
 
 def work_of(kind, number, folder):
     growing.make(kind, number, folder)
+    return work_on(folder)
+
+
+def work_of_log(layout, megabytes, folder, **options):
+    folder.mkdir()
+    generate.generate(layout, megabytes << 20, folder / "log", piece=1 << 20, **options)
+    return work_on(folder)
+
+
+def work_on(folder):
     with lines_run() as counts, incident_of(folder) as incident:
         build_report(incident, findings_of(incident), version="0")
     return counts
 
 
-def faster_than_linear(few, many):
+def faster_than_linear(few, many, least=1000):
     """Return the functions that run more than nine times as many lines for four times the input.
 
     What ran less for the smaller input, as it was cached or a small file needs none of it, is left out.
@@ -52,19 +63,40 @@ def faster_than_linear(few, many):
     return {
         code: lines
         for code, lines in many.items()
-        if lines > 9 * few[code] + 1000 and "/parsers/logs/" not in code.co_filename and code.co_name not in CACHED
+        if lines > 9 * few[code] + least
+        and code.co_name not in LESS_WHEN_SMALL
+        and not any(part in code.co_filename for part in READING)
     }
 
 
-# The most lines for one more of each; it takes a fifth less.
+# The most lines for one more of each; it takes a sixth less.
 @pytest.mark.parametrize(
-    ("kind", "most"), [("failures", 8400), pytest.param("incidents", 26_000, marks=pytest.mark.long)]
+    ("kind", "most"), [("failures", 7600), pytest.param("incidents", 25_000, marks=pytest.mark.long)]
 )
 def test_each_further_failure_takes_the_same_work(kind, most, tmp_path):
     work_of(kind, 8, tmp_path / "first")  # fills the caches of the process
     few, many = work_of(kind, 30, tmp_path / "few"), work_of(kind, 120, tmp_path / "many")
     assert faster_than_linear(few, many) == {}
     assert 100 < (many.total() - few.total()) / 90 <= most
+
+
+def test_a_failure_in_a_busy_syslog_takes_a_glance_at_the_lines_of_other_programs(tmp_path):
+    def work(name, megabytes):
+        return work_of_log("syslog", megabytes, tmp_path / name, cluster_lines=150 * megabytes, a_second=2)
+
+    work("first", 1)
+    more = work("many", 6) - work("few", 2)
+    investigating = sum(lines for code, lines in more.items() if "/investigation/" in code.co_filename)
+    assert 100 < investigating <= 4500  # it takes a sixth less
+
+
+@pytest.mark.long
+def test_lost_nodes_partitions_and_outages_are_not_compared_each_with_all(tmp_path):
+    def work(name, megabytes):
+        return work_of_log("detail", megabytes, tmp_path / name, share=0.95, a_second=1)
+
+    work("first", 1)
+    assert faster_than_linear(work("few", 2), work("many", 8), least=20_000) == {}
 
 
 def test_equal_failures_in_one_second_are_merged_without_comparing_each_with_all():

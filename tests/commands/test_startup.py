@@ -59,8 +59,16 @@ def test_an_output_that_takes_nothing_is_told_in_one_line(command, output, statu
 
 
 # Only large or rare inputs need them.
-LATE = {"multiprocessing", "concurrent.futures", "logging", "subprocess", "dateutil.parser", "email.parser"}
-MOST_OWN_MODULES, MOST_EXPRESSIONS = 650, 820  # a small report has a fifteenth less; each costs up to a millisecond
+LATE = {
+    "multiprocessing",
+    "concurrent.futures",
+    "logging",
+    "subprocess",
+    "dateutil.parser",
+    "dateutil.tz",
+    "email.parser",
+}
+MOST_OWN_MODULES, MOST_EXPRESSIONS = 640, 650  # a small report has a twentieth less; each costs up to a millisecond
 COUNTED = """
 import atexit, json, re, sys
 compiled, compile = [], re._compile
@@ -78,6 +86,14 @@ def test_a_small_report_loads_and_compiles_no_more_than_it_did(tmp_path):
     assert not LATE & set(modules)
     assert 100 < len(own) <= MOST_OWN_MODULES
     assert 100 < expressions <= MOST_EXPRESSIONS
+
+
+def test_a_report_without_a_cib_loads_no_scheduler(tmp_path):
+    log = Path(demo.__file__).with_name("nic") / "node02/pacemaker.log"
+    command = [sys.executable, "-c", COUNTED, "analyze", "--quiet", log, "-o", tmp_path / "report"]
+    modules, _ = json.loads(subprocess.run(command, check=True, capture_output=True).stdout.splitlines()[-1])
+    assert "ha_report.diagnosis.engine" in modules
+    assert not {"ha_report.placement.schedule", "ha_report.placement.assignment"} & set(modules)
 
 
 def test_show_loads_no_template_engine():
