@@ -13,7 +13,7 @@ from functools import partial
 from itertools import chain, compress, islice
 from operator import attrgetter, is_, is_not, itemgetter
 from types import NoneType
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 from ha_report.incident.model import Evidence
 from ha_report.times import TimeWord
@@ -109,7 +109,7 @@ class Walk:
     def _special(self, text: str, place: Place) -> str:
         """Return a phrase with its words replaced, or another kind of text, such as a command, with its attributes."""
         if isinstance(text, Phrase):
-            return with_words(text, lambda word: self._column([word], Place.OTHER)[0])
+            return with_words(text, self._word)
         names = [name for kind in type(text).__mro__ for name in getattr(kind, "__slots__", ())]
         old = [str.__str__(text), *(getattr(text, name) for name in names)]
         new = [self._plain(old[:1], place)[0], *map(self._field_of_one, names, old[1:])]
@@ -119,6 +119,12 @@ class Walk:
         for name, value in zip(names, new[1:], strict=True):
             setattr(made, name, value)
         return made
+
+    def _word(self, word: str) -> str:
+        if type(word) is not str:
+            return cast("str", self._column([word], Place.OTHER)[0])
+        self.texts[Place.OTHER][word] = None
+        return self._new_texts.get(Place.OTHER, {}).get(word, word)
 
     def _field_of_one(self, name: str, value: Any) -> Any:
         return self._field(name, [value])[0]
