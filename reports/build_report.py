@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from ha_report.incident.changes.limits import notes_on_limits
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.history.last_state import whereabouts
@@ -102,7 +103,7 @@ def build_report(
         story=story,
         changes=changes_of(incident),
         inputs=tuple(map(input_row, incident.inputs)),
-        notes=tuple(incident.notes),
+        notes=(*incident.notes, *notes_on_limits(incident)),
         placement=tuple(
             Placement(stay.resource, stay.node, stay.role, stay.begin, stay.end) for stay in placement(incident)
         ),

@@ -4,9 +4,11 @@ import gzip
 
 import pytest
 
+from ha_report.incident.changes import limits
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.story.changes import with_change_steps
 from ha_report.incident.story.steps import steps
+from reports.build_report import build_report
 from tests.incident.changes import (
     PORT,
     WEB,
@@ -263,3 +265,19 @@ def test_the_story_has_a_change_before_its_effect_and_an_upgrade_in_one_step(rea
     story = with_change_steps(incident, steps(incident))
     assert [step.sentence_key for step in story][:4] == ["started", "changed", "stopped", "changed"]
     assert story[3].sentence == "The packages p0, p1, p2, p3, p4 and 4 more were changed on red"
+
+
+@pytest.mark.parametrize(
+    ("limit", "most", "said"),
+    [
+        ("MOST_DIFFS", 3, ""),
+        ("MOST_DIFFS", 2, "Of 3 logged differences of the CIB, only the latest 2 were read"),
+        ("MOST_CIBS", 2, "Of 3 saved versions of the configuration, only the latest 1 were compared"),
+    ],
+)
+def test_a_report_says_when_it_leaves_older_changes_out(read, monkeypatch, limit, most, said):
+    monkeypatch.setattr(limits, limit, most)
+    log = [setting(10 * epoch, epoch, 80 + epoch) for epoch in (6, 7, 8)]
+    incident = read(RUNS, *log, files=inputs(*(saved(10 * epoch, epoch, port=80 + epoch) for epoch in (6, 7, 8))))
+    notes = [note for note in build_report(incident, [], version="0").notes if note.startswith("Of ")]
+    assert [note[: len(said)] for note in notes] == ([said] if said else [])

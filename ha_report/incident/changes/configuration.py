@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.change import ADDED, RESOURCE, SETTING, Change
+from ha_report.incident.changes.limits import MOST_CIBS
 from ha_report.incident.changes.patches import DAEMONS, Patch, patches_of
 from ha_report.incident.changes.revisions import Saved, saved_configurations
 from ha_report.incident.changes.tree import Tree
@@ -16,7 +17,6 @@ from ha_report.times import SECOND
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-_MOST_READ = 200  # CIBs that are read again; of more, the latest half, and the older ones at even distances
 _LATE = 60 * SECOND  # an input of the scheduler can be older than a diff that was logged so long before it
 # What the cluster and the agents of SAP HANA, PostgreSQL, MySQL, Redis and Galera keep in the configuration.
 _STATE = when_used(
@@ -50,8 +50,8 @@ def followed(incident: Incident) -> Followed:
 
 
 def _thinned(saved: list[Saved]) -> list[Saved]:
-    half = _MOST_READ // 2
-    return saved if len(saved) <= _MOST_READ else saved[: -half : len(saved) // half] + saved[-half:]
+    half = MOST_CIBS // 2
+    return saved if len(saved) <= MOST_CIBS else saved[: -half : len(saved) // half] + saved[-half:]
 
 
 class _Follower:

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from xml.etree.ElementTree import Element
 
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.changes.limits import MOST_DIFFS
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.model import Event, Evidence, Source
 
@@ -27,7 +28,6 @@ Path = tuple[tuple[str, str | None], ...]  # tags and ids below <configuration>
 # Lines before and behind the event of a diff that are read: at first, of a compressed log, and at most.
 _FIRST_READ, _COMPRESSED_DIFF, _LONGEST_DIFF = 12, 100, 1000
 _MOST_BETWEEN = 10  # lines of other programs within a diff
-_MOST_PATCHES = 5000  # agents that keep their state in the CIB make one a minute
 _LINE = when_used(r"\s*(?:[\w:]+:\s+){0,4}(?P<sign>\+\+|--|\+~|\+|-) +(?P<rest>[/<].*)")
 _NEXT_DIFF = when_used(r"Diff: --- |Local-only Change: |cib:diff: - <cib ")
 _RESULT = when_used(r"(?:Completed|complete: op) (?P<operation>cib_\w+) .*?origin=(?P<node>[^/ ]*)/(?P<client>[^/]*)/")
@@ -75,7 +75,7 @@ def patches_of(incident: Incident) -> list[Patch]:
     """Return the logged changes in order of time, each once, though every node logs it."""
     found: dict[tuple[int, int], Patch] = {}
     counts: Counter[tuple[str, str | None, int]] = Counter()  # a cluster that is set up anew repeats its epochs
-    heads = [event for event in events_of(incident, "cib-diff") if event.time_us is not None][-_MOST_PATCHES:]
+    heads = [event for event in events_of(incident, "cib-diff") if event.time_us is not None][-MOST_DIFFS:]
     ahead = read_ahead(incident, heads)
     for head in heads:
         epoch = int(head.value) if head.value else int(head.reason or 0) + 1

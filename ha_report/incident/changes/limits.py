@@ -1,0 +1,33 @@
+"""How much of a long history of the configuration is read, and the notes that say so."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.incident.changes.revisions import saved_configurations
+from ha_report.incident.event_lookups import events_of
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+MOST_CIBS = 200  # that are read again; of more, the latest half, and the older ones at even distances
+MOST_DIFFS = 5000  # agents that keep their state in the CIB make one a minute
+
+
+def notes_on_limits(incident: Incident) -> Iterator[str]:
+    """Yield a sentence for each limit that leaves older changes out."""
+    diffs = sum(event.time_us is not None for event in events_of(incident, "cib-diff"))
+    if diffs > MOST_DIFFS:
+        yield Phrase(
+            "Of {count} logged differences of the CIB, only the latest {most} were read. Use --to to see earlier changes.",
+            count=f"{diffs:,}",
+            most=f"{MOST_DIFFS:,}",
+        )
+    if (versions := len(saved_configurations(incident))) > MOST_CIBS:
+        yield Phrase(
+            "Of {count} saved versions of the configuration, only the latest {most} were compared one by one. Earlier changes may be missing or have only approximate times.",
+            count=f"{versions:,}",
+            most=f"{MOST_CIBS // 2:,}",
+        )
