@@ -2,6 +2,7 @@
 
 python benchmarks/table.py ceafe9d 0401759
 python benchmarks/table.py HEAD --only small,debug
+python benchmarks/table.py --only packages        what each package of the extra `fast` saves
 python benchmarks/table.py HEAD --scale 0.005      tiny inputs and one round, to see that it works
 
 All commits run with the packages of this environment.  The inputs take 2 GB in the temporary folder.
@@ -36,6 +37,7 @@ packer, options = {
 with open(sys.argv[1], "rb") as plain, packer.open(sys.argv[2], "wb", **options) as packed:
     shutil.copyfileobj(plain, packed, 1 << 20)
 """
+PACKED = {"gz": 500 * MB, "zst": 500 * MB, "xz": 100 * MB, "bz2": 100 * MB}
 WINDOW = ("--from", "2026-09-01T00:30:00Z", "--to", "2026-09-01T00:40:00Z", "--timezone", "UTC")
 
 
@@ -98,6 +100,14 @@ class Table:
         path = self.folder / f"{layout}-{size}"
         if not path.exists():
             python("benchmarks/generate.py", layout, self.scaled(size), path)
+        return path
+
+    def packed(self, ending):
+        """Return a compressed syslog."""
+        path, log = self.folder / f"syslog.{ending}", self.log("syslog", PACKED[ending])
+        if not path.exists():
+            python("-c", PACK, log, path)
+            shutil.copystat(log, path)  # tells the year of its lines
         return path
 
     def bundle(self, kind, number):
@@ -190,11 +200,8 @@ def window(table):
 
 def compressed(table):
     """Syslog in each compression."""
-    for ending, size in (("gz", 500 * MB), ("zst", 500 * MB), ("xz", 100 * MB), ("bz2", 100 * MB)):
-        path = table.folder / f"syslog.{ending}"
-        python("-c", PACK, table.log("syslog", size), path)
-        shutil.copystat(table.log("syslog", size), path)  # tells the year of its lines
-        costs = table.measure(table.report(path), 2)
+    for ending, size in PACKED.items():
+        costs = table.measure(table.report(table.packed(ending)), 3)
         table.row(f"{table.named(size)} of syslog as `.{ending}`", "at most ceafe9d", costs)
 
 
@@ -208,14 +215,35 @@ def plain(table):
         table.row(f"{table.named(size)} of {name} without `fast`", "0.33 × ceafe9d", costs)
 
 
-PARTS = {part.__name__: part for part in (syslog, small, dense, debug, growth, window, compressed, plain)}
+def packages(table):
+    """What each package of the extra `fast` saves."""
+
+    def redact(path, without=()):
+        return [sys.executable, "-c", PROGRAM.format(without), "redact", path, table.folder / "report"]
+
+    for package, work, command, path in (
+        ("hyperscan", "syslog", table.report, table.log("syslog", GB)),
+        ("stringzilla", "syslog", table.report, table.log("syslog", GB)),
+        ("isal", "`.gz`", table.report, table.packed("gz")),
+        ("lzma_mt", "`.xz`", table.report, table.packed("xz")),
+        ("indexed_bzip2", "`.bz2`", table.report, table.packed("bz2")),
+        ("ahocorasick_rs", "`redact` of a debug log", redact, table.bundle("debug", table.scaled(100 * MB))),
+    ):
+        without = {f"without {package}": command(path, without=(package,))}
+        table.row(work, "0.9 at most", table.measure(command(path), 3, without, only_here=True))
+
+
+USUAL = (syslog, small, dense, debug, growth, window, compressed, plain)
+PARTS = {part.__name__: part for part in (*USUAL, packages)}
 
 
 def main():
     """Measure all rows, or the parts named."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("commits", nargs="*", help="with which this checkout is compared")
-    parser.add_argument("--only", type=lambda text: text.split(","), default=[*PARTS], help=", ".join(PARTS))
+    parser.add_argument(
+        "--only", type=lambda text: text.split(","), default=[part.__name__ for part in USUAL], help=", ".join(PARTS)
+    )
     parser.add_argument("--scale", type=float, default=1, help="of the inputs; below 1 there is one round")
     given = parser.parse_args()
     if unknown := set(given.only) - set(PARTS):
