@@ -1,5 +1,7 @@
 """What people paste without its surroundings is still understood: parts of a status, runs by hand, logs without times."""
 
+import pytest
+
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.history.service_state import service_state
 from tests.rules.incidents import diagnosed, incident_of
@@ -350,3 +352,16 @@ def test_a_part_of_the_configuration_does_not_prove_that_there_is_no_fence_devic
     with (tmp_path / "part.crm").open("a") as whole:
         whole.write("property cib-bootstrap-options: dc-version=1.1.10 stonith-enabled=true\n")
     assert "fencing-unconfigured" in [found.rule for found in findings(tmp_path, *status, "Failed actions:", failed)]
+
+
+@pytest.mark.parametrize(("routed", "asked"), [(["eth1"], "eth1"), (["eth1", "eth2"], "INTERFACE")])
+def test_another_holder_of_an_address_is_asked_for_on_the_only_interface_in_its_segment(tmp_path, routed, asked):
+    (tmp_path / "red").mkdir()
+    (tmp_path / "red/crm.txt").write_text("primitive vip IPaddr2 params ip=192.0.2.50 op monitor interval=10s\n")
+    routes = [f"192.0.2.0/24 dev {name} proto kernel scope link src 192.0.2.1{name[-1]}\n" for name in routed]
+    (tmp_path / "red/ip_route.txt").write_text("".join(routes))
+    (tmp_path / "red/messages").write_text(
+        "Nov 23 02:05:00 red IPaddr2(vip)[158]: ERROR: IPv4 address collision 192.0.2.50 [DAD]\n"
+        "Nov 23 02:05:00 red pacemaker-controld[95]: notice: Result of start operation for vip on red: error\n"
+    )
+    assert f"$ arping -D -c 3 -I {asked} 192.0.2.50" in diagnosed(tmp_path)[0].remedy

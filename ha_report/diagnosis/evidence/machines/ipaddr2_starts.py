@@ -15,7 +15,7 @@ from ha_report.incident.configuration_lookups import agent_of, agent_type, confi
 from ha_report.incident.event_lookups import between, events_of
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.model import Event, OcfRc, Source
-from ha_report.incident.nodes.node_network import NodeNetwork, ip_of, last_networks, network_at, network_of
+from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, ip_of, last_networks, network_at, network_of
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message, is_complete, lines_of_agent
 from ha_report.incident.resource_names import base_name
@@ -82,6 +82,13 @@ class Attempt(NamedTuple):
     def nic(self) -> str | None:
         """Return the interface in the parameter nic."""
         return (self.parameters or {}).get("nic", "").partition(":")[0] or None
+
+    @property
+    def interface(self) -> str | None:
+        """Return the interface that the agent uses: that of the parameter nic, else the only one in the segment."""
+        found = self.network.in_segment(self.address) if self.network and self.address else []
+        names = {bare_name(name) for name, _ in found}
+        return self.nic or (names.pop() if len(names) == 1 else None)
 
     @property
     def is_free(self) -> bool:

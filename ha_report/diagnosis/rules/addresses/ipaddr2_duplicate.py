@@ -11,7 +11,13 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, locate, networking, set_parameter, watch
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.machines.ipaddr2_starts import addresses, is_address, other_stopped, sharing
+from ha_report.diagnosis.evidence.machines.ipaddr2_starts import (
+    addresses,
+    attempt_of,
+    is_address,
+    other_stopped,
+    sharing,
+)
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.network.contradicting_snapshots import separated_nodes
 from ha_report.files.safe_regex import when_used
@@ -24,7 +30,7 @@ from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.nodes.node_network import NodeNetwork, last_networks
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failure_wording import failure_title, where
+from ha_report.incident.operations.failure_wording import failure_title, where_attempted
 from ha_report.incident.operations.failures import agent_message, lines_of_agent
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc
@@ -181,13 +187,14 @@ def _collision(incident: Incident, failure: Failure) -> bool:
 def _collided(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
     address = next((ip for resource, ip in addresses(incident) if resource.id == first.resource), Phrase("its address"))
+    ask_for_holder = networking.OTHER_HOLDER.given(nic=attempt_of(incident, first).interface or "INTERFACE", ip=address)
     why = Conclusion(
         rule="ipaddr2-duplicate-address",
         confidence="certain",
         title=Phrase(
             "{resource} could not start{where}: another host answers for {address}",
             resource=first.resource,
-            where=where(failures),
+            where=where_attempted(failures),
             address=address,
         ),
         cause=Phrase(
@@ -196,13 +203,13 @@ def _collided(incident: Incident, failures: list[Failure]) -> Finding:
         ),
         remedy=(
             Phrase("Find the other host by its MAC address, and remove the IP address there:"),
-            networking.OTHER_HOLDER.given(nic="INTERFACE", ip=address),
+            ask_for_holder,
             CLEAN_UP,
             *cleanups(incident, failures),
         ),
         verify=(
             Phrase("While the resource is stopped, there must be no reply:"),
-            networking.OTHER_HOLDER.given(nic="INTERFACE", ip=address),
+            ask_for_holder,
         ),
         references=("IPaddr2: run_arping; duplicate address detection of IPv6",),
     )

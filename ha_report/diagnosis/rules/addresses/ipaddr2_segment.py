@@ -36,7 +36,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc, Source
 from ha_report.incident.nodes.node_network import NodeNetwork, ip_of, last_networks
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failure_wording import failure_title, where
+from ha_report.incident.operations.failure_wording import failure_title, where_attempted
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
@@ -356,7 +356,7 @@ def _possible(incident: Incident, attempts: list[Attempt]) -> Finding:
         title=Phrase(
             "{resource} could not start{where}, perhaps because {on} has no interface in the address's segment",
             resource=first.failure.resource,
-            where=where(failures),
+            where=where_attempted(failures),
             on=on,
         )
         + ("" if first.parameters else Phrase(" and nic is not set")),
