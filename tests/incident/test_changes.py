@@ -271,7 +271,7 @@ def test_the_story_has_a_change_before_its_effect_and_an_upgrade_in_one_step(rea
     ("limit", "most", "said"),
     [
         ("MOST_DIFFS", 3, ""),
-        ("MOST_DIFFS", 2, "Of 3 logged differences of the CIB, only the latest 2 were read"),
+        ("MOST_DIFFS", 2, "Of 3 CIB diffs in the logs, only the latest 2 were read"),
         ("MOST_CIBS", 2, "Of 3 saved versions of the configuration, only the latest 1 were compared"),
     ],
 )

@@ -21,7 +21,7 @@ def notes_on_limits(incident: Incident) -> Iterator[str]:
     diffs = sum(event.time_us is not None for event in events_of(incident, "cib-diff"))
     if diffs > MOST_DIFFS:
         yield Phrase(
-            "Of {count} logged differences of the CIB, only the latest {most} were read. Use --to to see earlier changes.",
+            "Of {count} CIB diffs in the logs, only the latest {most} were read. Use --to to see earlier changes.",
             count=f"{diffs:,}",
             most=f"{MOST_DIFFS:,}",
         )
