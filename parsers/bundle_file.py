@@ -12,7 +12,6 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import CLUSTER_STOPPED, InputFile
 from parsers import layouts
 from parsers.bundles import Bundle, FoundFile
-from parsers.documents import READERS
 from parsers.logs.clock import SECOND
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.year_and_zone import Clues
@@ -130,7 +129,7 @@ def _recognise(file: BundleFile) -> None:
     kind = file.found.kind
     if kind == layouts.BY_CONTENT:
         kind = system_format(file.head) or kind
-    if kind in READERS or kind in SYSTEM_READERS or kind == layouts.SECTIONS:
+    if kind not in layouts.NO_FORMATS:
         file.input.format = kind
         return
     if kind == layouts.LOG:

@@ -36,7 +36,8 @@ from parsers.machine import (
 from parsers.membership import cluster_conf, versions
 from parsers.membership import reader as membership
 from parsers.network import reader as network
-from parsers.recognise import HEAD, HEADING, formats_in, has_sections, text_format, xml_format
+from parsers.pasted_outputs import pasted_outputs
+from parsers.recognise import HEAD, HEADING, has_sections, text_format, xml_format
 from parsers.status import hana
 from parsers.status import text as crm_mon_text
 from parsers.status import xml as crm_mon_xml
@@ -83,13 +84,6 @@ READERS: dict[str, Callable[[Sequence[str], str], Facts]] = {
     units.FORMAT: units.read,
     "manifest": manifest.read,
     "hosts": tables.hosts,
-}
-# Outputs that are also read where they stand in a log, or below an output of another format.
-PASTED: dict[str, Callable[[Sequence[str], str], MachineFacts]] = {
-    "open-files": open_files.read,
-    "processes": processes.read,
-    "sbd-settings": sbd_settings.read,
-    units.FORMAT: units.read,
 }
 XML_READ = ("cib", "crm_mon-xml", cluster_conf.FORMAT)
 
@@ -182,12 +176,6 @@ def _of_the_system(facts: Facts, known_format: str, lines: Sequence[str], file: 
     else:
         found = tables.mounts_among_disks(lines, file) if known_format == "disks" else SystemFacts()
     return [found] if any(found) else []
-
-
-def pasted_outputs(lines: Sequence[str], head: str, file: str, known_format: str | None = None) -> list[Facts]:
-    """Return the facts of outputs that stand in a text of another format, such as `known_format`."""
-    found = [PASTED[name](lines, file) for name in formats_in(head, PASTED) if name != known_format]
-    return [facts for facts in found if any(facts)]
 
 
 def _without_comments(text: str) -> str:

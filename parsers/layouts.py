@@ -23,6 +23,7 @@ SECTIONS = "sections"  # outputs of commands below headings, without a log
 HOST = "hostname"
 UNAME, UTC_DATE = "uname", "date-utc"  # their times say nothing of the node's zone
 UNRELATED = "unrelated"  # not about the cluster, and not opened
+NO_FORMATS = (BY_CONTENT, LOG, HOST, UNAME, UTC_DATE, UNRELATED)
 
 Rows = tuple[tuple[str, str], ...]  # a regex for the whole path, and what that is; the first row that matches counts
 

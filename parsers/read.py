@@ -30,7 +30,6 @@ from parsers.bundle_file import (
 from parsers.bundles import files_of
 from parsers.configuration import cib_tree
 from parsers.dating import BundleDates, DatedFile
-from parsers.documents import pasted_outputs, read_file
 from parsers.logs import event_limit
 from parsers.logs.headers import fields_of
 from parsers.logs.line_counts import LineCounter
@@ -40,6 +39,7 @@ from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.rotated_logs import OUTSIDE_WINDOW, LogHead, logs_outside, remove_overlap
 from parsers.logs.window import LogSection, ReadWindow, find_section
 from parsers.logs.year_and_zone import DatedLog, LogCalendar, clues_of
+from parsers.pasted_outputs import pasted_outputs
 from parsers.system import sudo_lines
 from parsers.system.local_times import NodeTime
 
@@ -248,6 +248,8 @@ def _add_document(file: BundleFile, zone: tzinfo, collected_us: int, readings: R
     if not file.is_document:
         _add_pasted(file, readings)
         return
+    from parsers.documents import read_file  # noqa: PLC0415 - logs alone need none of its 35 modules
+
     content = read_file(file.found.path, file.input, zone, collected_us)
     entry, document = file.input, content.document
     entry.bytes, entry.lines = content.bytes, content.lines

@@ -88,12 +88,12 @@ def test_a_small_report_loads_and_compiles_no_more_than_it_did(tmp_path):
     assert 100 < expressions <= MOST_EXPRESSIONS
 
 
-def test_a_report_without_a_cib_loads_no_scheduler(tmp_path):
+def test_a_report_on_a_log_loads_no_scheduler_and_no_reader_of_documents(tmp_path):
     log = Path(demo.__file__).with_name("nic") / "node02/pacemaker.log"
     command = [sys.executable, "-c", COUNTED, "analyze", "--quiet", log, "-o", tmp_path / "report"]
     modules, _ = json.loads(subprocess.run(command, check=True, capture_output=True).stdout.splitlines()[-1])
     assert "ha_report.diagnosis.engine" in modules
-    assert not {"ha_report.placement.schedule", "ha_report.placement.assignment"} & set(modules)
+    assert not {"ha_report.placement.schedule", "ha_report.placement.assignment", "parsers.documents"} & set(modules)
 
 
 def test_show_loads_no_template_engine():

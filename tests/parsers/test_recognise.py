@@ -4,6 +4,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from parsers import layouts
 from parsers.documents import READERS
 from parsers.recognise import (
     TEXTS,
@@ -16,6 +17,7 @@ from parsers.recognise import (
     xml_format,
 )
 from parsers.status import hana
+from parsers.system.formats import SYSTEM_READERS
 
 
 @pytest.mark.parametrize("row", TEXTS, ids=lambda row: row.format)
@@ -84,3 +86,9 @@ def test_utf_16_is_text_though_every_second_byte_is_nul():
 )
 def test_documents_and_photos_are_named_for_what_they_are(head, kind):
     assert foreign_kind(head).partition(":")[0] == kind
+
+
+def test_every_format_that_a_layout_names_has_a_reader():
+    named = {kind for layout in layouts.LAYOUTS for _, kind in layout.paths} - {*layouts.NO_FORMATS, layouts.SECTIONS}
+    assert len(named) > 10
+    assert named <= {*READERS, *SYSTEM_READERS}
