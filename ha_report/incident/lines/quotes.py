@@ -17,7 +17,7 @@ from typing import BinaryIO
 from ha_report.files.compression import DAMAGE, opened
 from ha_report.files.kept_lines import KeptLines
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.lines.routine_lines import ROUTINE
+from ha_report.incident.lines.routine_lines import is_routine
 from ha_report.incident.model import Evidence, Source
 
 LONGEST = 2000  # characters of a line that are quoted
@@ -187,12 +187,7 @@ class Quotes:
 
 
 def _without_routine(texts: Iterable[str], first: int) -> list[_Numbered]:
-    return [(number, text) for number, text in enumerate(texts, first) if not _is_routine(text)]
-
-
-@lru_cache(maxsize=2048)  # the lines near one event are also near the next
-def _is_routine(text: str) -> bool:
-    return ROUTINE.search(text) is not None
+    return [(number, text) for number, text in enumerate(texts, first) if not is_routine(text)]
 
 
 def _pages(line: int, step: int) -> range:

@@ -10,4 +10,9 @@ _MESSAGES = {
     "systemd-logind": r"New session |Removed session |Session \S+ logged out",
     "systemd": r"Start(?:ed|ing) (?:session-\w+\.scope - )?Session |session-\w+\.scope: (?:Succeeded|Deactivated|Consumed)",
 }
-ROUTINE = when_used("|".join(rf" {program}(?:\[\d+\])?: (?:{message})" for program, message in _MESSAGES.items()))
+_ROUTINE = when_used("|".join(rf" {program}(?:\[\d+\])?: (?:{message})" for program, message in _MESSAGES.items()))
+
+
+def is_routine(line: str) -> bool:
+    """Say whether a whole line is one of them; its program is the word before the first colon and blank."""
+    return _ROUTINE.match(line, line.rfind(" ", 0, line.find(": "))) is not None
