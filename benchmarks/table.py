@@ -156,7 +156,7 @@ def syslog(table):
         others["`rg -c`"] = ["rg", "--count", "--fixed-strings", "--file", anchors, path]
     else:
         print("ripgrep is not installed, so nothing is compared with it.", file=sys.stderr)
-    costs = table.measure(table.report(path), 3, others)
+    costs = table.measure(table.report(path), 5, others)
     table.row(f"{table.named(GB)} of syslog", "below `rg -c`; at most 0401759", costs)
 
 
@@ -201,7 +201,7 @@ def window(table):
 def compressed(table):
     """Syslog in each compression."""
     for ending, size in PACKED.items():
-        costs = table.measure(table.report(table.packed(ending)), 3)
+        costs = table.measure(table.report(table.packed(ending)), 5)
         table.row(f"{table.named(size)} of syslog as `.{ending}`", "at most ceafe9d", costs)
 
 
