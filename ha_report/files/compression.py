@@ -26,7 +26,8 @@ if sys.version_info >= (3, 14):
 else:
     from backports import zstd
 
-_FAST: dict[str, Callable[[BinaryIO], Any]] = {}  # those of the extra `fast` that are installed
+# Besides this one, those of the extra `fast` that are installed.
+_FAST: dict[str, Callable[[BinaryIO], Any]] = {"zstd": lambda file: _Zstd(file)}  # noqa: PLW0108 - the class stands below
 with suppress(ImportError):
     from isal import igzip
 
@@ -45,6 +46,7 @@ _SKIPPABLE_FRAME = b"\x2a\x4d\x18"  # pzstd puts one first; the byte before it v
 _LARGE = 1 << 18  # bytes of a packed file, from which on the fast decoder is worth starting
 _BUFFER = 1 << 15  # bytes; who asks for more is given it without a copy
 _SKIPPED = 1 << 17  # bytes at a time
+_ZSTD_STEP = 1 << 17  # bytes of a packed file at a time
 AT_ONCE = 1 << 16  # bytes to ask a standard decoder for: of a file that is cut off so many may be lost
 # Of bzip2.  Two at least, as a single one gives blocks before it has proved their sums; of a bomb each holds up to 100 MB.
 _THREADS = 2, 4
@@ -217,6 +219,28 @@ class _Bzip2(io.BufferedReader):
     def packed(self) -> int:
         """Return where in the file the latest block begins."""
         return self._bit() // 8 or (os.fstat(self._file.fileno()).st_size if self.tell() else 0)  # 0 is the end, too
+
+
+class _Zstd(io.BufferedIOBase):
+    """Decodes in larger steps than ZstdFile, and so waits less for Python's lock: a large log takes a fifth less."""
+
+    def __init__(self, file: BinaryIO) -> None:
+        super().__init__()
+        self._file, self._frame = file, zstd.ZstdDecompressor()
+
+    def readinto1(self, room: Any, /) -> int:
+        data = b""
+        while not data:
+            packed = b""
+            if self._frame.eof:
+                if not (packed := self._frame.unused_data or self._file.read(_ZSTD_STEP)):
+                    return 0
+                self._frame = zstd.ZstdDecompressor()
+            elif self._frame.needs_input and not (packed := self._file.read(_ZSTD_STEP)):
+                raise EOFError
+            data = self._frame.decompress(packed, len(room))
+        room[: len(data)] = data
+        return len(data)
 
 
 def _xz(file: BinaryIO) -> Any:

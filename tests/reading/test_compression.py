@@ -21,7 +21,12 @@ PACK = {
     "xz": partial(lzma.compress, preset=0),
     "zstd": zstd.compress,
 }
-FAST = {"gzip": "isal", "bzip2": "indexed_bzip2", "xz": "lzma_mt"}  # which module reads them fast
+FAST = {
+    "gzip": "isal",
+    "bzip2": "indexed_bzip2",
+    "xz": "lzma_mt",
+    "zstd": zstd.__name__,
+}  # which module reads them fast
 LINES = random.Random(7)  # noqa: S311 - no secret
 TEXT = b"".join(b"%d %x\n" % (number, LINES.getrandbits(64)) for number in range(30_000))  # several blocks of bzip2
 
@@ -129,3 +134,10 @@ def test_zstd_may_begin_with_a_frame_that_is_skipped():
 def test_its_contents_tell_whether_a_file_is_compressed(tmp_path, name, data, is_packed):
     (tmp_path / name).write_bytes(data)
     assert is_compressed(tmp_path / name) == is_packed
+
+
+def test_the_fast_decoder_of_zstd_reads_every_frame(monkeypatch):
+    monkeypatch.setattr(compression, "_STANDARD", {})
+    skipped = b"\x50\x2a\x4d\x18\x03\x00\x00\x00abc"
+    packed = skipped + zstd.compress(TEXT) + skipped + zstd.compress(b"") + zstd.compress(TEXT)
+    assert read(packed, "zstd", fast=True) == (TEXT + TEXT, None)
