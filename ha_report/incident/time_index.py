@@ -23,3 +23,7 @@ class TimeIndex(Generic[Row]):
         """Return the rows that have an instant in common with a time, in the order in which they were given."""
         spans = self._spans[bisect_left(self._latest_ends, begin_us) : bisect_right(self._begins, end_us)]
         return [self._rows[number] for number in sorted(number for _, end, number in spans if end >= begin_us)]
+
+    def touches(self, begin_us: int, end_us: int) -> bool:
+        """Say whether `touching` finds any row; this takes no longer if it would find many."""
+        return bisect_left(self._latest_ends, begin_us) < bisect_right(self._begins, end_us)

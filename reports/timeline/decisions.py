@@ -47,7 +47,7 @@ def decision_marks(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -
         last[name] = plan, event.time_us
         if event.time_us <= first.get(name, event.time_us) or (before == plan and event.time_us - time_us < _REPEATED):
             continue
-        if event.operation == "Stop" and not (name in running and running[name].touching(event.time_us, event.time_us)):
+        if event.operation == "Stop" and not (name in running and running[name].touches(event.time_us, event.time_us)):
             continue  # it makes sure that nothing is left on a node that was lost
         places = _ROLE.sub("", event.value or "").removeprefix("-> ").replace(" -> ", " → ")
         words = {"resource": name, "node": event.writer or "?", "how": event.operation or "", "places": places}

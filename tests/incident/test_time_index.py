@@ -10,4 +10,5 @@ def test_the_index_finds_what_a_look_at_every_row_finds():
         index = TimeIndex(rows, lambda row: row)
         for begin in range(-1, 60, 3):
             end = begin + chance.randrange(4)
-            assert index.touching(begin, end) == [row for row in rows if row[0] <= end and row[1] >= begin]
+            expected = [row for row in rows if row[0] <= end and row[1] >= begin]
+            assert (index.touching(begin, end), index.touches(begin, end)) == (expected, bool(expected))

@@ -176,13 +176,13 @@ def _is_witnessed(incident: Incident, begin_us: int, end_us: int) -> bool:
 def _was_away(incident: Incident, node: str, begin_us: int, end_us: int, *, at_all: bool = False) -> bool:
     """Say whether a node was no member for all of a time, apart from its edges; with `at_all`, for any of it."""
     begin_us, end_us = (begin_us, end_us) if at_all else (begin_us + _NO_ROUND_TRIP // 2, end_us - _NO_ROUND_TRIP // 2)
-    during = [period.state in AWAY for period in _periods_of(incident, node).touching(begin_us, end_us)]
-    return any(during) if at_all else bool(during) and all(during)
+    away, there = (_periods_of(incident, node, is_away).touches(begin_us, end_us) for is_away in (True, False))
+    return away and (at_all or not there)
 
 
 @per_incident
-def _periods_of(incident: Incident, node: str) -> TimeIndex[NodePeriod]:
-    periods = history_of(incident).nodes.get(node, ())
+def _periods_of(incident: Incident, node: str, is_away: bool) -> TimeIndex[NodePeriod]:
+    periods = (period for period in history_of(incident).nodes.get(node, ()) if (period.state in AWAY) is is_away)
     return TimeIndex(periods, lambda period: (period.begin_us or 0, period.end_us or END_OF_TIME))
 
 

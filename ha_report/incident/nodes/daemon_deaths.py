@@ -68,7 +68,7 @@ def _has_death(event: Event, died: list[Event]) -> bool:
 
 
 def _after_split(incident: Incident, event: Event) -> bool:
-    return event.time_us is not None and bool(_splits(incident).touching(event.time_us, event.time_us))
+    return event.time_us is not None and _splits(incident).touches(event.time_us, event.time_us)
 
 
 @per_incident
