@@ -40,7 +40,7 @@ FAILED_OTHERWISE = "{resource} failed its {operation} on {node}"
 
 
 def iso_times(times_us: Iterable[int | None]) -> Iterator[str]:
-    """Yield times as "2026-11-23T02:01:35.575000+00:00", "" for None; three times as fast as isoformat."""
+    """Yield times as "2026-11-23T02:01:35.575000+00:00", "" for None; twice as fast as isoformat."""
     hour, prefix = None, ""
     for time_us in times_us:
         if time_us is None:
