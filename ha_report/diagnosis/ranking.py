@@ -8,7 +8,6 @@ from enum import IntEnum
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.confidence import rank_of
-from ha_report.diagnosis.rules.held_back.inactive_cluster import needs_quorum
 from ha_report.diagnosis.subjects import affected_resources
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.event_lookups import END_OF_TIME
@@ -17,6 +16,7 @@ from ha_report.incident.history.downtime import is_history
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.overtaken import is_quotation_overtaken
 from ha_report.incident.history.service_state import down_resources, impaired_resources
+from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.old_records import may_all_be_recovered
 from ha_report.incident.resource_names import base_name

@@ -14,12 +14,12 @@ from ha_report.diagnosis.graph import Edge, Relation, as_deep_as
 from ha_report.diagnosis.investigation.changes import with_changes
 from ha_report.diagnosis.investigation.misspelt_nodes import with_misspelt_node
 from ha_report.diagnosis.investigation.quotations import words_in
-from ha_report.diagnosis.rules.held_back.inactive_cluster import needs_quorum
 from ha_report.diagnosis.unmentioned_errors import with_unmentioned_error
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.nodes.fencing import fencings
+from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.phrases import clock
 from ha_report.times import microseconds
 from ha_report.translation import Phrase

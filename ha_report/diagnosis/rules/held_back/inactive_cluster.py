@@ -14,7 +14,7 @@ from ha_report.diagnosis.rules.held_back.start_refused import RULE, line_of, nam
 from ha_report.diagnosis.rules.held_back.waiting_for_members import nodes_that_wait, start_others, waits_for_members
 from ha_report.incident.claim import Claim
 from ha_report.incident.configuration import StackFacts
-from ha_report.incident.configuration_lookups import known_nodes, properties_of, property_source, serves
+from ha_report.incident.configuration_lookups import known_nodes, property_source, serves
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import (
@@ -27,7 +27,7 @@ from ha_report.incident.history.last_state import (
 from ha_report.incident.history.model import Membership, NodePeriod
 from ha_report.incident.model import CLUSTER_STOPPED, Event, Evidence, Source
 from ha_report.incident.nodes.node_views import last_views
-from ha_report.incident.nodes.partitions import partitions
+from ha_report.incident.nodes.quorum import is_quorum_known, needs_quorum
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import utc
@@ -89,18 +89,6 @@ def not_running(incident: Incident) -> Iterator[Finding]:
     )
 
 
-def _ignores_quorum(incident: Incident) -> bool:
-    """Say whether a partition without quorum goes on, by the configuration or else by what the scheduler logs."""
-    policy = properties_of(incident).get("no-quorum-policy")
-    logged = [event for event in events_of(incident, "setup-policy") if "uorum: " in event.text]
-    return policy == "ignore" if policy else bool(logged) and (logged[-1].value or "").lower().startswith("ignore")
-
-
-def needs_quorum(incident: Incident) -> bool:
-    """Say whether the last state is a partition that starts nothing, because it has no quorum."""
-    return _lacks_quorum(incident) and not _ignores_quorum(incident) and not _is_together_again(incident)
-
-
 def failed_before_quorum(incident: Incident) -> list[str]:
     """Return the resources that are stopped after a failure, and that a missing quorum keeps down all the same."""
     if not needs_quorum(incident):
@@ -115,7 +103,7 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
     `failed` are those of them that had failed before.
     """
     if not needs_quorum(incident):
-        if not _is_quorum_known(incident):
+        if not is_quorum_known(incident):
             yield from nodes_that_wait(incident)
         return
     missing = [node for node in known_nodes(incident) if is_node_up(incident, node) is not True]
@@ -202,32 +190,6 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
             verify=(Phrase("It must show: Quorate: Yes"), QUORUM),
             claim=Claim(includes_quorum=True),
         )
-
-
-def _lacks_quorum(incident: Incident) -> bool:
-    """Say whether the last status output shows no quorum; without one, corosync's own status counts."""
-    if incident.cluster.quorum is not None:
-        return not incident.cluster.quorum
-    known = [file.facts.quorate for file in incident.facts if isinstance(file.facts, StackFacts)]
-    return False in known and True not in known
-
-
-def _is_quorum_known(incident: Incident) -> bool:
-    """Say whether a status output of the cluster or of corosync shows whether there is quorum."""
-    known = [file.facts.quorate for file in incident.facts if isinstance(file.facts, StackFacts)]
-    return incident.cluster.quorum is not None or any(quorate is not None for quorate in known)
-
-
-def _is_together_again(incident: Incident) -> bool:
-    """Say whether the last that is known of quorum is its loss in a partition that has ended since."""
-    if any(snapshot.cluster.quorum is not None for snapshot in incident.snapshots):
-        return False
-    losses = events_of(incident, "quorum")[-1:]
-    return any(
-        partition.end_us is not None and event.writer in partition.cut_off and (event.time_us or 0) <= partition.end_us
-        for event in losses
-        for partition in partitions(incident)
-    )
 
 
 def _votes(incident: Incident) -> list[StackFacts]:

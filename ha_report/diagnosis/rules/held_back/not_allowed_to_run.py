@@ -26,7 +26,6 @@ from ha_report.diagnosis.rules.held_back.drbd_fence_constraints import drbd_fenc
 from ha_report.diagnosis.rules.held_back.inactive_cluster import (
     all_kept_stopped,
     failed_before_quorum,
-    needs_quorum,
     no_node_may_run,
     not_running,
     stopped_on_all_nodes,
@@ -47,6 +46,7 @@ from ha_report.incident.configuration_lookups import configurations, parents_of,
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import is_down_now, is_node_up, stopped_everywhere
+from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name

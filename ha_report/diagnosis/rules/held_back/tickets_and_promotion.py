@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, watch_attributes
 from ha_report.diagnosis.rules.held_back.bans import banned_and_not_listed
 from ha_report.diagnosis.rules.held_back.drbd_fence_constraints import BY_DRBD
-from ha_report.diagnosis.rules.held_back.inactive_cluster import needs_quorum
 from ha_report.diagnosis.rules.held_back.no_eligible_node import no_healthy_node, no_node_opted_in
 from ha_report.diagnosis.rules.held_back.scheduler_reasons import promotion_obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import RULE, TRUE
@@ -28,6 +27,7 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import is_down_now
 from ha_report.incident.model import PROMOTED, UNPROMOTED, Event, ResourceState, Source
+from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name

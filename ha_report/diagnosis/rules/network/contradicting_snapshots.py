@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import COROSYNC_FILES, LINKS, copy_corosync_files, networking, watch
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.rules.held_back.inactive_cluster import needs_quorum
 from ha_report.diagnosis.rules.held_back.start_refused import named
 from ha_report.incident.cache import per_incident
 from ha_report.incident.claim import Claim
@@ -25,6 +24,7 @@ from ha_report.incident.nodes.membership_views import separate_memberships
 from ha_report.incident.nodes.node_network import Ip, ip_of
 from ha_report.incident.nodes.node_views import View, last_views
 from ha_report.incident.nodes.partitions import partitions, stops_without_quorum
+from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.phrases import clock, listed
 from ha_report.incident.resource_names import base_name, has_name
 from ha_report.times import SECOND, utc
