@@ -11,12 +11,16 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.fixed_commands import databases
 from ha_report.incident.configuration_lookups import parameters_of, states_of
-from ha_report.incident.model import PROMOTED
+from ha_report.incident.event_lookups import results_of
+from ha_report.incident.model import PROMOTED, OcfRc
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
+    from ha_report.incident.operations.failure import Failure
+
+_POSTGRESQL = ("pgsql", "pgsqlms")
 
 
 def keep_newest_data(incident: Incident, resource: str) -> Iterator[str]:
@@ -42,3 +46,27 @@ def keep_newest_data(incident: Incident, resource: str) -> Iterator[str]:
         " start. Do not promote a replica by hand before you have compared the latest checkpoint of all nodes:"
     )
     yield look
+
+
+def steps_for_data(incident: Incident, failure: Failure) -> Iterator[str]:
+    """Yield what to do with the data of a PostgreSQL server that was the primary when it failed."""
+    if failure.agent_type in _POSTGRESQL and _was_promoted(incident, failure):
+        yield from keep_newest_data(incident, failure.resource)
+
+
+def _was_promoted(incident: Incident, failure: Failure) -> bool:
+    """Say whether the failed instance was the promoted one: by its answer, the status, or its last promotion."""
+    if failure.rc in (OcfRc.RUNNING_PROMOTED, OcfRc.FAILED_PROMOTED):
+        return True
+    shown = states_of(incident, failure.resource)
+    if any(instance.role in PROMOTED and instance.failed and instance.node == failure.node for instance in shown):
+        return True
+    changes = [
+        event.operation
+        for event in results_of(incident, failure.resource)
+        if event.node == failure.node
+        and event.operation in ("start", "promote", "demote")
+        and event.rc == OcfRc.OK
+        and (event.time_us or 0) <= (failure.time_us or 0)
+    ]
+    return changes[-1:] == ["promote"]

@@ -9,7 +9,7 @@ from itertools import chain, product
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, Command, is_command, watch
-from ha_report.diagnosis.evidence.resources.promoted_instance import steps_for_data
+from ha_report.diagnosis.advice.failed_primary import steps_for_data
 from ha_report.diagnosis.investigation.faults.addresses import address_faults
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry, closest
 from ha_report.diagnosis.investigation.faults.named import Message

@@ -13,8 +13,6 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import boot_history, journal, look_for_node, watch
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.fencing.fate_of_lost_nodes import how_it_was_fenced, moves_from
-from ha_report.diagnosis.evidence.fencing.fenced_for_failure import fenced_for
 from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import system_lines
 from ha_report.diagnosis.evidence.machines.network_cards import card_fault
 from ha_report.diagnosis.evidence.machines.stalls import (
@@ -25,6 +23,7 @@ from ha_report.diagnosis.evidence.machines.stalls import (
     look_at_stall,
     stall_of,
 )
+from ha_report.diagnosis.impact.fenced_nodes import fenced_for, how_it_was_fenced, moves_from
 from ha_report.diagnosis.investigation.candidate_tests import Scene
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.network.contradicting_snapshots import separated_nodes

@@ -10,12 +10,12 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, journal, networking, watch
+from ha_report.diagnosis.advice.failed_primary import steps_for_data
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import names_service, system_lines, words_of
 from ha_report.diagnosis.evidence.machines.ipaddr2_starts import is_address, other_stopped, sharing
 from ha_report.diagnosis.evidence.machines.lost_interfaces import is_gone, missing_nic, start_without_nic
-from ha_report.diagnosis.evidence.resources.promoted_instance import steps_for_data
 from ha_report.diagnosis.investigation.leads import lead_of
 from ha_report.diagnosis.investigation.progress import command_to_end, request_to_end
 from ha_report.diagnosis.investigation.quotations import of_agent, of_statement

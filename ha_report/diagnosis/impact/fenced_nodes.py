@@ -1,12 +1,17 @@
-"""Says what became of a lost node, as far as the files show it: whether it was fenced, and where its resources went."""
+"""Says whether a node was fenced after it was lost or an operation failed there, and where its resources went."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.configuration_lookups import properties_of
+from ha_report.incident.event_lookups import events_of
 from ha_report.incident.history.downtime import downtime_after_leaving
+from ha_report.incident.model import Event
 from ha_report.incident.nodes.fence_devices import fencing_is_off
+from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import later
+from ha_report.incident.operations.fenced_for_failure import decision_to_fence
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -18,6 +23,9 @@ if TYPE_CHECKING:
     from ha_report.incident.model import Source
     from ha_report.incident.nodes.fencing import Fencing
     from ha_report.incident.nodes.lost_nodes import Departure
+
+# Rules say for these what the cluster did next, also where no line of the scheduler gives the reason.
+HAVE_OUTCOME = ("stop", "demote")
 
 
 def how_it_was_fenced(incident: Incident, departure: Departure, fence: Fencing | None) -> Iterator[str]:
@@ -68,3 +76,43 @@ def moves_from(incident: Incident, departure: Departure) -> tuple[list[str], lis
             )
         )
     return sentences, [gap.ended_by for gap in back if gap.ended_by is not None][:1]
+
+
+class Outcome(NamedTuple):
+    """The cluster's reaction to a failure."""
+
+    sentence: str
+    sources: tuple[Event, ...] = ()
+
+
+def fenced_for(incident: Incident, failure: Failure) -> Outcome | None:
+    """Return that the node was fenced because of a failure, or is to be; None if nothing shows it."""
+    decision = decision_to_fence(incident, failure)
+    if decision is None and failure.operation not in HAVE_OUTCOME:
+        return None
+    since = failure.time_us if decision is None else decision.time_us
+    results = (event for event in later(events_of(incident, "fencing-result"), since) if event.node == failure.node)
+    done = next((event for event in results if event.status in ("OK", "Succeeded") or event.value == ""), None)
+    if done is not None:
+        return Outcome(
+            Phrase(
+                "{node} was fenced because of this at {time}, so that the resource could start on another node.",
+                node=failure.node,
+                time=clock(done.time_us),
+            ),
+            (*([decision] if decision else []), done),
+        )
+    requests = later(events_of(incident, "fencing-requested"), since)
+    request = decision or next((event for event in requests if event.node == failure.node), None)
+    if request is None:
+        return None
+    return Outcome(
+        Phrase(
+            "Because of this failure, the cluster asked for {node} to be fenced at {time}.",
+            node=failure.node,
+            time=clock(request.time_us),
+        )
+        if request.time_us is not None
+        else Phrase("Because of this failure, the cluster asked for {node} to be fenced.", node=failure.node),
+        (request,),
+    )

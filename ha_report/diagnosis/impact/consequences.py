@@ -8,20 +8,20 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.evidence.fencing.fenced_for_failure import HAVE_OUTCOME, fenced_for
-from ha_report.diagnosis.evidence.resources.bans_after_failures import Aftermath, add_bans, earliest, last_start
-from ha_report.diagnosis.evidence.resources.blocked_resources import blocked_nodes, stopped_with_it, until_clean_up
 from ha_report.diagnosis.evidence.resources.dependencies import waiting_for
-from ha_report.diagnosis.evidence.resources.promoted_instance import who_is_promoted
 from ha_report.diagnosis.evidence.resources.spare_nodes import end_of_standby, without_spare
+from ha_report.diagnosis.impact.bans_after_failures import Aftermath, add_bans, earliest, last_start
+from ha_report.diagnosis.impact.blocked_resources import blocked_nodes, stopped_with_it, until_clean_up
+from ha_report.diagnosis.impact.fenced_nodes import HAVE_OUTCOME, fenced_for
 from ha_report.diagnosis.rules.held_back.scheduler_reasons import obstacles, why_no_failover
-from ha_report.incident.configuration_lookups import properties_of, resource_of
+from ha_report.incident.configuration_lookups import properties_of, resource_of, states_of
 from ha_report.incident.event_lookups import events_about
 from ha_report.incident.history.downtime import is_history
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.last_state import is_down_now, whereabouts
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import stays_of
+from ha_report.incident.model import PROMOTED, UNPROMOTED
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import later
@@ -202,3 +202,26 @@ def _add_dependents(incident: Incident, failures: list[Failure], aftermath: Afte
     if waiting:
         aftermath.sentences.append(stopped_with_it([dependency.dependent for dependency in waiting]))
         aftermath.sources += [dependency.constraint.source for dependency in waiting if dependency.constraint]
+
+
+def who_is_promoted(incident: Incident, failure: Failure) -> str | None:
+    """Return the sentence on the promoted instance at the end of the files; None if the resource has no such role."""
+    shown = [instance for instance in states_of(incident, failure.resource) if instance.node]
+    promoted = [instance for instance in shown if instance.role in PROMOTED]
+    healthy = [instance.node or "" for instance in promoted if not instance.failed]
+    replicas = [instance.node or "" for instance in shown if instance.role in UNPROMOTED and not instance.failed]
+    if healthy:
+        return Phrase(
+            "{resource} is promoted on {nodes} and is serving from there.",
+            resource=failure.resource,
+            nodes=listed(healthy),
+        )
+    if replicas:
+        return Phrase.counted(
+            "No other instance of {resource} is promoted: {nodes} is running it unpromoted and has not taken over.",
+            "No other instance of {resource} is promoted: {nodes} are running it unpromoted and have not taken over.",
+            len(replicas),
+            resource=failure.resource,
+            nodes=listed(replicas),
+        )
+    return None

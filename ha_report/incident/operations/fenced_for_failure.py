@@ -14,61 +14,17 @@ from ha_report.incident.event_lookups import events_of
 from ha_report.incident.model import Event
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, later
-from ha_report.incident.phrases import clock
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, microseconds
-from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _FAILED_THERE = " failed there"
-# Rules say for these what the cluster did next, also where no line of the scheduler gives the reason.
-HAVE_OUTCOME = ("stop", "demote")
 _ANY_RESOURCE = "resource failure"  # the reason in Pacemaker before 1.1.17, which names no resource
 
 
-class Outcome(NamedTuple):
-    """The cluster's reaction to a failure."""
-
-    sentence: str
-    sources: tuple[Event, ...] = ()
-
-
-def fenced_for(incident: Incident, failure: Failure) -> Outcome | None:
-    """Return that the node was fenced because of a failure, or is to be; None if nothing shows it."""
-    decision = _decision(incident, failure)
-    if decision is None and failure.operation not in HAVE_OUTCOME:
-        return None
-    since = failure.time_us if decision is None else decision.time_us
-    results = (event for event in later(events_of(incident, "fencing-result"), since) if event.node == failure.node)
-    done = next((event for event in results if event.status in ("OK", "Succeeded") or event.value == ""), None)
-    if done is not None:
-        return Outcome(
-            Phrase(
-                "{node} was fenced because of this at {time}, so that the resource could start on another node.",
-                node=failure.node,
-                time=clock(done.time_us),
-            ),
-            (*([decision] if decision else []), done),
-        )
-    requests = later(events_of(incident, "fencing-requested"), since)
-    request = decision or next((event for event in requests if event.node == failure.node), None)
-    if request is None:
-        return None
-    return Outcome(
-        Phrase(
-            "Because of this failure, the cluster asked for {node} to be fenced at {time}.",
-            node=failure.node,
-            time=clock(request.time_us),
-        )
-        if request.time_us is not None
-        else Phrase("Because of this failure, the cluster asked for {node} to be fenced.", node=failure.node),
-        (request,),
-    )
-
-
-def _decision(incident: Incident, failure: Failure) -> Event | None:
+def decision_to_fence(incident: Incident, failure: Failure) -> Event | None:
     """Return the scheduler's line that the node will be fenced because of this failure."""
     if failure.node is None or failure.time_us is None:
         return None

@@ -1,0 +1,1 @@
+"""What followed from a failure or a lost node, in words: bans, fencing, what stopped with it, and where it runs now."""
