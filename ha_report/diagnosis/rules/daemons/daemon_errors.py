@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.fencing.sbd_timeouts import watchdog_verdict
 from ha_report.diagnosis.evidence.lines.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.evidence.lines.original_words import original_words, with_clue
 from ha_report.diagnosis.evidence.machines.network_cards import card_fault
@@ -19,6 +18,7 @@ from ha_report.diagnosis.investigation.candidates import verdict_on
 from ha_report.diagnosis.investigation.excerpts import Clue, clearest_before, named_resources
 from ha_report.diagnosis.investigation.leads import companion_of
 from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.daemons.sbd_timeouts import watchdog_verdict
 from ha_report.diagnosis.rules.operations.started_outside import started_outside
 from ha_report.diagnosis.symptom_match import sentence
 from ha_report.incident.claim import Claim, Topic

@@ -21,9 +21,9 @@ from ha_report.diagnosis.advice import (
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.fencing.missing_fence_device import unclean_nodes, warning_of_pcs
-from ha_report.diagnosis.evidence.fencing.unusable_fence_devices import UnusableDevice, unusable_devices
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.fencing.locks_without_fencing import locks_without_fencing
+from ha_report.diagnosis.rules.fencing.unusable_fence_devices import UnusableDevice, unusable_devices
 from ha_report.diagnosis.rules.held_back.start_refused import line_of, named
 from ha_report.diagnosis.rules.held_back.stopped_by_hand import stopped_by_hand
 from ha_report.incident.claim import Claim

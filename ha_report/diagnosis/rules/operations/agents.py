@@ -24,9 +24,9 @@ from ha_report.diagnosis.advice import (
     watch,
 )
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
+from ha_report.diagnosis.drbd_devices import failures_by_split
 from ha_report.diagnosis.evidence.lines.agent_words import NO_ROW, agent_words
 from ha_report.diagnosis.evidence.machines.ipaddr2_starts import attempt_of, is_address, is_link_down
-from ha_report.diagnosis.evidence.resources.drbd_devices import failures_by_split
 from ha_report.diagnosis.evidence.resources.silent_answers import what_may_be_missing
 from ha_report.diagnosis.investigation.quotations import of_agent
 from ha_report.diagnosis.rule import Rule

@@ -13,12 +13,12 @@ from ha_report.diagnosis.advice import CLEAN_UP, look_closer, set_timeout, watch
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import system_lines
-from ha_report.diagnosis.evidence.resources.simultaneous_failures import failed_alike
 from ha_report.diagnosis.evidence.resources.stale_failures import stale_failures
 from ha_report.diagnosis.investigation.leads import is_stuck, lead_of
 from ha_report.diagnosis.investigation.progress import last_progress
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.operations.failed_stops import blocked_or_fenced
+from ha_report.diagnosis.rules.operations.simultaneous_failures import failed_alike
 from ha_report.diagnosis.symptom_search import findings_by_cause
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
