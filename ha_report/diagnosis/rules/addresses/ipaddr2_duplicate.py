@@ -19,7 +19,6 @@ from ha_report.diagnosis.evidence.machines.ipaddr2_starts import (
     sharing,
 )
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.network.contradicting_snapshots import separated_nodes
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import configurations
@@ -29,6 +28,7 @@ from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.nodes.node_network import NodeNetwork, last_networks
 from ha_report.incident.nodes.partitions import partitions
+from ha_report.incident.nodes.separated_nodes import separated_nodes
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import failure_title, where_attempted
 from ha_report.incident.operations.failures import agent_message, lines_of_agent

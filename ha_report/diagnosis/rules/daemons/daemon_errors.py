@@ -19,7 +19,6 @@ from ha_report.diagnosis.investigation.excerpts import Clue, clearest_before, na
 from ha_report.diagnosis.investigation.leads import companion_of
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.daemons.sbd_timeouts import watchdog_verdict
-from ha_report.diagnosis.rules.operations.started_outside import started_outside
 from ha_report.diagnosis.symptom_match import sentence
 from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.event_lookups import quotes
@@ -28,6 +27,7 @@ from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.operations.failures import failures
+from ha_report.incident.operations.found_running import found_running
 from ha_report.incident.phrases import clock
 from ha_report.incident.resource_names import base_name
 from ha_report.knowledge.model import FAULT
@@ -72,7 +72,7 @@ def _is_explained(incident: Incident, resource: str | None) -> bool:
     return (
         bool(partitions(incident))
         or any(base_name(failure.resource) == base_name(resource) for failure in failures(incident))
-        or any(finding.resource == base_name(resource) for finding in started_outside(incident))
+        or any(found.resource == base_name(resource) for found in found_running(incident))
     )
 
 

@@ -40,13 +40,13 @@ from ha_report.diagnosis.rules.held_back.start_refused import RULE, line_of, nam
 from ha_report.diagnosis.rules.held_back.stopped_by_hand import ByHand, stopped_by_hand, unmanaged_by_configuration
 from ha_report.diagnosis.rules.held_back.tickets_and_promotion import waiting
 from ha_report.diagnosis.rules.held_back.unmanaged_running import unmanaged_running
-from ha_report.diagnosis.rules.network.contradicting_snapshots import lacks_quorum_by_split
 from ha_report.incident.claim import Claim, Depth, Topic
 from ha_report.incident.configuration_lookups import configurations, parents_of, serves
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import is_down_now, is_node_up, stopped_everywhere
 from ha_report.incident.nodes.quorum import needs_quorum
+from ha_report.incident.nodes.separated_nodes import lacks_quorum_by_split
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name

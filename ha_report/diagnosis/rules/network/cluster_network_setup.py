@@ -10,12 +10,12 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import LINKS, cluster_daemons, networking
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.network.contradicting_snapshots import separated_nodes
 from ha_report.incident.configuration import MachineFacts, StackFacts
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, ip_of, last_networks
+from ha_report.incident.nodes.separated_nodes import separated_nodes
 from ha_report.incident.phrases import listed
 from ha_report.numerals import whole_number
 from ha_report.translation import Phrase

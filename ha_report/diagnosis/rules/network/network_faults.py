@@ -14,24 +14,11 @@ from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.machines.network_cards import card_fault
 from ha_report.diagnosis.evidence.machines.ping_targets import attribute_ban, nodes_without_ping
-from ha_report.diagnosis.evidence.machines.stalls import (
-    PAUSE_MS,
-    SECOND_MS,
-    WHY_STILL,
-    blind_observer,
-    deciding_timeout,
-    look_at_stall,
-    milliseconds,
-    stall_of,
-)
+from ha_report.diagnosis.frozen_nodes import WHY_STILL, deciding_timeout, look_at_stall
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.held_back.start_refused import line_of
 from ha_report.diagnosis.rules.network.cluster_links import links_down
-from ha_report.diagnosis.rules.network.contradicting_snapshots import (
-    both_run_resources,
-    separate_clusters,
-    separated_nodes,
-)
+from ha_report.diagnosis.rules.network.contradicting_snapshots import separate_clusters
 from ha_report.diagnosis.rules.network.split_brain import is_split, links_lost, paused, stood_still
 from ha_report.diagnosis.rules.network.watched_interfaces import watched_interfaces
 from ha_report.incident.claim import Claim, Topic
@@ -44,6 +31,8 @@ from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.nodes.partitions import Partition, partitions
+from ha_report.incident.nodes.separated_nodes import both_run_resources, separated_nodes
+from ha_report.incident.nodes.stalls import PAUSE_MS, SECOND_MS, blind_observer, milliseconds, stall_of
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase

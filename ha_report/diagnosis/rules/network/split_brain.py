@@ -20,14 +20,9 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
 from ha_report.diagnosis.evidence.machines.ipaddr2_starts import ADDRESS_AGENTS
-from ha_report.diagnosis.evidence.machines.stalls import PAUSE_MS, SECOND_MS, milliseconds
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.held_back.inactive_cluster import stopped_on_all_nodes
-from ha_report.diagnosis.rules.network.contradicting_snapshots import (
-    both_run_resources,
-    separate_clusters,
-    separated_nodes,
-)
+from ha_report.diagnosis.rules.network.contradicting_snapshots import separate_clusters
 from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of, property_source
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
@@ -37,6 +32,8 @@ from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.fencing import fencings_while_away
 from ha_report.incident.nodes.partitions import Partition, partitions, stops_without_quorum
+from ha_report.incident.nodes.separated_nodes import both_run_resources, separated_nodes
+from ha_report.incident.nodes.stalls import PAUSE_MS, SECOND_MS, milliseconds
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase

@@ -15,18 +15,10 @@ from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import system_lines
 from ha_report.diagnosis.evidence.machines.network_cards import card_fault
-from ha_report.diagnosis.evidence.machines.stalls import (
-    blind_cause,
-    blind_observer,
-    blind_title,
-    deciding_timeout,
-    look_at_stall,
-    stall_of,
-)
+from ha_report.diagnosis.frozen_nodes import blind_cause, blind_title, deciding_timeout, look_at_stall
 from ha_report.diagnosis.impact.fenced_nodes import fenced_for, how_it_was_fenced, moves_from
 from ha_report.diagnosis.investigation.candidate_tests import Scene
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.network.contradicting_snapshots import separated_nodes
 from ha_report.diagnosis.rules.nodes.lonely_nodes import cut_off, lonely_nodes
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_nodes
 from ha_report.diagnosis.symptom_match import FoundSymptom, symptom_in_messages
@@ -43,6 +35,8 @@ from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.nodes.members_left import name_of
 from ha_report.incident.nodes.partitions import seen_only_by_cut_off
+from ha_report.incident.nodes.separated_nodes import separated_nodes
+from ha_report.incident.nodes.stalls import blind_observer, stall_of
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, result_lines
 from ha_report.incident.phrases import clock

@@ -9,13 +9,13 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, forget_failures, watch
-from ha_report.diagnosis.evidence.resources.stale_failures import StaleFailure, stale_failures
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.claim import Topic
 from ha_report.incident.configuration_lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import FailCount
+from ha_report.incident.operations.stale_failures import StaleFailure, stale_failures
 from ha_report.incident.phrases import date_and_clock
 from ha_report.times import utc
 from ha_report.translation import Phrase

@@ -13,7 +13,6 @@ from ha_report.diagnosis.advice import CLEAN_UP, look_closer, set_timeout, watch
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import system_lines
-from ha_report.diagnosis.evidence.resources.stale_failures import stale_failures
 from ha_report.diagnosis.investigation.leads import is_stuck, lead_of
 from ha_report.diagnosis.investigation.progress import last_progress
 from ha_report.diagnosis.rule import Rule
@@ -31,6 +30,7 @@ from ha_report.incident.operations.agent_log import last_lines, words_in
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import attempted, reported_reason, where_attempted
 from ha_report.incident.operations.failures import sources_of
+from ha_report.incident.operations.stale_failures import stale_failures
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 

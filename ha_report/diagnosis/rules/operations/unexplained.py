@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import CLEAN_UP, look_closer, watch
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
 from ha_report.diagnosis.evidence.resources.silent_answers import meaning_of, steps_of
-from ha_report.diagnosis.evidence.resources.stale_failures import stale_failures
 from ha_report.diagnosis.investigation.conclusions import with_lead
 from ha_report.diagnosis.investigation.quotations import of_agent
 from ha_report.diagnosis.rule import Rule
@@ -19,6 +18,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import answer_text, failure_title, reported_reason
+from ha_report.incident.operations.stale_failures import stale_failures
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

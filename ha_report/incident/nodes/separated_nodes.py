@@ -1,0 +1,130 @@
+"""Finds nodes that are up but do not see each other now: their outputs of crm_mon, or their lists of members, contradict each other.
+
+Sources: crm_mon; libknet/threads_rx.c of kronosnet and exec/totemcrypto.c of corosync for refused packets.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import permutations
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.cache import per_incident
+from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.nodes.membership_views import separate_memberships
+from ha_report.incident.nodes.node_network import Ip, ip_of
+from ha_report.incident.nodes.node_views import View, last_views
+from ha_report.incident.nodes.partitions import partitions, stops_without_quorum
+from ha_report.incident.nodes.quorum import needs_quorum
+from ha_report.incident.resource_names import has_name
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_AT_ONCE = 10 * SECOND  # a node that was still joining would be seen after this time
+
+
+class SeparatedNodes(NamedTuple):
+    """Two nodes that are up but do not see each other, by their own outputs."""
+
+    nodes: tuple[str, str]
+    mutual: bool  # each shows the other offline, in outputs with a time
+    quorate: bool  # neither is known to lack quorum
+    time_us: int | None
+    by_members: tuple[Source, ...]  # the lists of members that prove it; none: outputs of crm_mon do
+    lines: tuple[Evidence, ...]
+    refused: tuple[Event, ...]  # packets that a node could not decrypt, one for each node
+    loopbacks: tuple[Event, ...]  # loopback addresses that corosync uses, one for each node
+
+
+@per_incident
+def separated_nodes(incident: Incident) -> SeparatedNodes | None:
+    """Return two nodes that do not see each other in their last outputs; None if the outputs agree."""
+    for view, other in permutations(last_views(incident), 2):
+        mutual = view.contradicts(other) and other.contradicts(view)
+        if mutual or (view.contradicts(other) and 0 <= _time_between(view, other) <= _AT_ONCE):
+            return SeparatedNodes(
+                nodes=(view.node, other.node),
+                mutual=mutual,
+                quorate=all(shown.snapshot.cluster.quorum is not False for shown in (view, other)),
+                time_us=view.snapshot.time_us,
+                by_members=(),
+                lines=tuple(_lines(incident, (view, other))),
+                refused=tuple(_refused(incident)),
+                loopbacks=tuple(_loopbacks(incident)),
+            )
+    return _by_members(incident)
+
+
+def _by_members(incident: Incident) -> SeparatedNodes | None:
+    """Return two nodes whose lists of members have no node in common."""
+    views = separate_memberships(incident)
+    if views is None:
+        return None
+    places = tuple(view.seen.source for view in views)
+    return SeparatedNodes(
+        nodes=(views[0].node, views[1].node),
+        mutual=False,
+        quorate=all(view.seen.quorate for view in views),
+        time_us=None,
+        by_members=places,
+        lines=quotes(incident, places),
+        refused=tuple(_refused(incident)),
+        loopbacks=tuple(_loopbacks(incident)),
+    )
+
+
+def _time_between(view: View, other: View) -> int:
+    """Return how much later `other` was made; an earlier one may be from before its node went offline."""
+    return (other.snapshot.time_us or 0) - (view.snapshot.time_us or 0)
+
+
+def _refused(incident: Incident) -> Iterator[Event]:
+    """Yield the first packet that each node could not decrypt."""
+    writers: set[str | None] = set()
+    for event in events_of(incident, "packets-refused"):
+        if event.writer not in writers:
+            writers.add(event.writer)
+            yield event
+
+
+def _loopbacks(incident: Incident) -> Iterator[Event]:
+    """Yield for each node its last line on corosync's address, if that is a loopback address."""
+    last: dict[str | None, Event] = {}
+    for event in events_of(incident, "link-state", "setup-transport"):
+        if address_in(event) is not None:
+            last[event.writer] = event
+    yield from (event for event in last.values() if (address := address_in(event)) and address.is_loopback)
+
+
+def address_in(event: Event) -> Ip | None:
+    """Return the local address in a line of corosync: "local addr: ...", "The network interface [...] is now up"."""
+    return ip_of(event.value if event.kind == "setup-transport" else event.reason)
+
+
+def both_run_resources(incident: Incident, separated: SeparatedNodes) -> bool:
+    """Say whether both parts may run resources: each has quorum, or does not need it."""
+    return separated.quorate or not stops_without_quorum(incident)
+
+
+def lacks_quorum_by_split(incident: Incident) -> bool:
+    """Say whether the last state is a partition without quorum, as its nodes do not see the others."""
+    return separated_nodes(incident) is not None and not partitions(incident) and needs_quorum(incident)
+
+
+def _lines(incident: Incident, views: tuple[View, View]) -> list[Evidence]:
+    """Return the lines of each output that list the online and the offline nodes."""
+    found: list[Evidence] = []
+    for view in views:
+        near = incident.quotes.around(Source(view.snapshot.file, 1), 0, 60)
+        lines = [line for line in near if line not in found]
+        found += [
+            line
+            for line in lines
+            if ("Online:" in line.text and has_name(line.text, view.node, of_node=True))
+            or f'name="{view.node}"' in line.text
+        ][:1]
+        found += [line for line in lines if "OFFLINE:" in line.text or 'online="false"' in line.text][:1]
+    return found
