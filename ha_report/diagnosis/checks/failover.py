@@ -30,12 +30,12 @@ from ha_report.diagnosis.checks.cluster import (
     services,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, failing_if
-from ha_report.diagnosis.rules.held_back.start_refused import line_of as status_line
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Constraint
 from ha_report.incident.configuration_lookups import primitives_in, properties_of, property_source, states_of
 from ha_report.incident.model import Source
 from ha_report.incident.phrases import listed
+from ha_report.incident.status_lines import line_of as status_line
 from ha_report.placement.assignment.assign import reaches_threshold
 from ha_report.placement.assignment.capacity import strategy
 from ha_report.placement.cib.fail_counts import fail_count

@@ -29,12 +29,12 @@ from ha_report.diagnosis.checks.cluster import (
 )
 from ha_report.diagnosis.checks.relations import is_colocated, is_ordered, outermost
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdict, Verdicts, failing_if
-from ha_report.diagnosis.rules.held_back.start_refused import line_of as status_line
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import ConfiguredResource, DrbdConnection
 from ha_report.incident.configuration_lookups import properties_of, property_source
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.fence_devices import fencing_is_off
+from ha_report.incident.status_lines import line_of as status_line
 from ha_report.incident.system_facts import Setting
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import is_true, line_of, whole_number

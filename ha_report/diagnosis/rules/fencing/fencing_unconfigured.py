@@ -20,11 +20,10 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.fencing.missing_fence_device import unclean_nodes, warning_of_pcs
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.fencing.locks_without_fencing import locks_without_fencing
 from ha_report.diagnosis.rules.fencing.unusable_fence_devices import UnusableDevice, unusable_devices
-from ha_report.diagnosis.rules.held_back.start_refused import line_of, named
+from ha_report.diagnosis.rules.held_back.start_refused import named
 from ha_report.diagnosis.rules.held_back.stopped_by_hand import stopped_by_hand
 from ha_report.incident.claim import Claim
 from ha_report.incident.configuration_lookups import configurations, property_source
@@ -38,6 +37,7 @@ from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import clock, listed
 from ha_report.incident.resource_names import base_name
+from ha_report.incident.status_lines import line_of, unclean_nodes, warning_of_pcs
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

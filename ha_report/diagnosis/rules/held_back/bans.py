@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, clear_bans, constraints_of, show_scores
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.rules.held_back.start_refused import RULE, line_of, not_started, state_of
+from ha_report.diagnosis.rules.held_back.start_refused import RULE, not_started, state_of
 from ha_report.incident.configuration_lookups import configurations, known_nodes, parents_of, states_of
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
@@ -19,6 +19,7 @@ from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
+from ha_report.incident.status_lines import line_of
 from ha_report.numerals import whole_number
 from ha_report.times import utc
 from ha_report.translation import Phrase

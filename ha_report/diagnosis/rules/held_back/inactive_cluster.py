@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import QUORUM, node_command, set_property, start_cluster, watch
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.rules.held_back.start_refused import RULE, line_of, named, not_started, stop_of_all
+from ha_report.diagnosis.rules.held_back.start_refused import RULE, named, not_started, stop_of_all
 from ha_report.diagnosis.rules.held_back.waiting_for_members import nodes_that_wait, start_others, waits_for_members
 from ha_report.incident.claim import Claim
 from ha_report.incident.configuration import StackFacts
@@ -30,6 +30,7 @@ from ha_report.incident.nodes.node_views import last_views
 from ha_report.incident.nodes.quorum import is_quorum_known, needs_quorum
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import clock, listed
+from ha_report.incident.status_lines import line_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import look_closer, watch
 from ha_report.diagnosis.rules.held_back.bans import bans_of, left_behind, lift_bans
-from ha_report.diagnosis.rules.held_back.start_refused import RULE, line_of
+from ha_report.diagnosis.rules.held_back.start_refused import RULE
 from ha_report.incident.configuration_lookups import states_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
@@ -18,6 +18,7 @@ from ha_report.incident.model import PROMOTED
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
+from ha_report.incident.status_lines import line_of
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

@@ -10,12 +10,13 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import delete_attribute, set_property, show_scores, watch_attributes
 from ha_report.diagnosis.rules.held_back.scheduler_reasons import obstacles
-from ha_report.diagnosis.rules.held_back.start_refused import TRUE, line_of, not_started
+from ha_report.diagnosis.rules.held_back.start_refused import TRUE, not_started
 from ha_report.incident.configuration_lookups import configurations, known_nodes, properties_of, property_source
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Evidence
 from ha_report.incident.phrases import listed
+from ha_report.incident.status_lines import line_of
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

@@ -17,7 +17,6 @@ from ha_report.diagnosis.advice import (
     watch,
     watch_attributes,
 )
-from ha_report.diagnosis.evidence.fencing.missing_fence_device import warning_of_pcs
 from ha_report.diagnosis.evidence.machines.ping_targets import attribute_ban, nodes_without_ping, ping_attributes
 from ha_report.diagnosis.evidence.resources.dependencies import Dependency, roots_of
 from ha_report.diagnosis.rule import Rule
@@ -36,7 +35,7 @@ from ha_report.diagnosis.rules.held_back.missing_replica import missing_replicas
 from ha_report.diagnosis.rules.held_back.no_eligible_node import shown_obstacle
 from ha_report.diagnosis.rules.held_back.scheduler_reasons import is_held_by_setting, obstacles, refused_by_scheduler
 from ha_report.diagnosis.rules.held_back.standby_and_maintenance import maintenance, nodes_in_standby
-from ha_report.diagnosis.rules.held_back.start_refused import RULE, line_of, named, not_started
+from ha_report.diagnosis.rules.held_back.start_refused import RULE, named, not_started
 from ha_report.diagnosis.rules.held_back.stopped_by_hand import ByHand, stopped_by_hand, unmanaged_by_configuration
 from ha_report.diagnosis.rules.held_back.tickets_and_promotion import waiting
 from ha_report.diagnosis.rules.held_back.unmanaged_running import unmanaged_running
@@ -50,6 +49,7 @@ from ha_report.incident.nodes.separated_nodes import lacks_quorum_by_split
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
+from ha_report.incident.status_lines import line_of, warning_of_pcs
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

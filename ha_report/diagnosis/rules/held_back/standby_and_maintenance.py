@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import cleanup, node_command, set_property, watch
 from ha_report.diagnosis.evidence.resources.spare_nodes import active_nodes
-from ha_report.diagnosis.rules.held_back.start_refused import RULE, TRUE, in_maintenance, line_of, named
+from ha_report.diagnosis.rules.held_back.start_refused import RULE, TRUE, in_maintenance, named
 from ha_report.incident.claim import Claim
 from ha_report.incident.configuration import Configuration
 from ha_report.incident.configuration_lookups import properties_of, property_source
@@ -21,6 +21,7 @@ from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.nodes.unwatched_services import DeadService, dead_services
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import clock, listed
+from ha_report.incident.status_lines import line_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

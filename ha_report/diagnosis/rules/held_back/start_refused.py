@@ -10,9 +10,9 @@ from ha_report.incident.configuration_lookups import properties_of, property_sou
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.downtime import downtime
-from ha_report.incident.model import Evidence, NodeState, Source
+from ha_report.incident.model import Evidence, NodeState
 from ha_report.incident.phrases import listed
-from ha_report.incident.resource_names import has_name
+from ha_report.incident.status_lines import line_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -75,26 +75,6 @@ def not_started(
         remedy=remedy,
         verify=(watch(incident),),
     )
-
-
-def line_of(incident: Incident, name: str, *words: str) -> tuple[Evidence, ...]:
-    """Return the line of the last crm_mon that has all of `words`, and `name` whole: "db" is not in "db_backup"."""
-    of_node = any(node.name == name for node in incident.nodes)
-    for snapshot in reversed(incident.snapshots):
-        if snapshot.format != "cib":
-            lines = incident.quotes.around(Source(snapshot.file, 1), 0, 400)
-            found = next(
-                (
-                    line
-                    for line in lines
-                    if all(word in line.text for word in words)
-                    and (not name or has_name(line.text, name, of_node=of_node))
-                ),
-                None,
-            )
-            if found is not None:
-                return (found,)
-    return ()
 
 
 def in_maintenance(incident: Incident) -> bool:

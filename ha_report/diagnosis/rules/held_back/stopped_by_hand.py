@@ -10,12 +10,13 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import manage, start, watch
-from ha_report.diagnosis.rules.held_back.start_refused import RULE, in_maintenance, line_of
+from ha_report.diagnosis.rules.held_back.start_refused import RULE, in_maintenance
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import configurations, parents_of, resource_of, states_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Evidence
+from ha_report.incident.status_lines import line_of
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

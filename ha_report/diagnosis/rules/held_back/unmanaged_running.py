@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import manage, watch
-from ha_report.diagnosis.rules.held_back.start_refused import RULE, in_maintenance, line_of
+from ha_report.diagnosis.rules.held_back.start_refused import RULE, in_maintenance
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parents_of
 from ha_report.incident.event_lookups import events_of, quotes
@@ -19,6 +19,7 @@ from ha_report.incident.lines.whole_text import whole_text
 from ha_report.incident.model import RUNNING, Evidence, ResourceState
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
+from ha_report.incident.status_lines import line_of
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

@@ -16,7 +16,6 @@ from ha_report.diagnosis.evidence.machines.network_cards import card_fault
 from ha_report.diagnosis.evidence.machines.ping_targets import attribute_ban, nodes_without_ping
 from ha_report.diagnosis.frozen_nodes import WHY_STILL, deciding_timeout, look_at_stall
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.held_back.start_refused import line_of
 from ha_report.diagnosis.rules.network.cluster_links import links_down
 from ha_report.diagnosis.rules.network.contradicting_snapshots import separate_clusters
 from ha_report.diagnosis.rules.network.split_brain import is_split, links_lost, paused, stood_still
@@ -34,6 +33,7 @@ from ha_report.incident.nodes.partitions import Partition, partitions
 from ha_report.incident.nodes.separated_nodes import both_run_resources, separated_nodes
 from ha_report.incident.nodes.stalls import PAUSE_MS, SECOND_MS, blind_observer, milliseconds, stall_of
 from ha_report.incident.phrases import clock, listed
+from ha_report.incident.status_lines import line_of
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 

@@ -15,9 +15,7 @@ from ha_report.diagnosis.advice import (
     watch,
 )
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.fencing.missing_fence_device import unclean_nodes, warning_of_pcs
 from ha_report.diagnosis.evidence.lines.daemon_problems import daemon_problems
-from ha_report.diagnosis.rules.held_back.start_refused import line_of
 from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
@@ -29,6 +27,7 @@ from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.members_left import other_names
 from ha_report.incident.phrases import clock, listed
 from ha_report.incident.resource_names import has_name
+from ha_report.incident.status_lines import line_of, unclean_nodes, warning_of_pcs
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

@@ -9,12 +9,12 @@ from ha_report.diagnosis.advice import check, look_again, system, watch
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.evidence.machines.ipaddr2_starts import ADDRESS_AGENTS
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.held_back.start_refused import line_of
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of, states_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.operations.found_running import FoundRunning, found_running
 from ha_report.incident.phrases import listed
+from ha_report.incident.status_lines import line_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

@@ -12,12 +12,12 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.diagnosis.advice import sap, watch_attributes
 from ha_report.diagnosis.build_finding import Conclusion, finding_from, related_failures
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.held_back.start_refused import line_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Evidence
 from ha_report.incident.operations.failure_wording import failure_title
 from ha_report.incident.phrases import listed
+from ha_report.incident.status_lines import line_of
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
