@@ -33,7 +33,7 @@ help:
 	@echo 'make knowledge        write the index of ha_report/knowledge/data anew'
 	@echo 'make docs             write the pages that are made of the program anew'
 	@echo 'make translations     bring the catalogues of other languages up to date'
-	@echo 'make findings         record what findings and reports say on small cases (read the diff before you commit it)'
+	@echo 'make findings         record the whole text of some findings and reports (read the diff before you commit it)'
 	@echo 'make screenshots      take the pictures of README and docs anew (needs chromium)'
 	@echo 'make system-packages  install what the tests of a real cluster and browser need (root, Debian)'
 	@echo 'make bench            measure how fast it is beside earlier commits; AGAINST=HEAD names another'
@@ -108,7 +108,6 @@ screenshots: $(TOOLS)
 
 findings: $(TOOLS)
 	TZ=UTC $(BIN)/python -m tests.rules.test_recorded_findings
-	TZ=UTC $(BIN)/python -m tests.rules.test_recorded_pastes
 	TZ=UTC $(BIN)/python -m tests.rules.test_recorded_advice
 	TZ=UTC $(BIN)/python -m tests.test_recorded_reports
 	TZ=UTC $(BIN)/python -m tests.test_recorded_outputs

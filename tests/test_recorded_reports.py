@@ -1,7 +1,7 @@
 """What report.json has of some small incidents, kept in a file that is read in a diff like code.
 
 `make findings` writes tests/data/reports.txt anew.  Read what changed in it before you commit it.  It has no sentences:
-tests/data/findings.txt has those of all small cases.
+tests/data/findings.txt has those of some small cases.
 """
 
 import dataclasses

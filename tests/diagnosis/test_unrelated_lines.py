@@ -12,8 +12,8 @@ import pytest
 from ha_report.errors import NothingToRead
 from tests.conftest import SHARED
 from tests.rules.incidents import copied, diagnosed, set_date
-from tests.rules.test_recorded_findings import CASES, name_of
-from tests.rules.test_recorded_pastes import PASTES
+from tests.rules.small_cases import FOLDERS as SMALL_FOLDERS
+from tests.rules.small_cases import PASTES
 
 ALL = bool(os.environ.get("HA_REPORT_ALL_CASES"))
 SAMPLE = 300  # cases, of which those with lines of syslog are run
@@ -40,7 +40,7 @@ KNOWN_CHANGES = {
     "service_logs: the journal below a command that got no answer says why corosync does not run",
 }
 
-FOLDERS = {name_of(case): case for case in CASES} | {
+FOLDERS = SMALL_FOLDERS | {
     f"{case.parts[-3]}/{case.parts[-2]}": case
     for case in sorted(SHARED.glob("field/*/*/in"))
     if sum(path.stat().st_size for path in case.rglob("*") if path.is_file()) <= LARGEST
@@ -85,7 +85,7 @@ def changes(folder, seed):
 
 def has_syslog(name):
     if name in PASTES:
-        texts = (content.encode() for content in PASTES[name][0].values())
+        texts = (content.encode() for content in PASTES[name].files.values())
     else:
         case = FOLDERS[name]
         texts = (path.read_bytes() for path in (case, *case.rglob("*")) if path.is_file())
@@ -100,7 +100,7 @@ DRAWN = NAMES if ALL else random.Random(7).sample(NAMES, SAMPLE)  # noqa: S311 -
 @pytest.mark.parametrize("name", list(filter(has_syslog, DRAWN)))
 def test_unrelated_lines_change_no_conclusion(name, tmp_path):
     if name in PASTES:
-        for file, content in PASTES[name][0].items():
+        for file, content in PASTES[name].files.items():
             (tmp_path / file).parent.mkdir(parents=True, exist_ok=True)
             (tmp_path / file).write_text(content, encoding="utf-8")
         before, after = changes(tmp_path, name)

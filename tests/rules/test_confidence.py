@@ -7,21 +7,18 @@ import pytest
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from tests.rules.incidents import diagnosed
-from tests.rules.test_recorded_findings import RECORDED as CASES
-from tests.rules.test_recorded_pastes import ALL_FILES as PASTES
+from tests.rules.small_cases import NAMES, findings_on
 
 # How texts say that the reason is elsewhere or unknown.
 LEFT_OPEN = re.compile(
     r"\b(?:has|have|names?|for) the reason\b|\breason is (?:in|below|not in)\b|\b(?:shows?|says?|tells?) (?:why\b|which it was|how it failed)"
     r"|No line in these files|which ha-report does not know|crashed, froze, or lost power|lines? (?:just )?before (?:this|that)[^.]* shows? (?:what|which)"
 )
-FINDING = re.compile(r"^[\w-]+ \(\w+, (?P<confidence>\w+)\): .*(?:\n {4}(?![-=<@] ).*)*", re.MULTILINE)
 
 
-@pytest.mark.parametrize("recorded", [[CASES], PASTES], ids=["cases", "pastes"])
-def test_no_finding_is_certain_that_leaves_its_cause_open(recorded):
-    findings = (found for path in recorded for found in FINDING.finditer(path.read_text("utf-8")))
-    texts = [(found["confidence"], " ".join(found[0].split())) for found in findings]
+@pytest.mark.xdist_group("cases")
+def test_no_finding_is_certain_that_leaves_its_cause_open():
+    texts = [(each.confidence, f"{each.title} {each.cause}") for name in NAMES for each in findings_on(name)]
     left_open = [(confidence, text) for confidence, text in texts if LEFT_OPEN.search(text)]
     assert left_open
     assert [text for confidence, text in left_open if confidence == "certain"] == []
