@@ -8,10 +8,10 @@ from typing import NamedTuple
 from ha_report.diagnosis.advice.command_type import filled_in
 from ha_report.diagnosis.advice.symptom_steps import command_of
 from ha_report.diagnosis.engine import rules
-from ha_report.diagnosis.evidence.lines.daemon_problems import symptom_of
 from ha_report.diagnosis.investigation.candidate_tests import TESTS, Line
 from ha_report.diagnosis.investigation.candidates import found_words
-from ha_report.diagnosis.symptom_match import symptom_in_messages
+from ha_report.diagnosis.investigation.daemon_problems import symptom_of
+from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
 from ha_report.files.safe_regex import when_used
 from ha_report.knowledge.base import built_in_symptoms, site
 from ha_report.knowledge.model import INDEXED, Advice, Step, Symptom

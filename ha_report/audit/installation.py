@@ -8,7 +8,9 @@ from typing import TYPE_CHECKING
 
 from ha_report.audit.cause import Cause
 from ha_report.diagnosis.advice import look_again, networking, system
-from ha_report.diagnosis.investigation.lookups import (
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.model import OcfRc
+from ha_report.incident.nodes.node_lookups import (
     ENTER,
     READ,
     account_of,
@@ -18,8 +20,6 @@ from ha_report.diagnosis.investigation.lookups import (
     is_allowed,
     packages_of,
 )
-from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_paths import cluster_mounts, is_below, is_log, is_volatile, rights_of, status_of
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.translation import Phrase

@@ -14,23 +14,23 @@ from ha_report.diagnosis.advice import CLEAN_UP, watch
 from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import lines_of_service, system_lines, words_of
-from ha_report.diagnosis.evidence.lines.original_words import original_words
-from ha_report.diagnosis.evidence.lines.pasted_symptoms import pasted_symptom
 from ha_report.diagnosis.evidence.machines.path_users import named, path_users
 from ha_report.diagnosis.investigation.candidate_tests import Line, Scene
 from ha_report.diagnosis.investigation.candidates import Verdict, nodes_with_cause, verdict_on
 from ha_report.diagnosis.investigation.conclusions import with_lead
 from ha_report.diagnosis.investigation.excerpts import lines_pasted_with
 from ha_report.diagnosis.investigation.leads import beside_the_point
-from ha_report.diagnosis.investigation.messages import clause_of, shape_of
-from ha_report.diagnosis.symptom_match import FoundSymptom, sentence, symptom_in_messages
+from ha_report.diagnosis.investigation.pasted_symptoms import pasted_symptom
+from ha_report.diagnosis.investigation.quotations import original_words
+from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, sentence, symptom_in_messages
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Depth
 from ha_report.incident.configuration import OpenFile
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import results_of
 from ha_report.incident.finding import Finding
+from ha_report.incident.lines.message_form import clause_of, shape_of
+from ha_report.incident.lines.system_log import lines_of_service, system_lines, words_of
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import failure_title

@@ -10,13 +10,13 @@ from itertools import islice
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.lines.original_words import bare_message, is_mentioned
-from ha_report.diagnosis.evidence.lines.pasted_lines import PastedLine, open_lines
 from ha_report.diagnosis.investigation.excerpts import named_resources
-from ha_report.diagnosis.symptom_match import symptom_in_messages
+from ha_report.diagnosis.investigation.pasted_lines import PastedLine, open_lines
+from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.lines.message_clarity import Clarity
+from ha_report.incident.lines.message_form import bare_message, is_mentioned
 from ha_report.incident.resource_names import base_name
 from ha_report.translation import Phrase
 

@@ -8,16 +8,16 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.diagnosis.confidence import with_shown_confidence
-from ha_report.diagnosis.evidence.lines.original_words import is_mentioned
-from ha_report.diagnosis.evidence.machines.network_cards import pasted_card_fault
 from ha_report.diagnosis.graph import Edge, Relation, as_deep_as
 from ha_report.diagnosis.investigation.changes import with_changes
 from ha_report.diagnosis.investigation.misspelt_nodes import with_misspelt_node
+from ha_report.diagnosis.investigation.network_cards import pasted_card_fault
 from ha_report.diagnosis.investigation.quotations import words_in
 from ha_report.diagnosis.unmentioned_errors import with_unmentioned_error
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.lines.message_form import is_mentioned
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.phrases import clock

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.diagnosis.evidence.lines.daemon_problems import explains, symptom_of
+from ha_report.diagnosis.investigation.daemon_problems import explains, symptom_of
 from ha_report.knowledge.base import daemon_symptoms
 from parsers.logs.headers import LineReader
 from tests.rules.incidents import diagnosed

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.diagnosis.investigation.messages import clause_of
+from ha_report.incident.lines.message_form import clause_of
 from tests.rules.incidents import diagnosed
 
 REASON = "FATAL: seal of ledger.7 is from epoch 3, wanted 5"

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from ha_report.diagnosis.advice import Command
-from ha_report.diagnosis.symptom_match import symptom_in_messages
+from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from tests.rules.incidents import SYMPTOMS, copied, diagnosed, diagnosed_copy, without_one_line
 

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from ha_report.diagnosis.symptom_match import symptom_in_messages
+from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
 from ha_report.files.safe_regex import from_run_start, needed
 from ha_report.incident.phrases import clean
 from ha_report.knowledge.base import patterns, symptoms

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.diagnosis.advice.command_type import filled_in, real
 from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.investigation.candidate_tests import TESTS, Line, Outcome, Scene
-from ha_report.diagnosis.symptom_match import SEARCHED, sentence, values_in
+from ha_report.diagnosis.investigation.symptom_match import SEARCHED, sentence, values_in
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.history.last_state import cluster_nodes, whereabouts

@@ -9,8 +9,6 @@ from collections.abc import Iterable, Sequence
 from enum import IntEnum
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import programs_of
-from ha_report.diagnosis.investigation.periods import last_good_start
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.changes.change import (
@@ -36,7 +34,9 @@ from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration_lookups import agent_of, members_in, parameters_of, parents_of
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.lines.system_log import programs_of
 from ha_report.incident.operations.failures import failures
+from ha_report.incident.operations.run_periods import last_good_start
 from ha_report.incident.phrases import clock, date_and_clock, listed
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, microseconds

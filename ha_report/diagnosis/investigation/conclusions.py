@@ -6,20 +6,19 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import Command, agent_log
-from ha_report.diagnosis.evidence.lines.original_words import is_mentioned, with_clue
 from ha_report.diagnosis.investigation.leads import complaints, has_given_up, lead_of
-from ha_report.diagnosis.investigation.messages import Level, Weight, clause_of, is_general, shape_of
-from ha_report.diagnosis.investigation.quotations import in_passing, of_message, of_statement, words_in
+from ha_report.diagnosis.investigation.quotations import in_passing, of_message, of_statement, with_clue, words_in
 from ha_report.diagnosis.investigation.statements import Origin, Statement
-from ha_report.diagnosis.symptom_match import symptom_in_messages
+from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
 from ha_report.incident.finding import Aspect
 from ha_report.incident.lines.message_clarity import Clarity, clarity
+from ha_report.incident.lines.message_form import Level, Weight, clause_of, is_general, is_mentioned, shape_of
 from ha_report.incident.operations.failure_wording import reported_reason
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.diagnosis.build_finding import Conclusion
-    from ha_report.diagnosis.symptom_match import FoundSymptom
+    from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
     from ha_report.incident.incident import Incident
     from ha_report.incident.operations.failure import Failure
 

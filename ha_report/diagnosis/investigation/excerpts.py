@@ -7,13 +7,13 @@ from collections.abc import Iterable, Iterator
 from itertools import chain
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import clock_of
-from ha_report.diagnosis.evidence.lines.original_words import bare_message
-from ha_report.diagnosis.evidence.lines.pasted_lines import PastedLine, pasted_lines
+from ha_report.diagnosis.investigation.pasted_lines import PastedLine, pasted_lines
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.lines.message_clarity import Clarity, clarity
+from ha_report.incident.lines.message_form import bare_message
+from ha_report.incident.lines.system_log import clock_of
 from ha_report.incident.lines.whole_text import whole_text
 from ha_report.incident.model import Source
 from ha_report.incident.operations.failures import agent_message, sources_of

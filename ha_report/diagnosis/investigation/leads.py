@@ -9,8 +9,6 @@ import re
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.investigation.excerpts import clearest_of_other_runs, clearest_pasted
-from ha_report.diagnosis.investigation.messages import Level, Weight, reports_success, shape_of
-from ha_report.diagnosis.investigation.periods import Period, before, good_periods
 from ha_report.diagnosis.investigation.progress import last_progress, request_to_end
 from ha_report.diagnosis.investigation.statements import (
     Origin,
@@ -22,7 +20,10 @@ from ha_report.diagnosis.investigation.statements import (
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.lines.message_clarity import clarity
+from ha_report.incident.lines.message_form import Level, Weight, reports_success, shape_of
 from ha_report.incident.model import OcfRc
+from ha_report.incident.operations.run_periods import before, good_periods
+from ha_report.incident.trouble import Period
 from ha_report.knowledge.base import is_harmless
 from ha_report.times import SECOND
 

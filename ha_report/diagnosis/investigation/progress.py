@@ -6,12 +6,12 @@ import re
 from bisect import bisect_left
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.investigation.messages import Level, Weight, shape_of
-from ha_report.diagnosis.investigation.periods import period_of
 from ha_report.diagnosis.investigation.statements import Origin, Statement, service_names, statements_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.change import COMMAND, Change
 from ha_report.incident.changes.listing import changes_of
+from ha_report.incident.lines.message_form import Level, Weight, shape_of
+from ha_report.incident.operations.run_periods import period_of
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:

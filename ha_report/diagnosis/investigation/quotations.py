@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.evidence.lines.original_words import bare_message, is_mentioned
-from ha_report.diagnosis.investigation.messages import clause_of
 from ha_report.diagnosis.investigation.statements import Origin, Statement, statements_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.lines.message_form import bare_message, clause_of, has_own_header, is_mentioned
 from ha_report.incident.operations.failure_wording import reported_reason
 from ha_report.incident.operations.failures import lines_of_agent, result_lines
 from ha_report.translation import Phrase
@@ -24,6 +23,19 @@ if TYPE_CHECKING:
 def words_in(parts: Iterable[Part]) -> list[str]:
     """Return the words of all quotations among `parts`."""
     return [part.words for part in parts if part.words]
+
+
+def original_words(message: str, *known: str) -> Iterator[Phrase]:
+    """Yield a sentence with the message, unless the `known` texts have all its words."""
+    if not is_mentioned(message, *known):
+        yield Phrase(
+            "The message: {words}.", words=bare_message(clause_of(message) if has_own_header(message) else message)
+        )
+
+
+def with_clue(title: str, words: str) -> Phrase:
+    """Return a title that says only that something failed, with the words of the line that shows best why."""
+    return Phrase("{title}; the log says: {words}", title=title, words=words)
 
 
 def in_passing(line: Statement) -> Phrase:

@@ -9,12 +9,15 @@ from functools import lru_cache
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import lines_between, programs_of
-from ha_report.diagnosis.evidence.lines.original_words import bare_message
-from ha_report.diagnosis.evidence.lines.service_log_files import errors_in_service_log, service_log_between
-from ha_report.diagnosis.investigation.messages import (
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.event_lookups import between, events_of
+from ha_report.incident.lines.message_clarity import Clarity, clarity
+from ha_report.incident.lines.message_form import (
     Level,
     Weight,
+    bare_message,
     clause_of,
     is_complaint,
     is_general,
@@ -22,16 +25,14 @@ from ha_report.diagnosis.investigation.messages import (
     tells_nothing,
     weight_of,
 )
-from ha_report.diagnosis.investigation.periods import Period, period_of
-from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
-from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.event_lookups import between, events_of
-from ha_report.incident.lines.message_clarity import Clarity, clarity
+from ha_report.incident.lines.service_logs import errors_in_service_log, service_log_between
+from ha_report.incident.lines.system_log import lines_between, programs_of
 from ha_report.incident.model import Event, Source
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message, failures, lines_of_agent
+from ha_report.incident.operations.run_periods import period_of
 from ha_report.incident.resource_names import base_name
+from ha_report.incident.trouble import Period
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 

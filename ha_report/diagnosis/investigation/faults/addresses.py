@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import constraints_of, networking, repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.named import Error, Message
-from ha_report.diagnosis.investigation.lookups import host_entry, listener_on, sysctl_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.nodes.node_lookups import host_entry, listener_on, sysctl_of
 from ha_report.incident.nodes.node_network import Ip, ip_of, network_at, route_to, routes_to_others
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.translation import Phrase
@@ -30,7 +30,7 @@ def address_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     yield from _ports(inquiry)
     for bearing, text in inquiry.texts(Error.UNRESOLVED):
         yield from (_unresolved(inquiry, name, bearing) for name in text.names)
-    network = network_at(inquiry.incident, inquiry.node, inquiry.failure.time_us)
+    network = network_at(inquiry.incident, inquiry.node, inquiry.trouble.time_us)
     if network is None or not network.is_whole or not network.routes:
         return
     for bearing, text in inquiry.texts(Error.NOT_LOCAL):
@@ -100,9 +100,9 @@ def _unresolved(inquiry: Inquiry, name: str, bearing: Bearing) -> Fault | None:
 def _not_local(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
     """Return why a service cannot listen on an address."""
     incident, name = inquiry.incident, f"net.ipv{ip.version}.ip_nonlocal_bind"
-    if network.holds(str(ip)) or inquiry.node != inquiry.failure.node:
+    if network.holds(str(ip)) or inquiry.node != inquiry.trouble.node:
         return None
-    words = {"address": str(ip), "node": inquiry.node, "name": name, "resource": inquiry.failure.resource}
+    words = {"address": str(ip), "node": inquiry.node, "name": name, "resource": inquiry.resource}
     own = sysctl_of(incident, inquiry.node, name)
     for peer in inquiry.peers:
         if own and (good := sysctl_of(incident, peer, name)) and (own.value, good.value) == ("0", "1"):
@@ -124,7 +124,7 @@ def _not_local(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
     step = Phrase(
         "Have {owner} start before {resource}, on the same node. These are the constraints:", owner=owner.id, **words
     )
-    fix = step, constraints_of(incident, inquiry.failure.resource)
+    fix = step, constraints_of(incident, inquiry.resource)
     return Fault(Bearing.PROVED, str(ip), title, (inquiry.fact(fact, owner.source),), fix)
 
 
@@ -148,7 +148,7 @@ def _no_route(inquiry: Inquiry, network: NodeNetwork, ip: Ip, bearing: Bearing) 
     if network.holds(str(ip)) or (own and own.destination != "default"):
         return None
     for peer in inquiry.peers:
-        other = network_at(inquiry.incident, peer, inquiry.failure.time_us)
+        other = network_at(inquiry.incident, peer, inquiry.trouble.time_us)
         good = route_to(other, ip) if other else None
         if other and good in routes_to_others(other) and good and not (own and good.destination == "default"):
             words |= {"network": good.destination, "peer": peer}

@@ -28,6 +28,7 @@ from ha_report.incident.history.stays import stays_of
 from ha_report.incident.operations.failure_wording import failure_title
 from ha_report.incident.operations.failures import failures as all_failures
 from ha_report.incident.phrases import listed
+from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
 
@@ -134,7 +135,16 @@ def _inquiry(incident: Incident, failure: Failure, node: str, why: Conclusion, p
     context = tuple(map(Message, dict.fromkeys((*parameters.values(), *lines))))
     names = service_names(incident, failure)
     peers = _peers(incident, failure.resource)
-    return Inquiry(incident, failure, node, peers, tuple(map(Message.of, quoted)), context, parameters, names)
+    trouble = Trouble(
+        TroubleKind.OPERATION,
+        failure.resource,
+        node,
+        failure.time_us,
+        agent=failure.agent,
+        speakers=names,
+        failure=failure,
+    )
+    return Inquiry(incident, trouble, node, peers, tuple(map(Message.of, quoted)), context)
 
 
 def _other_errors(incident: Incident, failure: Failure, why: Conclusion) -> list[Statement]:
@@ -146,8 +156,8 @@ def _other_errors(incident: Incident, failure: Failure, why: Conclusion) -> list
 def _quotation(inquiry: Inquiry, why: Conclusion, fault: Fault, parts: Sequence[Part]) -> tuple[Part, ...]:
     """Return the parts with the line that names the faulty thing as their first quotation."""
     lines = (
-        of_statement(inquiry.incident, inquiry.failure, line)
-        for line in _other_errors(inquiry.incident, inquiry.failure, why)
+        of_statement(inquiry.incident, inquiry.trouble.failure, line)
+        for line in _other_errors(inquiry.incident, inquiry.trouble.failure, why)
     )
     names = fault.thing, posixpath.basename(fault.thing)
     naming = next((part for name, part in product(names, (*parts, *lines)) if name in (part.words or "")), None)
@@ -192,7 +202,7 @@ def _is_told(fault: Fault, cause: Fault | None) -> bool:
 def _elsewhere(first: Inquiry, cause: Fault, found: dict[str, list[Fault]]) -> Iterator[tuple[str, Fault]]:
     """Yield the same fault of the other nodes, also of those on which the resource was not tried."""
     for node in cluster_nodes(first.incident):
-        if node != first.node and node not in whereabouts(first.incident, first.failure.resource).running:
+        if node != first.node and node not in whereabouts(first.incident, first.resource).running:
             peers = tuple(peer for peer in first.peers if peer != node)
             faults = found.get(node) or _faults(first._replace(node=node, peers=peers))
             yield from ((node, fault) for fault in faults if (fault.thing, fault.title) == (cause.thing, cause.title))

@@ -7,9 +7,10 @@ from enum import IntEnum
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import Command
-from ha_report.diagnosis.investigation.periods import last_good_start
+from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.operations.run_periods import last_good_start
 from ha_report.incident.system_facts import PathStatus
 from ha_report.times import SECOND
 
@@ -17,7 +18,7 @@ if TYPE_CHECKING:
     from ha_report.diagnosis.investigation.faults.named import Error, Message
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import Source
-    from ha_report.incident.operations.failure import Failure
+    from ha_report.incident.trouble import Trouble
 
 
 class Bearing(IntEnum):
@@ -40,21 +41,34 @@ class Fault(NamedTuple):
 
 
 class Inquiry(NamedTuple):
-    """A failure, and the node on which its cause is looked for."""
+    """A trouble, and the node on which its cause is looked for."""
 
     incident: Incident
-    failure: Failure
+    trouble: Trouble
     node: str
     peers: tuple[str, ...]  # nodes on which it has not failed so; first those on which it ran
     messages: tuple[Message, ...]  # that the finding quotes
     context: tuple[Message, ...]  # its parameters, and the other lines of the operation; these have no errors
-    parameters: Mapping[str, str]
-    service_names: frozenset[str]
+
+    @property
+    def resource(self) -> str:
+        """The resource that is to run; empty if the trouble is not of one."""
+        return self.trouble.resource or ""
+
+    @property
+    def parameters(self) -> Mapping[str, str]:
+        """The parameters of the resource."""
+        return parameters_of(self.incident, self.resource) or {}
+
+    @property
+    def service_names(self) -> frozenset[str]:
+        """The names that its service may have."""
+        return self.trouble.speakers
 
     @property
     def worked_us(self) -> int:
         """When the resource last started well on this node; 0 if it never did."""
-        return last_good_start(self.incident, self.failure.resource, self.node, self.failure.time_us) or 0
+        return last_good_start(self.incident, self.resource, self.node, self.trouble.time_us) or 0
 
     def is_as_before(self, status: PathStatus) -> bool:
         """Say whether a path has not been changed since the resource started well with it."""

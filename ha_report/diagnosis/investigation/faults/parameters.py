@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import delete_parameter, set_parameter
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.diagnosis.investigation.periods import last_good_stay
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.change import ADDED, Change
 from ha_report.incident.changes.listing import changes_of
@@ -15,6 +14,7 @@ from ha_report.incident.configuration_lookups import resource_of
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_paths import is_below
 from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.operations.run_periods import last_good_stay
 from ha_report.incident.phrases import clock
 from ha_report.incident.typing_errors import similar_names
 from ha_report.knowledge.stock_agents import stock_parameters
@@ -22,28 +22,28 @@ from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
-    from ha_report.incident.operations.failure import Failure
+    from ha_report.incident.trouble import Trouble
 
 _OF_PARAMETERS = (OcfRc.INVALID_PARAM, OcfRc.NOT_CONFIGURED)
 _SECRET = when_used(r"(?i)pass|pwd|secret|token|key$")  # its values stay out of sentences and commands
 
 
-def defaults_of(incident: Incident, failure: Failure) -> dict[str, str]:
+def defaults_of(incident: Incident, trouble: Trouble) -> dict[str, str]:
     """Return the parameters of a failed agent with their defaults, by its meta-data or else by its releases."""
-    agents = system_of(incident, failure.node).agents if failure.node else ()
+    agents = system_of(incident, trouble.node).agents if trouble.node else ()
     for agent in agents:
-        if agent.name == failure.agent and agent.parameters:
+        if agent.name == trouble.agent and agent.parameters:
             return {parameter.name: parameter.default or "" for parameter in agent.parameters}
-    return stock_parameters(failure.agent)
+    return stock_parameters(trouble.agent)
 
 
 def misspelt_parameters(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield the typing errors; one is the cause if a message has the name or the default of the parameter that was meant."""
-    incident, failure = inquiry.incident, inquiry.failure
-    resource = resource_of(incident, failure.resource)
+    incident, trouble = inquiry.incident, inquiry.trouble
+    resource = resource_of(incident, inquiry.resource)
     if resource is None or not resource.parameters:
         return
-    defaults = defaults_of(incident, failure)
+    defaults = defaults_of(incident, trouble)
     for name, value in resource.parameters.items():
         unset = [other for other in similar_names(name, defaults) if other not in resource.parameters]
         named = [other for other in unset if _is_named(inquiry, other, defaults[other])]
@@ -51,8 +51,8 @@ def misspelt_parameters(inquiry: Inquiry) -> Iterator[Fault]:
             continue
         meant, is_named = (named or unset)[0], bool(named)
         default = defaults[meant] if defaults[meant] != value else ""
-        bearing = Bearing.PROVED if is_named else Bearing.NAMED if failure.rc in _OF_PARAMETERS else Bearing.NEARBY
-        words = {"name": name, "meant": meant, "agent": failure.agent, "default": default}
+        bearing = Bearing.PROVED if is_named else Bearing.NAMED if trouble.rc in _OF_PARAMETERS else Bearing.NEARBY
+        words = {"name": name, "meant": meant, "agent": trouble.agent, "default": default}
         fact = Phrase("{agent} has no parameter {name}, and ignores it.", **words)
         instead = Phrase("It uses the default for {meant}, {default}.", **words) if default else ""
         fix = (
@@ -76,8 +76,8 @@ def _is_named(inquiry: Inquiry, name: str, default: str) -> bool:
 
 def changed_parameters(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield the parameters that were changed while the resource worked, if it has not started since."""
-    incident, resource = inquiry.incident, inquiry.failure.resource
-    failed_us = inquiry.failure.time_us
+    incident, resource = inquiry.incident, inquiry.resource
+    failed_us = inquiry.trouble.time_us
     stay = last_good_stay(incident, resource, None, None)
     if stay is None or failed_us is None:
         return

@@ -11,7 +11,7 @@ from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.named import Error, Message
 from ha_report.diagnosis.investigation.faults.rights import not_executable, wrong_rights
-from ha_report.diagnosis.investigation.lookups import first_missing, full_file_system, mount_of
+from ha_report.incident.nodes.node_lookups import first_missing, full_file_system, mount_of
 from ha_report.incident.nodes.node_paths import (
     has_fixed_content,
     is_below,
@@ -76,7 +76,7 @@ def _paths_in(inquiry: Inquiry, message: Message) -> list[str]:
 def _wrong_line(inquiry: Inquiry, path: str, line: int) -> Fault | None:
     """Return the line of a configuration file that a message names."""
     if (
-        inquiry.node != inquiry.failure.node
+        inquiry.node != inquiry.trouble.node
         or not has_fixed_content(path)
         or is_below(path, *_OF_PROGRAMS)
         or path.endswith(_SCRIPTS)
@@ -89,7 +89,7 @@ def _wrong_line(inquiry: Inquiry, path: str, line: int) -> Fault | None:
 def _paths_of_service(inquiry: Inquiry) -> Iterator[str]:
     """Yield the known paths below the folders of the files in /etc that parameters name, and those named after the service."""
     folders = {posixpath.dirname(value) for value in inquiry.parameters.values() if value.startswith("/etc/")}
-    names = {*inquiry.service_names, inquiry.failure.agent_type or inquiry.failure.resource}
+    names = {*inquiry.service_names, inquiry.trouble.agent_type or inquiry.resource}
     for path in statuses_of(inquiry.incident, inquiry.node):
         if is_below(path, *folders - _SHARED_FOLDERS) or not names.isdisjoint(path.split("/")):
             yield path

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
-from ha_report.diagnosis.investigation.lookups import ENTER, READ, WRITE, account_of, first_missing, is_allowed
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.nodes.node_lookups import ENTER, READ, WRITE, account_of, first_missing, is_allowed
 from ha_report.incident.nodes.node_paths import (
     from_the_top,
     has_fixed_content,
@@ -54,7 +54,7 @@ def not_executable(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | Non
 
 def service_account(inquiry: Inquiry) -> Account | None:
     """Return the account under which the service runs, by a parameter or by the agent's default."""
-    settings = {**defaults_of(inquiry.incident, inquiry.failure), **inquiry.parameters}
+    settings = {**defaults_of(inquiry.incident, inquiry.trouble), **inquiry.parameters}
     names = [value for name, value in settings.items() if value and OF_ACCOUNT.search(name)]
     found = (account_of(inquiry.incident, inquiry.node, name) for name in names)
     return next((account for account in found if account and account.exists), None)

@@ -11,7 +11,7 @@ from ha_report.diagnosis.advice import install_package, repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.named import Error, Message
 from ha_report.diagnosis.investigation.faults.rights import OF_ACCOUNT
-from ha_report.diagnosis.investigation.lookups import account_of, packages_of
+from ha_report.incident.nodes.node_lookups import account_of, packages_of
 from ha_report.incident.nodes.node_paths import is_program
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.translation import Phrase
@@ -101,7 +101,7 @@ def _only_on_peers(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phrase, Part]]
 
 def _removed(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phrase, Part]]]:
     """Yield the packages that were removed for good after the resource last started on the node, and before it failed."""
-    since_us, failed_us = inquiry.worked_us, inquiry.failure.time_us
+    since_us, failed_us = inquiry.worked_us, inquiry.trouble.time_us
     latest = {change.package: change for change in system_of(inquiry.incident, inquiry.node).package_changes}
     for package, change in latest.items():
         if (

@@ -10,16 +10,16 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.lines.daemon_problems import DaemonProblem, daemon_problems
-from ha_report.diagnosis.evidence.lines.original_words import original_words, with_clue
-from ha_report.diagnosis.evidence.machines.network_cards import card_fault
 from ha_report.diagnosis.investigation.candidate_tests import Line, Scene
 from ha_report.diagnosis.investigation.candidates import verdict_on
+from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.investigation.excerpts import Clue, clearest_before, named_resources
 from ha_report.diagnosis.investigation.leads import companion_of
+from ha_report.diagnosis.investigation.network_cards import card_fault
+from ha_report.diagnosis.investigation.quotations import original_words, with_clue
+from ha_report.diagnosis.investigation.symptom_match import sentence
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.daemons.sbd_timeouts import watchdog_verdict
-from ha_report.diagnosis.symptom_match import sentence
 from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding

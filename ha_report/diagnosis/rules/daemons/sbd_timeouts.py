@@ -12,7 +12,7 @@ from ha_report.incident.model import Evidence, Source
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
-    from ha_report.diagnosis.evidence.lines.daemon_problems import DaemonProblem
+    from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem
     from ha_report.incident.incident import Incident
 
 _LATE = "sbd-disk-late"

@@ -9,7 +9,7 @@ from ha_report.diagnosis.advice import CLEAN_UP, cleanup, confirm_off, fence_dev
 from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.build_finding import Conclusion, finding_from, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.fencing.fence_explanations import Explanation, explain
+from ha_report.diagnosis.rules.fencing.fence_explanations import Explanation, explain
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import between, events_of, quotes

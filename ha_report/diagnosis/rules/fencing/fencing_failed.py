@@ -18,9 +18,9 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.fencing.fence_explanations import Explanation, explain, lost_power, type_for_tests
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.fencing.fence_device_failures import broken_devices, errors_without_failure
+from ha_report.diagnosis.rules.fencing.fence_explanations import Explanation, explain, lost_power, type_for_tests
 from ha_report.diagnosis.rules.fencing.fencing_by_others import (
     PASSES_ON,
     broken_handlers,

@@ -10,7 +10,7 @@ from ha_report.diagnosis.advice import (
     watch,
 )
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.fencing.fence_explanations import explain
+from ha_report.diagnosis.rules.fencing.fence_explanations import explain
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.nodes.fence_devices import (

@@ -10,10 +10,10 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import clear_bans
-from ha_report.diagnosis.evidence.lines.original_words import bare_message, with_clue
-from ha_report.diagnosis.evidence.lines.pasted_lines import is_unanswered, open_lines
 from ha_report.diagnosis.investigation.candidate_tests import Scene
 from ha_report.diagnosis.investigation.candidates import verdict_on
+from ha_report.diagnosis.investigation.pasted_lines import is_unanswered, open_lines
+from ha_report.diagnosis.investigation.quotations import with_clue
 from ha_report.diagnosis.rule import Rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import events_of, quotes
@@ -21,6 +21,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.history.overtaken import is_about_unnamed_dc, is_node_accounted_for, is_overtaken
 from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
 from ha_report.incident.lines.message_clarity import Clarity, clarity
+from ha_report.incident.lines.message_form import bare_message
 from ha_report.incident.lines.whole_text import whole_text
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.fencing import worked

@@ -4,18 +4,19 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.evidence.lines.original_words import bare_message, with_clue
-from ha_report.diagnosis.evidence.lines.pasted_lines import (
+from ha_report.diagnosis.investigation.candidate_tests import Scene
+from ha_report.diagnosis.investigation.pasted_lines import (
     PastedLine,
     pasted_lines,
 )
-from ha_report.diagnosis.investigation.candidate_tests import Scene
-from ha_report.diagnosis.symptom_match import FoundSymptom, symptom_in_messages
+from ha_report.diagnosis.investigation.quotations import with_clue
+from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, symptom_in_messages
 from ha_report.diagnosis.symptom_search import cause_of, examined
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.finding import Finding
 from ha_report.incident.lines.message_clarity import Clarity
+from ha_report.incident.lines.message_form import bare_message
 from ha_report.incident.operations.reported_failures import events_with_results
 from ha_report.incident.resource_names import base_name
 from ha_report.knowledge.model import CLUSTER_DAEMONS, OF_ONE_AGENT, Symptom

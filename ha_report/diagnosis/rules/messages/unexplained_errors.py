@@ -7,9 +7,8 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.evidence.lines.daemon_problems import explains, symptom_of
-from ha_report.diagnosis.evidence.lines.original_words import bare_message
-from ha_report.diagnosis.evidence.lines.pasted_lines import (
+from ha_report.diagnosis.investigation.daemon_problems import explains, symptom_of
+from ha_report.diagnosis.investigation.pasted_lines import (
     PastedLine,
     is_unanswered,
     open_lines,
@@ -24,6 +23,7 @@ from ha_report.incident.event_lookups import LONGEST, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
 from ha_report.incident.lines.message_clarity import clarity, crashed_script, without_traceback
+from ha_report.incident.lines.message_form import bare_message
 from ha_report.incident.lines.whole_text import whole_text
 from ha_report.incident.model import Event, Source
 from ha_report.incident.operations.failures import agent_message, failures, lines_of_agent

@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import LINKS, networking
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.lines.daemon_problems import daemon_problems
-from ha_report.diagnosis.evidence.machines.network_cards import card_fault
 from ha_report.diagnosis.frozen_nodes import deciding_timeout
+from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
+from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.rules.network.watched_interfaces import dead_interfaces
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes

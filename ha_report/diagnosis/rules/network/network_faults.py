@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking, watch, watch_attributes
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.machines.network_cards import card_fault
 from ha_report.diagnosis.evidence.machines.ping_targets import attribute_ban, nodes_without_ping
 from ha_report.diagnosis.frozen_nodes import WHY_STILL, deciding_timeout, look_at_stall
+from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.network.cluster_links import links_down
 from ha_report.diagnosis.rules.network.contradicting_snapshots import separate_clusters

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import LINKS, networking, watch_attributes
 from ha_report.diagnosis.build_finding import joined
-from ha_report.diagnosis.evidence.machines.network_cards import card_fault
+from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes

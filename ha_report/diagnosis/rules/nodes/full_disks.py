@@ -7,7 +7,7 @@ from pathlib import PurePosixPath
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import system, watch
-from ha_report.diagnosis.evidence.lines.daemon_problems import daemon_problems
+from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.configuration import FileSystem, MachineFacts
 from ha_report.incident.event_lookups import quotes

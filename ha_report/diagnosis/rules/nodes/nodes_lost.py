@@ -13,21 +13,21 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import boot_history, journal, look_for_node, watch
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import system_lines
-from ha_report.diagnosis.evidence.machines.network_cards import card_fault
 from ha_report.diagnosis.frozen_nodes import blind_cause, blind_title, deciding_timeout, look_at_stall
 from ha_report.diagnosis.impact.fenced_nodes import fenced_for, how_it_was_fenced, moves_from
 from ha_report.diagnosis.investigation.candidate_tests import Scene
+from ha_report.diagnosis.investigation.network_cards import card_fault
+from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, symptom_in_messages
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.nodes.lonely_nodes import cut_off, lonely_nodes
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_nodes
-from ha_report.diagnosis.symptom_match import FoundSymptom, symptom_in_messages
 from ha_report.diagnosis.symptom_search import cause_of, examined, names_of
 from ha_report.incident.cache import per_incident
 from ha_report.incident.claim import Claim, Depth, Topic
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, quotes, written_by
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import is_node_up
+from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.daemon_deaths import causing_death
 from ha_report.incident.nodes.fence_devices import fencing_is_off

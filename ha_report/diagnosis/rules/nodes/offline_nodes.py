@@ -15,7 +15,7 @@ from ha_report.diagnosis.advice import (
     watch,
 )
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.lines.daemon_problems import daemon_problems
+from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding

@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import CLEAN_UP, cluster_daemons, watch
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.lines.daemon_problems import daemon_problems
-from ha_report.diagnosis.evidence.lines.original_words import original_words
+from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
+from ha_report.diagnosis.investigation.quotations import original_words
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.claim import Claim
 from ha_report.incident.nodes.lost_nodes import departures

@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import CLEAN_UP, look_closer, watch
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.resources.silent_answers import meaning_of, steps_of
 from ha_report.diagnosis.impact.fenced_nodes import Outcome, fenced_for
 from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.operations.silent_answers import meaning_of, steps_of
 from ha_report.diagnosis.symptom_search import findings_by_cause
 from ha_report.incident.configuration_lookups import parents_of
 from ha_report.incident.finding import Finding

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.investigation.candidate_tests import Line, Scene
+from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.symptom_match import symptom_in_messages
 from ha_report.diagnosis.symptom_search import cause_of, examined
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import quotes

@@ -13,7 +13,6 @@ from ha_report.diagnosis.advice import CLEAN_UP, journal, networking, watch
 from ha_report.diagnosis.advice.failed_primary import steps_for_data
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import names_service, system_lines, words_of
 from ha_report.diagnosis.evidence.machines.ipaddr2_starts import is_address, other_stopped, sharing
 from ha_report.diagnosis.evidence.machines.lost_interfaces import is_gone, missing_nic, start_without_nic
 from ha_report.diagnosis.investigation.leads import lead_of
@@ -26,6 +25,7 @@ from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import between, results_of
 from ha_report.incident.finding import Finding
 from ha_report.incident.lines.message_clarity import Clarity, clarity
+from ha_report.incident.lines.system_log import names_service, system_lines, words_of
 from ha_report.incident.model import Event, Evidence, OcfRc, Source
 from ha_report.incident.nodes.node_network import canonical_form
 from ha_report.incident.operations.failure import Failure

@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import CLEAN_UP, look_closer, set_timeout, watch, watch_operations
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import system_lines
 from ha_report.diagnosis.investigation.leads import is_stuck, lead_of
 from ha_report.diagnosis.investigation.progress import last_progress
 from ha_report.diagnosis.rule import Rule
@@ -25,6 +24,7 @@ from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.configuration_lookups import resource_of
 from ha_report.incident.event_lookups import between, events_of, results_of
 from ha_report.incident.finding import Finding
+from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.operations.agent_log import last_lines, words_in
 from ha_report.incident.operations.failure import Failure

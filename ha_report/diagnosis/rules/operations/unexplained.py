@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, look_closer, watch
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
-from ha_report.diagnosis.evidence.resources.silent_answers import meaning_of, steps_of
 from ha_report.diagnosis.investigation.conclusions import with_lead
 from ha_report.diagnosis.investigation.quotations import of_agent
 from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.operations.silent_answers import meaning_of, steps_of
 from ha_report.diagnosis.rules.operations.simultaneous_failures import failed_alike
 from ha_report.diagnosis.subjects import explained_failures
 from ha_report.incident.claim import Depth

@@ -11,9 +11,9 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import networking
-from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import system_lines
-from ha_report.diagnosis.evidence.lines.pasted_lines import open_lines
+from ha_report.diagnosis.investigation.pasted_lines import open_lines
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model import Evidence
 from ha_report.translation import Phrase
 

@@ -9,7 +9,6 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.evidence.lines.ended_units import is_about_other_unit
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.claim import Topic
@@ -19,6 +18,7 @@ from ha_report.incident.lines.message_clarity import clarity
 from ha_report.incident.lines.shell_prompt import command_in
 from ha_report.incident.lines.whole_text import whole_text
 from ha_report.incident.model import CLUSTER_STOPPED, Evidence, Source
+from ha_report.incident.nodes.ended_units import is_about_other_unit
 from ha_report.incident.resource_names import base_name
 from ha_report.knowledge.base import is_harmless
 from ha_report.knowledge.model import PACEMAKER

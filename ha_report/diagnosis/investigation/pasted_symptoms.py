@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.evidence.lines.kernel_and_service_logs import clock_of
-from ha_report.diagnosis.evidence.lines.pasted_lines import PastedLine
 from ha_report.diagnosis.investigation.excerpts import lines_pasted_with
-from ha_report.diagnosis.symptom_match import FoundSymptom, symptom_in_messages
+from ha_report.diagnosis.investigation.pasted_lines import PastedLine
+from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, symptom_in_messages
 from ha_report.incident.lines.message_clarity import Clarity, clarity
+from ha_report.incident.lines.system_log import clock_of
 from ha_report.incident.operations.failure_wording import reported_reason
 from ha_report.knowledge.model import OF_ALL
 

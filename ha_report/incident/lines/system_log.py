@@ -12,15 +12,15 @@ from functools import lru_cache
 from itertools import groupby
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.evidence.lines.service_log_files import errors_in_service_log
-from ha_report.diagnosis.investigation.periods import good_periods, period_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.lines.quotes import NEARBY_LINES
+from ha_report.incident.lines.service_logs import errors_in_service_log
 from ha_report.incident.model import Event, Evidence, InputFile, Source
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, lines_of_agent
+from ha_report.incident.operations.run_periods import good_periods, period_of
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:

@@ -8,8 +8,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.evidence.lines.ended_units import ends_of_units, is_about_other_unit
-from ha_report.diagnosis.evidence.lines.pasted_lines import open_lines
+from ha_report.diagnosis.investigation.pasted_lines import open_lines
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import (
@@ -21,6 +20,7 @@ from ha_report.incident.event_lookups import (
     written_by,
 )
 from ha_report.incident.model import Event
+from ha_report.incident.nodes.ended_units import ends_of_units, is_about_other_unit
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.members_left import label_of, node_names
 from ha_report.incident.phrases import without_loose_end

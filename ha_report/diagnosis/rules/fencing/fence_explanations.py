@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.diagnosis.advice import fence_devices_now, try_fence_device
 from ha_report.diagnosis.investigation.candidate_tests import Line, Scene
 from ha_report.diagnosis.investigation.candidates import Verdict
+from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, symptom_in_messages
 from ha_report.diagnosis.rules.fencing.fencing_by_others import PASSES_ON, steps_in_pacemaker
-from ha_report.diagnosis.symptom_match import FoundSymptom, symptom_in_messages
 from ha_report.diagnosis.symptom_search import cause_of, examined, names_of, references_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import agent_of, agent_type

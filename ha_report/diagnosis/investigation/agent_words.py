@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.investigation.messages import Level, clause_of, level_of
 from ha_report.diagnosis.investigation.quotations import of_agent
 from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.lines.message_form import Level, clause_of, level_of
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message, lines_of_agent
 from ha_report.translation import Phrase

@@ -7,7 +7,7 @@ from functools import lru_cache
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.lines.message_clarity import Clarity, clarity, is_restating, names_something, without_traceback
-from ha_report.incident.phrases import clean
+from ha_report.incident.phrases import clean, shortened
 
 _LONGEST = 300  # characters of a quotation
 _SEARCHED = 2048  # characters of a message
@@ -53,6 +53,15 @@ _ENDING = when_used(r"(?i)shut|stop|exit")
 # What a service tells its clients while it starts or stops.
 _IN_PASSING = when_used(r"(?i)is (?:starting up|shutting down)|not yet accepting|due to administrator command")
 _NUMBER = when_used(r"\b0x[0-9a-f]+|\d+")
+# Before a message: corosync's subsystem, a time, a level, the function that logs it, the kernel and its clock.
+_HEAD = when_used(
+    r"^(?:\[[A-Z ]{2,6}\]\s+|(?i:error|crit|warn(?:ing)?|notice|emerg):\s+|\(?[a-z]+_\w+[:)]\s+|ocf-exit-reason:"
+    r"|RA output: \(\S+\) |\++ (?:ocf_exit_reason |ocf_log \w+ )"
+    r"|\d{4}-\d\d-\d\d [\d:,.]+ (?:[A-Z]{3,4} \[\d+\] )?|\d{4}/\d\d/\d\d[_ ][\d:]+ (?:\[(?:emerg|alert|crit|error)\] )?|[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d +|(?:[\w.-]+ )?kernel: |\[ *\d+\.\d+\] )+"
+)
+_OUTPUT = when_used(r"^\S* ?(?:error output|stderr:?) \[ (.*) \]\s*$")  # as Pacemaker logs what an agent prints
+_WORD = when_used(r"[^\W\d_]{3,}")
+_FOR_DEVELOPERS = " | "  # what follows is left out of syslog, too (CRM_XS in Pacemaker's logging.h)
 
 
 class Level(IntEnum):
@@ -138,3 +147,14 @@ def is_general(words: str) -> bool:
 def shape_of(words: str) -> str:
     """Return what stays the same when a program repeats a message."""
     return _NUMBER.sub("0", words)
+
+
+def bare_message(text: str) -> str:
+    """Return a message without what programs write around it."""
+    return shortened(_HEAD.sub("", clean(without_traceback(_OUTPUT.sub(r"\1", text)))).partition(_FOR_DEVELOPERS)[0])
+
+
+def is_mentioned(message: str, *known: str) -> bool:
+    """Say whether the `known` texts have all words of a message."""
+    text = " ".join(known).lower()
+    return all(word in text for word in _WORD.findall(bare_message(message).lower()))

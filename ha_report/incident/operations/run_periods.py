@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
@@ -16,6 +16,7 @@ from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, result_lines
+from ha_report.incident.trouble import Period
 from ha_report.times import SECOND, microseconds
 
 if TYPE_CHECKING:
@@ -26,13 +27,6 @@ _TIMEOUT = when_used(r"(?:timeout=|after )(\d{1,7})(m)?s\b")
 _LONGEST_INTERVAL = 120 * SECOND
 _SETTLED = 120 * SECOND  # a start is good if no monitor fails so soon after it
 _ONSET, _EARLIER = 120 * SECOND, 600 * SECOND  # trouble can show in a log before an operation fails
-
-
-class Period(NamedTuple):
-    """A span of time, both ends included."""
-
-    begin_us: int
-    end_us: int
 
 
 def period_of(incident: Incident, failure: Failure) -> Period | None:

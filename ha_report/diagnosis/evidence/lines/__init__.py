@@ -1,1 +1,0 @@
-"""Lines of agents, services, daemons and the kernel that bear on a failure."""
