@@ -23,7 +23,6 @@ from parsers.recognise import (
     is_cluster_stopped,
     is_document,
     is_json,
-    is_own_page,
     is_own_report,
     text_format,
     xml_format,
@@ -115,7 +114,7 @@ def _read_head(file: BundleFile, scratch: Path | None) -> str | None:
         )
         file.head = read_head(text)[0].decode("utf-8", "replace")
         return None
-    reason = OWN_REPORT if reason is None and is_own_page(head) else reason
+    reason = OWN_REPORT if reason is None and is_own_report(head) else reason
     if scratch and head and reason in (None, BINARY) and (restored := restore(path, head, scratch)):
         file.restored, file.found = restored, file.found._replace(path=restored.path)
         head, reason = read_head(restored.path)
@@ -127,7 +126,7 @@ def _read_head(file: BundleFile, scratch: Path | None) -> str | None:
 def _recognise(file: BundleFile) -> None:
     """Set the format of a text: the one that its layout names, else by its content."""
     kind = file.found.kind
-    if kind == layouts.BY_CONTENT:
+    if kind in (layouts.BY_CONTENT, layouts.OUTPUT):
         kind = system_format(file.head) or kind
     if kind not in layouts.NO_FORMATS:
         file.input.format = kind
@@ -155,11 +154,13 @@ def _recognise(file: BundleFile) -> None:
 
 def skip_own_reports(files: Sequence[BundleFile]) -> None:
     """Skip earlier reports of ha-report, since they quote the lines of the other files."""
-    report_folders = {file.found.folders for file in files if is_own_report(file.head)}
+    report_folders = {
+        file.found.folders for file in files if file.input.skipped == OWN_REPORT or file.input.format == MANIFEST
+    }
     for file in files:
         if file.found.folders in report_folders and file.found.path.name in OWN_FILES:
-            file.log, file.has_snapshot = None, False
-            file.input.skipped = OWN_REPORT
+            file.log, file.has_snapshot, file.restored, file.head = None, False, None, ""
+            file.input.format, file.input.skipped = None, OWN_REPORT
 
 
 def apply_layout(files: Sequence[BundleFile], name: str) -> list[str]:
@@ -185,6 +186,18 @@ def _node_of(layout: layouts.Layout, files: Sequence[BundleFile]) -> str | None:
     path, name = layout.node or ("", "")
     matches = (re.search(name, file.head, re.MULTILINE) for file in files if re.fullmatch(path, file.found.name))
     return next((match[1] for match in matches if match), None)
+
+
+def drop_answers(file: BundleFile, log: ParsedLog) -> None:
+    """Keep of a collector's output only the lines that it quotes from a log, which have a time.
+
+    A status is an exception: what it says is about the cluster.
+    """
+    if file.found.kind == layouts.OUTPUT and not file.has_snapshot:
+        log.keep([index for index, time_us in enumerate(log.times) if time_us is not None])
+        file.input.events = len(log.times)
+        if log.first is None:
+            file.input.undecoded, file.input.undecoded_count = [], 0
 
 
 def name_log_format(file: BundleFile) -> None:

@@ -19,11 +19,14 @@ from functools import cached_property
 # What a path or section is: one of these, or the format of a document that parsers.documents reads.
 BY_CONTENT = "by content"  # a status, a configuration or several things, whose format depends on the version
 LOG = "log"  # nothing but lines of logs
+# What the collector's commands printed, or a file that it wrote or copied; its format is told by its content.  It is no
+# log: "Unit booth.service could not be found" answers a question of the collector, and did not happen in the incident.
+OUTPUT = "output"
 SECTIONS = "sections"  # outputs of commands below headings, without a log
 HOST = "hostname"
 UNAME, UTC_DATE = "uname", "date-utc"  # their times say nothing of the node's zone
 UNRELATED = "unrelated"  # not about the cluster, and not opened
-NO_FORMATS = (BY_CONTENT, LOG, HOST, UNAME, UTC_DATE, UNRELATED)
+NO_FORMATS = (BY_CONTENT, LOG, OUTPUT, HOST, UNAME, UTC_DATE, UNRELATED)
 
 Rows = tuple[tuple[str, str], ...]  # a regex for the whole path, and what that is; the first row that matches counts
 
@@ -52,6 +55,8 @@ class Layout:
 
 
 _SERVICES = r"postgresql|pgsql|mysql|mariadb|redis|tomcat[^/]*|haproxy|named|rabbitmq|libvirt/qemu|ctdb"
+# Outputs that consist of messages, often without a time: of the kernel, of daemons, and of the scheduler on the CIB.
+_WITH_MESSAGES = r"[^/]*(?:dmesg|blackbox|crm_verify|dlm_[a-z_]*dump|(?:log|debug|messages|extract)\.txt)[^/]*"
 _SOS: Rows = (
     (r"(?:proc/drbd|sos_commands/drbd/drbd(?:setup|adm)_status.*)", "drbd"),
     (r"(?:proc|sys)/.*", UNRELATED),
@@ -59,7 +64,8 @@ _SOS: Rows = (
     (r"uname|sos_commands/kernel/uname_-a", UNAME),
     (r"sos_commands/date/date_--utc", UTC_DATE),
     (r"date|sos_commands/(?:date|general)/(?:date|hwclock.*)|sos_commands/systemd/timedatectl", BY_CONTENT),
-    (r"sos_commands/(?:pacemaker|corosync|cluster|cman|dlm|saphana)/.*", BY_CONTENT),
+    (rf"sos_commands/(?:pacemaker|corosync|cluster|cman|dlm|saphana)/(?:[^/]+/.*|{_WITH_MESSAGES})", BY_CONTENT),
+    (r"sos_commands/(?:pacemaker|corosync|cluster|cman|dlm|saphana)/.*", OUTPUT),
     (r"etc/corosync/corosync\.conf|etc/(?:cluster/)?cluster\.conf|etc/ha\.d/ha\.cf|var/lib/pacemaker/(?:cib/cib\.xml|pengine/.*)", BY_CONTENT),
     (r"etc/drbd\.(?:conf|d/[^/]+\.(?:conf|res))", BY_CONTENT),
     (r"etc/(?:sysconfig|default)/sbd", "sbd-settings"),
@@ -112,9 +118,13 @@ _SUPPORTCONFIG: Rows = (
     (r"(?:ha|drbd|haproxy|web|plugin-.*(?:ha|sap|pacemaker).*)\.txt", BY_CONTENT),
     (rf"(?:{_OTHER_TOPICS}|plugin-.*)\.txt|summary\.xml|(?:docker|podman|sar)/.*", UNRELATED),
 )
-_OWN: Rows = ((r"[^/]+/hosts", "hosts"), (r"[^/]+/permissions\.txt", "system-listing"))
+_OUTPUTS: Rows = (
+    (rf"(?:[^/]+/)?(?:{_WITH_MESSAGES})", BY_CONTENT),
+    (r"(?:[^/]+/)?[^/]+\.(?:txt|conf|cf|env|dump)", OUTPUT),
+)
+_OWN: Rows = ((r"[^/]+/hosts", "hosts"), (r"[^/]+/permissions\.txt", "system-listing"), *_OUTPUTS)
 # The scheduler's graphs as pictures, the number of its last input, and the script that gathered.
-_REPORTS: Rows = ((r"(?:.*/)?pengine/[^/]*\.(?:dot|png|last)|collector|\.env", UNRELATED),)
+_REPORTS: Rows = ((r"(?:.*/)?pengine/[^/]*\.(?:dot|png|last)|collector|\.env", UNRELATED), *_OUTPUTS)
 
 # Tried in order, the most specific first.
 LAYOUTS = (

@@ -23,6 +23,7 @@ from parsers.bundle_file import (
     add_original_size,
     add_text_clues,
     apply_layout,
+    drop_answers,
     name_log_format,
     recognise_file,
     skip_own_reports,
@@ -30,13 +31,14 @@ from parsers.bundle_file import (
 from parsers.bundles import files_of
 from parsers.configuration import cib_tree
 from parsers.dating import BundleDates, DatedFile
+from parsers.layouts import OUTPUT
 from parsers.logs import event_limit
 from parsers.logs.headers import fields_of
 from parsers.logs.line_counts import LineCounter
 from parsers.logs.node_names import file_node, node_aliases
 from parsers.logs.parallel import Log, OnRead, ignore_progress, read_logs
 from parsers.logs.parsed_log import ParsedLog
-from parsers.logs.rotated_logs import OUTSIDE_WINDOW, LogHead, logs_outside, remove_overlap
+from parsers.logs.rotated_logs import OUTSIDE_WINDOW, LogHead, logs_outside, remove_overlap, remove_quoted
 from parsers.logs.window import LogSection, ReadWindow, find_section
 from parsers.logs.year_and_zone import DatedLog, LogCalendar, clues_of
 from parsers.pasted_outputs import pasted_outputs
@@ -99,10 +101,14 @@ def read(
     _set_nodes(files, aliases)
     dates = BundleDates(files, zone, local, aliases)
     dates.date(readings, lambda file: _read_logs([file], _WHOLE_LOG, options))
+    quoted = remove_quoted(
+        [dated.events for dated in dates.files if dated.file.found.kind == OUTPUT],
+        [dated.events for dated in dates.files if dated.file.found.kind != OUTPUT],
+    )
     for rotated in _by_log(dates.files):
         repeated = remove_overlap([dated.events for dated in rotated]) if len(rotated) > 1 else set()
         for dated in rotated:
-            _add_content(dated, repeated, dates.collected_us(dated), readings)
+            _add_content(dated, repeated | quoted, dates.collected_us(dated), readings)
             _add_sudo_commands(dated, dates.collected_us(dated), aliases, readings)
             add_original_size(dated.file)
     _date_facts(files, readings)
@@ -150,6 +156,7 @@ def _read_logs(files: list[BundleFile], window: ReadWindow, options: ReadOptions
     logs = [Log(file.found.path, file.input, _section(file, window)) for file in files]
     for file, log in zip(files, read_logs(logs, options.jobs, options.on_read), strict=True):
         file.log = log
+        drop_answers(file, log)
         name_log_format(file)
         file.clues = clues_of(log)
 

@@ -103,7 +103,7 @@ TEXTS = (
 HEADING = when_used(r"^#==\[ .* \]=+#$", re.MULTILINE)
 NOT_READ = ("hosts", "html")  # they say nothing of a cluster by themselves
 _JSON = when_used(r"\s*(?:\{\s*(?:\}|\"[^\"\n]*\"\s*:)|\[[\s\[]*[{\"\]])")
-_OWN_REPORT = when_used(r'\s*\{\s*"schema"\s*:\s*"ha-report/')
+_OWN_REPORT = when_used(rb'\s*\{\s*"schema"\s*:\s*"ha-report/')
 _OWN_PAGE = b'<meta name="generator" content="ha-report '
 OWN_FILES = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
 
@@ -154,14 +154,9 @@ def is_json(head: str) -> bool:
     return _JSON.match(head) is not None
 
 
-def is_own_report(head: str) -> bool:
-    """Return whether this is a report.json of ha-report."""
-    return _OWN_REPORT.match(head) is not None
-
-
-def is_own_page(head: bytes) -> bool:
-    """Return whether this is the page of a report of ha-report."""
-    return _OWN_PAGE in head
+def is_own_report(head: bytes) -> bool:
+    """Return whether this is the report.json or the page of a report of ha-report."""
+    return _OWN_PAGE in head or _OWN_REPORT.match(head) is not None
 
 
 def is_binary(head: bytes) -> bool:

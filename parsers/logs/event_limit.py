@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from array import array
 from collections import Counter
 from collections.abc import Sequence
 
@@ -52,17 +51,7 @@ def _remove_others(log: ParsedLog, classes: list[EventClass], allowed: Counter[E
             kept.append(index)
         else:
             log.left_out[classes[index][1]] += 1
-    kept.reverse()
-    for name in ("times", "lines", "headers", "event_fields"):
-        column = getattr(log, name)
-        setattr(log, name, [column[index] for index in kept])
-    log.begins = array("q", (log.begins[index] for index in kept))
-    log.absolute, log.dated = (bytearray(flags[index] for index in kept) for flags in (log.absolute, log.dated))
-    new_index = {index: place for place, index in enumerate(kept)}
-    log.records = [(new_index[index], record, timed) for index, record, timed in log.records if index in new_index]
-    log.epochs = [(new_index[index], epoch) for index, epoch in log.epochs if index in new_index]
-    if log.unrequested is not None:
-        log.unrequested = [new_index[index] for index in log.unrequested if index in new_index]
+    log.keep(kept[::-1])
 
 
 def notes_of(logs: Sequence[ParsedLog], most: int) -> list[str]:

@@ -71,6 +71,21 @@ class ParsedLog:
         self.headers.append(header)
         self.event_fields.append(event)
 
+    def keep(self, kept: list[int]) -> None:
+        """Remove all events but those with these indexes, which ascend."""
+        for name in ("times", "lines", "headers", "event_fields"):
+            column = getattr(self, name)
+            setattr(self, name, [column[index] for index in kept])
+        self.begins = array("q", (self.begins[index] for index in kept))
+        self.absolute, self.dated = (bytearray(flags[index] for index in kept) for flags in (self.absolute, self.dated))
+        new_index = {index: place for place, index in enumerate(kept)}
+        self.records = [
+            (new_index[index], record, timed) for index, record, timed in self.records if index in new_index
+        ]
+        self.epochs = [(new_index[index], epoch) for index, epoch in self.epochs if index in new_index]
+        if self.unrequested is not None:
+            self.unrequested = [new_index[index] for index in self.unrequested if index in new_index]
+
     def date(self, indexes: list[int], moment: Moment) -> None:
         """Give events without a time the one of a later line."""
         for index in indexes:

@@ -73,6 +73,22 @@ def _remove_shared(older: list[Event], newer: list[Event], begin_us: int, end_us
     newer[:] = kept
 
 
+def remove_quoted(outputs: Sequence[list[Event]], logs: Sequence[list[Event]]) -> set[Source]:
+    """Remove from the outputs of commands, such as `systemctl status`, the events that a log has, too; return their lines."""
+    texts = {event.text for events in outputs for event in events}
+    logged = {_to_the_second(event) for events in logs if texts for event in events if event.text in texts}
+    quoted: set[Source] = set()
+    for events in outputs:
+        quoted.update(Source(event.file, event.line) for event in events if _to_the_second(event) in logged)
+        events[:] = [event for event in events if _to_the_second(event) not in logged]
+        logged.update(map(_to_the_second, events))
+    return quoted
+
+
+def _to_the_second(event: Event) -> tuple[object, ...]:
+    return event.time_us and event.time_us // SECOND, event.writer, event.text
+
+
 def _content(event: Event) -> tuple[object, ...]:
     return event.time_us, event.writer, event.program, event.pid, event.text
 

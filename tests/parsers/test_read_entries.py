@@ -5,11 +5,14 @@ import time
 from datetime import datetime, timedelta, timezone
 
 import pytest
+from click.testing import CliRunner
 
+from ha_report.commands.main import main
 from ha_report.incident.model import Evidence
 from parsers.bundle_file import OWN_REPORT, recognise_file
 from parsers.bundles import FoundFile
-from parsers.read import read
+from parsers.read import ReadOptions, read
+from tests.conftest import ROOT
 
 UTC = timezone.utc
 WRITTEN = datetime(2024, 11, 24, tzinfo=UTC)
@@ -17,6 +20,8 @@ ERROR = "Nov 23 02:01:35 node01 crmd[7]:   error: The moon is full\n"
 CRON = "Nov 23 02:01:35 node01 cron[7]: (root) CMD (run-parts /etc/cron.hourly)\n"
 LOST = "Nov 23 02:01:36 node01 crmd[7]:  notice: Node {} state is now lost | nodeid=2\n"
 STATUS = "Stack: corosync\nLast updated: Sat Nov 23 02:01:35 2024\nOnline: [ node01 node02 ]\n"
+MANIFEST = '{\n "schema": "ha-report-bundle/1",\n "nodes": []\n}\n'
+NO_UNIT = "Unit booth.service could not be found.\n"
 ADDRESSES = "2: eth0: <BROADCAST,UP,LOWER_UP> mtu 1500\n"
 COROSYNC_CONF = "totem {\n  token: 3000\n}\n"
 VERSIONS = "corosync\t3.1.7-1\n"
@@ -113,6 +118,44 @@ def test_an_earlier_report_is_skipped_but_another_file_of_the_same_name_is_read(
     readings = readings_of(report | {"notes/report.md": ERROR})
     assert [entry.path for entry in readings.inputs if entry.skipped == OWN_REPORT] == list(report)
     assert [event.file for event in readings.events] == ["notes/report.md"]
+
+
+def test_a_report_whose_json_contains_lines_of_a_log_is_skipped(tmp_path):
+    CliRunner().invoke(main, ["analyze", str(ROOT / "ha_report/demo/nic"), "-o", str(tmp_path / "old")])
+    readings = read([(tmp_path / "old", "")], None, UTC, ReadOptions(scratch=tmp_path / "scratch"))
+    assert [entry.skipped for entry in readings.inputs] == [OWN_REPORT] * 5
+    assert readings.events == []
+
+
+def test_what_is_left_of_a_report_in_our_own_bundle_is_skipped(readings_of):
+    assert readings_of({"manifest.json": MANIFEST, "report.md": ERROR}).events == []
+
+
+@pytest.mark.parametrize(
+    ("marker", "output"),
+    [
+        ("manifest.json", "node01/services.txt"),
+        ("manifest.json", "node01/pacemaker.env"),
+        ("node01/crm.conf", "node01/sysstats.txt"),
+        ("hostname", "sos_commands/corosync/corosync-cmapctl"),
+    ],
+)
+def test_the_answer_to_a_command_of_a_collector_is_no_event(readings_of, marker, output):
+    readings = readings_of({marker: MANIFEST, output: NO_UNIT + ERROR, "added.log": NO_UNIT})
+    assert [(event.file, event.line) for event in readings.events] == [("added.log", 1), (output, 2)]
+
+
+@pytest.mark.parametrize("name", ["dmesg.txt", "crm_verify.txt", "ha-log.txt"])
+def test_an_output_of_messages_keeps_those_without_a_time(readings_of, name):
+    assert len(readings_of({"manifest.json": MANIFEST, f"node01/{name}": NO_UNIT}).events) == 1
+
+
+def test_a_line_that_an_output_quotes_from_a_log_counts_once(readings_of):
+    journal = ERROR.replace("Nov 23 02:01:35", "2024-11-23T02:01:35.250000+00:00")
+    quoted = ERROR + LOST.format("node02")
+    readings = readings_of({"manifest.json": MANIFEST, "node01/journal.log": journal, "node01/services.txt": quoted})
+    lines = [(event.file, event.line) for event in readings.events]
+    assert lines == [("node01/journal.log", 1), ("node01/services.txt", 2)]
 
 
 def test_a_skipped_file_does_not_count_for_the_zone_of_the_report(readings_of):
