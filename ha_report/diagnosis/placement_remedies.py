@@ -27,8 +27,8 @@ from ha_report.diagnosis.advice import (
     start,
     start_cluster,
 )
-from ha_report.diagnosis.rules.held_back.drbd_fence_constraints import BY_DRBD
 from ha_report.incident.configuration import StackFacts
+from ha_report.incident.constraints import BY_DRBD
 from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
@@ -181,7 +181,7 @@ _REMEDIES: dict[str, _Remedy] = {
     "unmanaged": lambda incident, reason: manage(incident, _resource(reason)),
     "ticket": lambda incident, reason: grant_ticket(incident, reason.name or ""),
     "no-quorum": _without_quorum,
-    "left-by-move": lambda incident, reason: (clear_bans(incident, _resource(reason)),),
+    "left-by-move": lambda incident, reason: (Phrase("Remove the bans:"), clear_bans(incident, _resource(reason))),
     "location": _constraint,
     "discovery": _constraint,
     "anti-colocation": _constraint,

@@ -6,11 +6,11 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.evidence.resources.dependencies import waiting_for
 from ha_report.incident.claim import Topic
 from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.history.model import Cause
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.waiting import waiting_for
 from ha_report.incident.model import Source
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures

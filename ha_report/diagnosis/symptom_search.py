@@ -14,7 +14,6 @@ from ha_report.diagnosis.advice import CLEAN_UP, watch
 from ha_report.diagnosis.advice.symptom_steps import lines_of
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.machines.path_users import named, path_users
 from ha_report.diagnosis.investigation.candidate_tests import Line, Scene
 from ha_report.diagnosis.investigation.candidates import Verdict, nodes_with_cause, verdict_on
 from ha_report.diagnosis.investigation.conclusions import with_lead
@@ -32,6 +31,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.lines.message_form import clause_of, shape_of
 from ha_report.incident.lines.system_log import lines_of_service, system_lines, words_of
 from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.nodes.path_users import named, path_users
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import failure_title
 from ha_report.incident.operations.failures import agent_message, lines_of_agent

@@ -19,6 +19,7 @@ from ha_report.incident.configuration_lookups import (
     node_list,
     parents_of,
 )
+from ha_report.incident.constraints import LEFT_BY_MOVES
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.phrases import listed
@@ -38,7 +39,6 @@ if TYPE_CHECKING:
 
 TWO = 2
 REMOTE = "ocf:pacemaker:remote"
-LEFT_BY_MOVES = ("cli-ban-", "cli-prefer-", "cli-standby-")  # how crm_resource begins the ids of its constraints
 _DEFAULT_TIMEOUT_MS = 20_000  # of operations
 _TOKEN_COEFFICIENT_MS = 650  # corosync.conf(5)
 

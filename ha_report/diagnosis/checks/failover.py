@@ -17,7 +17,6 @@ from ha_report.diagnosis.advice import (
     start_cluster,
 )
 from ha_report.diagnosis.checks.cluster import (
-    LEFT_BY_MOVES,
     TWO,
     Scheduled,
     Service,
@@ -33,6 +32,7 @@ from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Ve
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Constraint
 from ha_report.incident.configuration_lookups import primitives_in, properties_of, property_source, states_of
+from ha_report.incident.constraints import LEFT_BY_MOVES
 from ha_report.incident.model import Source
 from ha_report.incident.phrases import listed
 from ha_report.incident.status_lines import line_of as status_line

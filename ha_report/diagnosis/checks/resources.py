@@ -16,7 +16,6 @@ from ha_report.diagnosis.advice import (
     show_resource,
 )
 from ha_report.diagnosis.checks.cluster import (
-    LEFT_BY_MOVES,
     REMOTE,
     clone_of,
     configuration_of,
@@ -31,7 +30,6 @@ from ha_report.diagnosis.checks.cluster import (
     timeout_ms,
     using,
 )
-from ha_report.diagnosis.checks.relations import is_colocated, is_ordered, mandatory_pairs
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, Words
 from ha_report.incident.cache import per_incident
 from ha_report.incident.check_result import Level
@@ -46,6 +44,7 @@ from ha_report.incident.configuration_lookups import (
     properties_of,
     resource_of,
 )
+from ha_report.incident.constraints import LEFT_BY_MOVES, is_tied, ties
 from ha_report.incident.model import PROMOTED
 from ha_report.incident.phrases import listed
 from ha_report.incident.system_facts import Agent
@@ -54,6 +53,9 @@ from ha_report.placement.cib.values import INFINITY, boolean, milliseconds, scor
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from ha_report.incident.configuration import Constraint
     from ha_report.incident.incident import Incident
 
 _SHORT_MS = 20_000  # Pacemaker's own default; agents of resource-agents advise as much or more
@@ -208,12 +210,19 @@ def _is_everywhere(incident: Incident, name: str) -> bool:
     return (resource.kind in CLONES or clone_of(incident, name) is not None) and not is_promotable(incident, name)
 
 
+def _mandatory_pairs(incident: Incident, kind: str) -> Iterator[tuple[str, str, Constraint]]:
+    """Yield what is needed and what needs it, for each constraint that must hold between two resources."""
+    for tie in ties(incident):
+        if tie.kind == kind and tie.is_mandatory and tie.constraint and not tie.constraint.resources[2:]:
+            yield tie.needed, tie.dependent, tie.constraint
+
+
 @needs_configuration
 def _order_and_colocation(incident: Incident) -> Verdicts:
     if not is_whole(incident):
         yield NO_CIB
         return
-    for first, then, order in mandatory_pairs(incident, "order"):
+    for first, then, order in _mandatory_pairs(incident, "order"):
         is_local = _is_only(incident, first, (*_STORAGE, *_ADDRESSES))
         is_service = is_promotable(incident, first) and not is_local  # which its clients reach over the network
         if is_service or _is_everywhere(incident, first) or _is_everywhere(incident, then):
@@ -221,13 +230,15 @@ def _order_and_colocation(incident: Incident) -> Verdicts:
         level = Level.AT_RISK if is_local else Level.ADVICE
         steps = add_colocation(incident, then, first)
         fault = Fault("no-colocation", [order.source], steps, at_most=level, resource=then, first=first)
-        yield PASSED if is_colocated(incident, first, then) else fault
-    for storage, user, colocation in mandatory_pairs(incident, "colocation"):
+        is_placed = any(is_tied(incident, kind, then, first) for kind in ("colocation", "anti-colocation"))
+        yield PASSED if is_placed else fault
+    for storage, user, colocation in _mandatory_pairs(incident, "colocation"):
         if _is_only(incident, storage, _STORAGE) and not _is_only(incident, user, _ADDRESSES):
             fault = Fault(
                 "no-order", [colocation.source], add_order(incident, storage, user), resource=user, first=storage
             )
-            yield PASSED if is_ordered(incident, storage, user) or is_ordered(incident, user, storage) else fault
+            is_ordered = is_tied(incident, "order", user, storage) or is_tied(incident, "order", storage, user)
+            yield PASSED if is_ordered else fault
 
 
 @needs_configuration

@@ -27,11 +27,11 @@ from ha_report.diagnosis.checks.cluster import (
     scheduled,
     using,
 )
-from ha_report.diagnosis.checks.relations import is_colocated, is_ordered, outermost
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdict, Verdicts, failing_if
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import ConfiguredResource, DrbdConnection
 from ha_report.incident.configuration_lookups import properties_of, property_source
+from ha_report.incident.constraints import is_tied, outermost
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.status_lines import line_of as status_line
@@ -174,8 +174,8 @@ def _after_lock_manager(incident: Incident, resource: ConfiguredResource, manage
     first, then = outermost(incident, manager.id), outermost(incident, resource.id)
     if clone_of(incident, manager.id) is None:
         return Fault("no-clone", [manager.source], resource=manager.id)
-    steps = () if is_ordered(incident, first, then) else add_order(incident, first, then)
-    steps += () if is_colocated(incident, first, then) else add_colocation(incident, then, first)
+    steps = () if is_tied(incident, "order", then, first) else add_order(incident, first, then)
+    steps += () if is_tied(incident, "colocation", then, first) else add_colocation(incident, then, first)
     return Fault("unbound", [resource.source, manager.source], steps, resource=then, first=first) if steps else PASSED
 
 

@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.evidence.resources.dependencies import waiting_for
 from ha_report.diagnosis.rules.held_back.start_refused import named
 from ha_report.diagnosis.rules.held_back.stopped_by_hand import stopped_by_hand
 from ha_report.incident.configuration_lookups import configurations, serves, states_of
 from ha_report.incident.history.last_state import stopped_everywhere
+from ha_report.incident.history.waiting import waiting_for
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
 

@@ -8,11 +8,10 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.evidence.resources.dependencies import waiting_for
-from ha_report.diagnosis.evidence.resources.spare_nodes import end_of_standby, without_spare
 from ha_report.diagnosis.impact.bans_after_failures import Aftermath, add_bans, earliest, last_start
 from ha_report.diagnosis.impact.blocked_resources import blocked_nodes, stopped_with_it, until_clean_up
 from ha_report.diagnosis.impact.fenced_nodes import HAVE_OUTCOME, fenced_for
+from ha_report.diagnosis.impact.spare_nodes import end_of_standby, without_spare
 from ha_report.diagnosis.rules.held_back.scheduler_reasons import obstacles, why_no_failover
 from ha_report.incident.configuration_lookups import properties_of, resource_of, states_of
 from ha_report.incident.event_lookups import events_about
@@ -21,6 +20,7 @@ from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.last_state import is_down_now, whereabouts
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import stays_of
+from ha_report.incident.history.waiting import waiting_for
 from ha_report.incident.model import PROMOTED, UNPROMOTED
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.operations.failure import Failure

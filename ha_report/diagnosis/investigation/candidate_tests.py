@@ -9,12 +9,13 @@ from types import MappingProxyType
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice.command_type import real
-from ha_report.diagnosis.evidence.resources.start_order import is_tied, outermost, provider_of
 from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.constraints import is_tied, outermost
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.lines.system_log import system_lines, words_of
 from ha_report.incident.model import Source
+from ha_report.incident.nodes.node_paths import provider_of
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.token_timeout import DEFAULT_MS, LOWEST_DEFAULT_MS, token_timeout
 from ha_report.incident.phrases import listed

@@ -6,10 +6,11 @@ from pathlib import PurePosixPath
 from typing import TYPE_CHECKING
 
 from ha_report.incident.cache import per_incident
-from ha_report.incident.configuration_lookups import agent_type, configurations
+from ha_report.incident.configuration_lookups import agent_type, configurations, resource_of
 from ha_report.incident.nodes.node_system import system_of
 
 if TYPE_CHECKING:
+    from ha_report.incident.configuration import ConfiguredResource
     from ha_report.incident.incident import Incident
     from ha_report.incident.system_facts import PathStatus
 
@@ -44,6 +45,29 @@ def cluster_mounts(incident: Incident) -> frozenset[str]:
         for resource in configuration.resources
         if agent_type(resource.agent) == "Filesystem" and (directory := resource.parameters.get("directory"))
     )
+
+
+def provider_of(incident: Incident, path: str, user: str | None) -> ConfiguredResource | None:
+    """Return the resource, other than `user`, that mounts the file system or activates the volume group of a path."""
+    configured, own = next(configurations(incident), None), resource_of(incident, user) if user else None
+    found = [
+        (length, resource)
+        for resource in (configured.resources if configured else ())
+        if (own is None or resource.id != own.id) and (length := _provided(resource, path))
+    ]
+    return max(found, key=lambda pair: pair[0])[1] if found else None
+
+
+def _provided(resource: ConfiguredResource, path: str) -> int:
+    """Return the length of the part of a path that a resource provides; 0 if none."""
+    kind, values = agent_type(resource.agent), resource.parameters
+    if kind == "Filesystem" and (directory := values.get("directory", "").rstrip("/")):
+        return len(directory) if PurePosixPath(path).is_relative_to(directory) else 0
+    if kind in ("LVM", "LVM-activate") and (group := values.get("vgname") or values.get("volgrpname")):
+        volume, mapped = values.get("lvname", ""), f"/dev/mapper/{group.replace('-', '--')}-"
+        starts = (f"/dev/{group}/{volume}", mapped + volume.replace("-", "--"))
+        return len(path) if (path in starts if volume else path.startswith(starts)) else 0
+    return 0
 
 
 def from_the_top(path: str) -> list[str]:

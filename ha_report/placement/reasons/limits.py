@@ -12,10 +12,16 @@ from ha_report.placement.cib.options import is_on, option
 from ha_report.placement.cib.values import INFINITY, line_of
 from ha_report.placement.cluster_model import Moment
 from ha_report.placement.model import Kind, Location, Node, Probes, Resource, Role
-from ha_report.placement.reasons.reason import Reason, Situation, holders, shown_name, with_words
+from ha_report.placement.reasons.reason import (
+    Reason,
+    Situation,
+    ban_reason,
+    health_reason,
+    holders,
+    shown_name,
+    with_words,
+)
 from ha_report.translation import Phrase
-
-_LEFT_BY_MOVES = ("cli-ban-", "cli-prefer-", "cli-standby-")  # tools/crm_resource_ban.c
 
 
 def limit_reasons(situation: Situation, resource: Resource, node: Node) -> Iterator[Reason]:
@@ -56,30 +62,16 @@ def _locations(resource: Resource, node: Node) -> Iterator[Reason]:
             continue
         name = shown_name(holder)
         if location.id == "node-health":
-            yield health_reason(node, name)
-        elif location.id.startswith(_LEFT_BY_MOVES):
-            text = Phrase(
-                "The constraint {id} bans {resource} from {node}. A manual move or ban left it behind",
-                id=location.id,
-                resource=name,
-                node=node.name,
-            )
-            yield Reason("left-by-move", text, location.line, location.id, name, node.name)
+            yield bad_health(node, name)
         else:
-            text = Phrase(
-                "The constraint {id} bans {resource} from {node}", id=location.id, resource=name, node=node.name
-            )
-            yield Reason("location", text, location.line, location.id, name, node.name)
+            yield ban_reason(location.id, name, node.name, location.line)
 
 
-def health_reason(node: Node, resource: str) -> Reason:
-    """Return that the health of a node keeps a resource away."""
+def bad_health(node: Node, resource: str) -> Reason:
+    """Return that the first health attribute of a node that is not green keeps a resource away."""
     bad = [(name, value) for name, value in node.attributes.items() if name.startswith("#health") and value != "green"]
     name, value = bad[0] if bad else (None, None)
-    text = Phrase(
-        "The health of {node} is {value} ({name})", node=node.name, value=value or "bad", name=name or "#health"
-    )
-    return Reason("health", text, line_of(value), resource=resource, node=node.name, name=name)
+    return health_reason(resource, node.name, name, value, line_of(value))
 
 
 def _discovery(moment: Moment, resource: Resource, node: Node) -> Iterator[Reason]:

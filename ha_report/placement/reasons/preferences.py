@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.cib.values import INFINITY, line_of
 from ha_report.placement.model import Colocation, Location, Node, Resource
-from ha_report.placement.reasons.limits import health_reason, locations_of
+from ha_report.placement.reasons.limits import bad_health, locations_of
 from ha_report.placement.reasons.reason import Reason, Situation, shown_name
 from ha_report.translation import Phrase
 
@@ -75,7 +75,7 @@ def _colocated(resource: Resource) -> list[tuple[Colocation, Resource]]:
 
 def _speaks_against(location: Location, holder: Resource, node: Node, score: int) -> Reason:
     if location.id == "node-health":
-        return health_reason(node, shown_name(holder))
+        return bad_health(node, shown_name(holder))
     text = Phrase(
         "The constraint {id} counts against {node} for {resource} (score {score})",
         id=location.id,

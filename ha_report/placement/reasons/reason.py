@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from enum import Enum
 from typing import TYPE_CHECKING
 
+from ha_report.incident.constraints import LEFT_BY_MOVES
 from ha_report.placement.cib.values import INFINITY
 from ha_report.translation import Phrase
 
@@ -37,6 +38,7 @@ class Reason:
     node: str | None = None
     name: str | None = None  # of the option, attribute or ticket
     because: tuple[Reason, ...] = ()  # why another resource is not where this one needs it
+    file: str | None = None  # that has the line, if it is not the CIB
 
 
 @dataclass(frozen=True)
@@ -63,6 +65,27 @@ class Situation:
         """Return the score of a node for a primitive when the scheduler decided."""
         place = resource.places.get(node.id)
         return self.assigner.scores.get((resource, node.id), place.score if place is not None else -INFINITY)
+
+
+def ban_reason(constraint: str | None, resource: str, node: str, line: int | None) -> Reason:
+    """Return that a location constraint bans a resource from a node; pcs may show it without its id."""
+    words = {"id": constraint, "resource": resource, "node": node}
+    if constraint is None:
+        kind, text = "left-by-move", Phrase("A constraint bans {resource} from {node}", **words)
+    elif constraint.startswith(LEFT_BY_MOVES):
+        kind = "left-by-move"
+        text = Phrase("The constraint {id} bans {resource} from {node}. A manual move or ban left it behind", **words)
+    else:
+        kind, text = "location", Phrase("The constraint {id} bans {resource} from {node}", **words)
+    return Reason(kind, text, line, constraint, resource, node)
+
+
+def health_reason(resource: str, node: str, attribute: str | None, value: str | None, line: int | None) -> Reason:
+    """Return that the health of a node keeps a resource away."""
+    text = Phrase(
+        "The health of {node} is {value} ({name})", node=node, value=value or "bad", name=attribute or "#health"
+    )
+    return Reason("health", text, line, resource=resource, node=node, name=attribute)
 
 
 def holders(resource: Resource) -> list[Resource]:

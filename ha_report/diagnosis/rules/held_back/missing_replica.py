@@ -9,7 +9,8 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import look_closer, watch
-from ha_report.diagnosis.rules.held_back.bans import bans_of, left_behind, lift_bans
+from ha_report.diagnosis.rules.held_back.scheduler_reasons import Obstacles
+from ha_report.diagnosis.rules.held_back.shown_reasons import bans_on
 from ha_report.diagnosis.rules.held_back.start_refused import RULE
 from ha_report.incident.configuration_lookups import states_of
 from ha_report.incident.event_lookups import quotes
@@ -22,7 +23,6 @@ from ha_report.incident.status_lines import line_of
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
-    from ha_report.incident.configuration import Constraint
     from ha_report.incident.incident import Incident
 
 
@@ -60,18 +60,18 @@ def missing_replicas(incident: Incident) -> Iterator[Finding]:
             ),
             verify=(Phrase("It must run on both nodes:"), watch(incident)),
         )
-        bans = [ban for node, ban in bans_of(incident, name).items() if node in stopped]
-        yield _with_bans(incident, finding, name, bans) if bans else finding
+        bans = tuple(ban for node in stopped for ban in bans_on(incident, name, node or ""))
+        yield _with_bans(incident, finding, Obstacles("", bans, is_after_failure=False)) if bans else finding
 
 
-def _with_bans(incident: Incident, finding: Finding, name: str, bans: list[Constraint]) -> Finding:
+def _with_bans(incident: Incident, finding: Finding, bans: Obstacles) -> Finding:
     """Return the finding with the constraints that keep the replica from its nodes."""
-    cause = Phrase("{constraints} bans it from running there.", constraints=listed(ban.id or ban.text for ban in bans))
     return finding._replace(
         confidence="certain",
-        cause=left_behind(bans) or cause,
-        evidence=(*quotes(incident, [ban.source for ban in bans]), *finding.evidence),
-        remedy=tuple(lift_bans(incident, name, bans)),
+        cause="",
+        parts=bans.parts(incident, finding.title),
+        evidence=(*quotes(incident, bans.sources(bans.roots)), *finding.evidence),
+        remedy=bans.remedy(incident),
     )
 
 

@@ -15,13 +15,9 @@ from ha_report.diagnosis.advice import (
     show_configuration,
     show_scores,
     watch,
-    watch_attributes,
 )
-from ha_report.diagnosis.evidence.machines.ping_targets import attribute_ban, nodes_without_ping, ping_attributes
-from ha_report.diagnosis.evidence.resources.dependencies import Dependency, roots_of
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.held_back.bans import banned, banned_and_not_listed, banned_by_failures, left_by_moves
-from ha_report.diagnosis.rules.held_back.drbd_fence_constraints import drbd_fence_constraints
+from ha_report.diagnosis.rules.held_back.bans import banned_by_failures, drbd_fence_constraints, left_by_moves
 from ha_report.diagnosis.rules.held_back.inactive_cluster import (
     all_kept_stopped,
     failed_before_quorum,
@@ -32,18 +28,20 @@ from ha_report.diagnosis.rules.held_back.inactive_cluster import (
 )
 from ha_report.diagnosis.rules.held_back.left_out_resources import left_out_resources
 from ha_report.diagnosis.rules.held_back.missing_replica import missing_replicas
-from ha_report.diagnosis.rules.held_back.no_eligible_node import shown_obstacle
-from ha_report.diagnosis.rules.held_back.scheduler_reasons import is_held_by_setting, obstacles, refused_by_scheduler
+from ha_report.diagnosis.rules.held_back.scheduler_reasons import is_held_by_setting, kept_from_all_nodes, not_listed
 from ha_report.diagnosis.rules.held_back.standby_and_maintenance import maintenance, nodes_in_standby
 from ha_report.diagnosis.rules.held_back.start_refused import RULE, named, not_started
 from ha_report.diagnosis.rules.held_back.stopped_by_hand import ByHand, stopped_by_hand, unmanaged_by_configuration
 from ha_report.diagnosis.rules.held_back.tickets_and_promotion import waiting
 from ha_report.diagnosis.rules.held_back.unmanaged_running import unmanaged_running
 from ha_report.incident.claim import Claim, Depth, Topic
-from ha_report.incident.configuration_lookups import configurations, parents_of, serves
+from ha_report.incident.configuration_lookups import serves
+from ha_report.incident.constraints import Tie, constraints_on
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import is_down_now, is_node_up, stopped_everywhere
+from ha_report.incident.history.waiting import roots_of
+from ha_report.incident.nodes.ping_attributes import nodes_without_ping
 from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.nodes.separated_nodes import lacks_quorum_by_split
 from ha_report.incident.operations.failures import failures
@@ -55,6 +53,7 @@ from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
+    from ha_report.incident.model import Evidence
 
 
 def start_refused(incident: Incident) -> Iterator[Finding]:
@@ -76,16 +75,19 @@ def start_refused(incident: Incident) -> Iterator[Finding]:
         *nodes_in_standby(incident),
         *maintenance(incident, [name for name in waiting_for if name not in by_hand]),
     ]
+    others = not_listed(incident)
     for root, dependents in roots_of(incident, waiting_for).items():
-        found += _reasons(incident, root, dependents)
-    found += [finding for name in banned_and_not_listed(incident) for finding in banned(incident, [name])]
+        if (setting := stopped_by_hand(incident, root)) is not None:
+            found.append(_by_hand(incident, root, setting, dependents))
+        else:
+            others += [root, *(tie.dependent for tie in dependents)]
     found += unmanaged_by_configuration(incident)
     yield from unmanaged_running(incident)
     yield from missing_replicas(incident)
     yield from left_out_resources(incident)
     explained = {finding.resource for finding in found}
     found += waiting(incident, [name for name in waiting_for if name not in explained])
-    found += [] if is_split else refused_by_scheduler(incident, _left_to_scheduler(incident, stopped, found))
+    found += kept_from_all_nodes(incident, others, only_stated=any(finding.severity == "error" for finding in found))
     found += [*left_by_moves(incident, {finding.resource for finding in found}), *banned_by_failures(incident)]
     yield from (*found, *drbd_fence_constraints(incident, found))
     if not is_split and not any(finding.resource for finding in found):
@@ -100,43 +102,16 @@ def _stopped(incident: Incident) -> list[str]:
     return sorted(names, key=lambda name: not serves(incident, name))
 
 
-def _left_to_scheduler(incident: Incident, stopped: list[str], found: list[Finding]) -> list[str]:
-    """Return the stopped resources that neither a failure nor one of the findings explains."""
-    if any(finding.severity == "error" for finding in found):
-        return []
-    return [
-        name
-        for name in obstacles(incident)
-        if (is_held_by_setting(incident, name) or (name in stopped and not failures(incident)))
-        and serves(incident, name)
-        and stopped_by_hand(incident, name) is None
-    ]
-
-
-def _reasons(incident: Incident, root: str, dependents: list[Dependency]) -> Iterator[Finding]:
-    """Yield why `root` does not run, with the resources that wait for it."""
-    setting = stopped_by_hand(incident, root)
-    if setting is not None:
-        waiting_for_it = [
-            dependency for dependency in dependents if stopped_by_hand(incident, dependency.dependent) is None
-        ]
-        names = [root, *(dependency.dependent for dependency in dependents if dependency not in waiting_for_it)]
-        yield _by_hand(incident, names, setting, waiting_for_it)
-        return
-    names = [root, *(dependency.dependent for dependency in dependents)]
-    yield from banned(incident, names)
-    yield from _banned_by_attribute(incident, names)
-
-
-def _by_hand(incident: Incident, names: list[str], setting: ByHand, dependents: list[Dependency]) -> Finding:
+def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[Tie]) -> Finding:
     """Return the finding on a disabled resource: an error if others wait for it, or if nothing else runs."""
-    name = names[0]
+    dependents = [tie for tie in ties if stopped_by_hand(incident, tie.dependent) is None]
+    names = [name, *(tie.dependent for tie in ties)]
     evidence = setting.evidence + line_of(incident, name, "topped")
     if dependents:
-        constraints = [dependency.constraint for dependency in dependents if dependency.constraint]
+        constraints = [tie.constraint for tie in dependents if tie.constraint]
         return not_started(
             incident,
-            [dependency.dependent for dependency in dependents],
+            [tie.dependent for tie in dependents],
             Phrase("{name}, which must run first, is stopped", name=name),
             Phrase.joined(
                 [
@@ -176,44 +151,6 @@ def _by_hand(incident: Incident, names: list[str], setting: ByHand, dependents: 
     )
 
 
-def _banned_by_attribute(incident: Incident, names: list[str]) -> Iterator[Finding]:
-    """Yield that a location rule bans a resource from all nodes because of a node attribute, such as a lost ping target."""
-    ban = attribute_ban(incident, names[0])
-    if ban is None:
-        return
-    pings = ping_attributes(incident)
-    hosts = pings.get(ban.attribute)
-    constraint = ban.constraint.id or ban.constraint.text
-    values = listed(
-        Phrase("{value} on {node}", value=value or Phrase("not set"), node=node) for node, value in ban.values.items()
-    )
-    yield not_started(
-        incident,
-        names,
-        Phrase("no node can reach the ping target {hosts}", hosts=hosts or "").rstrip()
-        if ban.attribute in pings
-        else Phrase("the rule {constraint} bans it from every node", constraint=constraint),
-        Phrase(
-            "The location rule {constraint} tests the node attribute {attribute}, which is {values}.",
-            constraint=constraint,
-            attribute=ban.attribute,
-            values=values,
-        )
-        + (
-            Phrase(" Because all nodes lost it, the target itself is most likely down.")
-            if ban.attribute in pings and len(ban.values) > 1
-            else ""
-        ),
-        (*quotes(incident, [ban.constraint.source]), *line_of(incident, ban.attribute, ":")),
-        (
-            Phrase("Bring the ping target back, or configure several targets. Then watch the attribute recover:"),
-            watch_attributes(incident),
-        )
-        if ban.attribute in pings
-        else (Phrase("Check why the attribute has this value:"), watch_attributes(incident)),
-    )
-
-
 def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Yield the stopped resources without a known reason: what the scheduler logs, or that nothing runs at all."""
     refused = [finding for name in stopped for finding in _nowhere(incident, name)]
@@ -231,10 +168,7 @@ def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         if is_everything and len(stopped) > 1
         else Phrase.counted("{resources} is stopped", "{resources} are stopped", len(stopped), resources=named(stopped))
     )
-    unknown = Phrase(
-        "These files do not show why. Look for the reason in the configuration and the scheduler's scores."
-    )
-    cause, lines = shown_obstacle(incident, stopped[0]) or (unknown, ())
+    cause, lines = _hint(incident, stopped[0])
     yield Finding(
         rule=RULE,
         severity="error" if is_everything else "warning",
@@ -251,6 +185,19 @@ def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         ),
         verify=(watch(incident),),
     )
+
+
+def _hint(incident: Incident, resource: str) -> tuple[Phrase, tuple[Evidence, ...]]:
+    """Return what a status alone shows that can keep a resource stopped, and the line: a lock, or a revoked ticket."""
+    if lines := line_of(incident, resource, "LOCKED"):
+        return Phrase("It is locked to a node that was shut down (shutdown-lock), until that node is back."), lines
+    if lines := line_of(incident, "", ":", "revoked"):
+        return Phrase(
+            "A ticket is revoked. Resources that depend on a ticket run only at the site that holds it."
+        ), lines
+    return Phrase(
+        "These files do not show why. Look for the reason in the configuration and the scheduler's scores."
+    ), ()
 
 
 def _waiting_for_fencing(incident: Incident, stopped: list[str], unclean: list[str]) -> Finding:
@@ -280,13 +227,7 @@ def _nowhere(incident: Incident, name: str) -> Iterator[Finding]:
     ]
     if not events:
         return
-    holders = {name, *(resource.id for resource in parents_of(incident, name))}
-    configured = next(configurations(incident), None)
-    naming = (
-        [constraint for constraint in configured.constraints if holders & set(constraint.resources)]
-        if configured
-        else []
-    )
+    naming = constraints_on(incident, name)
     yield Finding(
         rule="start-refused",
         severity="warning",

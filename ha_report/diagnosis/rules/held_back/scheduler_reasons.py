@@ -1,30 +1,45 @@
-"""Why resources run nowhere, as the evaluation of the newest CIB shows it.
+"""Why resources run nowhere, as the evaluation of the newest CIB shows it, or else a pasted status and configuration.
 
 A failure explains why a resource stopped.  These reasons explain why it stays down, which can be something else.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.diagnosis.advice import watch_attributes
 from ha_report.diagnosis.placement_remedies import is_after_failure, remedies
-from ha_report.diagnosis.rules.held_back.start_refused import not_started
+from ha_report.diagnosis.rules.held_back.shown_reasons import bans_on, rule_of, shown_reasons
+from ha_report.diagnosis.rules.held_back.start_refused import not_started, state_of
 from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration_lookups import properties_of, property_source, serves
+from ha_report.incident.constraints import constraints, constraints_on
 from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
+from ha_report.incident.history.waiting import roots_of
 from ha_report.incident.model import Source
+from ha_report.incident.nodes.ping_attributes import ping_attributes
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.phrases import listed
+from ha_report.incident.resource_names import base_name
+from ha_report.incident.status_lines import line_of
 from ha_report.placement.moments import latest
 from ha_report.placement.reasons.reason import Reason, Verdict
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
+    from ha_report.incident.configuration import Constraint
     from ha_report.incident.finding import Finding
     from ha_report.incident.incident import Incident
 
 _MOST_RESOURCES = 100  # that are explained; each takes a walk through all others
 _AGAINST_PROMOTION = ("not-to-be-promoted", "promotion-ban")
 _MOST_REASONS = 4  # in one finding
+_BANS = ("left-by-move", "location", "fail-count")
+_STATED = (*_BANS, "health")  # the files state these; the others follow from the scheduler's calculation
 
 
 class Obstacles(NamedTuple):
@@ -36,38 +51,54 @@ class Obstacles(NamedTuple):
     links: tuple[Reason, ...] = ()  # the dependencies by which the roots concern the resource
 
     def sources(self, reasons: Iterable[Reason]) -> list[Source]:
-        """Return the lines of the CIB that prove `reasons`."""
-        return [Source(self.file, reason.line) for reason in reasons if reason.line]
+        """Return the lines that prove `reasons`."""
+        return [Source(reason.file or self.file, reason.line) for reason in reasons if reason.line]
 
-    @property
-    def cause(self) -> str:
-        """The sentences that follow a title with the first reason."""
-        others = dict.fromkeys(reason.text + "." for reason in (*self.links, *self.roots[1:]))
-        return Phrase.joined(
-            [*others, Phrase("This follows from the cluster's configuration and its last known state.")]
+    def parts(self, incident: Incident, title: str) -> tuple[Part, ...]:
+        """Return the reasons that the title does not have, each with its proof."""
+        told = {reason.text: reason for reason in (*self.links, *self.roots) if reason.text not in title}
+        return tuple(
+            Part(Aspect.CAUSE, reason.text + ".", quotes(incident, self.sources([reason])))
+            for reason in list(told.values())[:_MOST_REASONS]
         )
 
     def remedy(self, incident: Incident) -> tuple[str, ...]:
         """Return the steps against all reasons."""
-        return tuple(step for steps in dict.fromkeys(remedies(incident, root) for root in self.roots) for step in steps)
+        steps: list[str] = []
+        for own in dict.fromkeys(remedies(incident, root) for root in self.roots[:_MOST_REASONS]):
+            is_alike = steps[-len(own) :][:1] == [*own[:1]] and not own[2:]  # one sentence introduces both commands
+            steps += own[1:] if is_alike else own
+        return tuple(steps)
 
 
 @per_incident
 def obstacles(incident: Incident) -> dict[str, Obstacles]:
     """Return the stopped resources that the cluster may start on no node, with the reasons."""
     stopped = [name for name in stopped_everywhere(incident) if is_down_now(incident, name) is not False]
+    stopped += not_listed(incident)
     state = latest(incident) if stopped else None
-    if state is None:
-        return {}
-    explainer, found = state.explainer(), {}
+    explainer, found = state.explainer() if state else None, {}
     for name in stopped[:_MOST_RESOURCES]:
-        answers = explainer.answers(name)
-        if answers and all(answer.verdict == Verdict.MAY_NOT_RUN and answer.reasons for answer in answers):
+        answers = explainer.answers(name) if explainer else []
+        if state and answers and all(answer.verdict == Verdict.MAY_NOT_RUN and answer.reasons for answer in answers):
             roots = dict.fromkeys(root for answer in answers for root in _roots(answer.reasons[:1]))
             failed = any(is_after_failure(root) for answer in answers for root in _roots(answer.reasons))
             links = tuple(answer.reasons[0] for answer in answers if answer.reasons[0].because)[:1]
-            found[name] = Obstacles(state.file, tuple(sorted(roots, key=_rank))[:_MOST_REASONS], failed, links)
+            found[name] = Obstacles(state.file, tuple(sorted(roots, key=_rank)), failed, links)
+        elif shown := shown_reasons(incident, name):
+            found[name] = Obstacles("", tuple(shown), any(map(is_after_failure, shown)))
     return found
+
+
+def not_listed(incident: Incident) -> list[str]:
+    """Return the resources that constraints ban from all nodes, and that a status of only the active ones leaves out."""
+    if hidden_resources(incident) is None:
+        return []
+    shown = {base_name(name) for state in incident.resources for name in (state.id, state.parent) if name}
+    names = dict.fromkeys(
+        name for row in constraints(incident, "location") for name in row.resources if name not in shown
+    )
+    return [name for name in names if all(any(bans_on(incident, name, node.name)) for node in incident.nodes)]
 
 
 def _roots(reasons: Iterable[Reason]) -> Iterator[Reason]:
@@ -88,14 +119,24 @@ def _is_of_node(reason: Reason) -> bool:
 def is_held_by_setting(incident: Incident, name: str) -> bool:
     """Say whether a resource would stay down even if none of its operations had failed."""
     found = obstacles(incident).get(name)
-    return found is not None and not found.is_after_failure and all(remedies(incident, root) for root in found.roots)
+    return found is not None and not found.is_after_failure and _can_be_changed(incident, found)
+
+
+def _can_be_changed(incident: Incident, found: Obstacles) -> bool:
+    """Say whether each reason has a remedy, unlike a clone with more instances than nodes, or an unknown reason."""
+    return all(root.kind == "node-away" or remedies(incident, root) for root in found.roots)
+
+
+def _is_stated(found: Obstacles) -> bool:
+    """Say whether the files state for each node that is up what keeps the resource away."""
+    return found.roots[0].kind in _STATED and all(root.kind in _STATED or _is_of_node(root) for root in found.roots)
 
 
 def why_no_failover(found: Obstacles) -> list[Reason]:
     """Return the reasons that a failure does not imply, and that no status shows: constraints, capacity, on-fail."""
     return [
         root
-        for root in found.roots
+        for root in found.roots[:_MOST_REASONS]
         if root.kind == "stopped-after-failure"
         or not (
             is_after_failure(root) or _is_of_node(root) or root.kind in ("unexplained", "unmanaged", "maintenance-mode")
@@ -103,25 +144,92 @@ def why_no_failover(found: Obstacles) -> list[Reason]:
     ]
 
 
-def refused_by_scheduler(incident: Incident, stopped: Sequence[str]) -> Iterator[Finding]:
-    """Yield why stopped resources may run on no node, those with the same reasons together."""
-    names: dict[tuple[tuple[str, int | None, str | None], ...], list[str]] = {}
-    for name in stopped:
-        found = obstacles(incident).get(name)
-        # Without a remedy there is nothing to change: a clone with more instances than nodes, or an unknown reason.
-        if found is not None and all(remedies(incident, root) for root in found.roots):
-            names.setdefault(tuple((root.kind, root.line, root.node) for root in found.roots), []).append(name)
-    for held in names.values():
-        found = obstacles(incident)[held[0]]
-        yield not_started(
-            incident,
-            held,
-            found.roots[0].text,
-            found.cause,
-            quotes(incident, found.sources((*found.roots, *found.links))),
-            found.remedy(incident),
-            confidence="likely",
-        )
+def kept_from_all_nodes(incident: Incident, stopped: list[str], *, only_stated: bool) -> Iterator[Finding]:
+    """Yield why stopped resources may run on no node, those with the same reasons together.
+
+    With `only_stated`, something else explains the outage, and only bans and bad health are told besides it.
+    """
+    known, failed = obstacles(incident), {failure.resource for failure in failures(incident)}
+    groups: dict[tuple[object, ...], tuple[Obstacles, list[str]]] = {}
+    for first, waiting in roots_of(incident, stopped).items():
+        for name in (first, *(tie.dependent for tie in waiting)):
+            found = known.get(first) or known.get(name)
+            if found is None or not _can_be_changed(incident, found):
+                continue
+            if any(is_after_failure(root) and root.resource in failed for root in found.roots):
+                continue  # the finding on that failure tells it
+            is_cause = serves(incident, name) and not (found.is_after_failure and failed)
+            if (is_cause and not only_stated) or (_is_stated(found) and not found.links):
+                key = tuple((root.kind, root.line, root.node) for root in found.roots)
+                groups.setdefault(key, (found, []))[1].append(name)
+    for found, names in groups.values():
+        yield _with_attribute(incident, names, found) or _finding(incident, names, found)
+
+
+def _finding(incident: Incident, names: list[str], found: Obstacles) -> Finding:
+    why, confidence = _summary(incident, found), "certain" if _is_stated(found) else "likely"
+    sources: list[Source | None] = [*found.sources((*found.roots[:_MOST_REASONS], *found.links))]
+    if found.roots[0].kind == "health":
+        sources.append(property_source(incident, "node-health-strategy"))
+        if not properties_of(incident):  # without node-health-strategy, health has no effect
+            why, confidence = Phrase("most likely because {why}", why=why), "likely"
+    finding = not_started(
+        incident, names, why, "", quotes(incident, sources), found.remedy(incident), confidence=confidence
+    )
+    return finding._replace(parts=found.parts(incident, why))
+
+
+def _summary(incident: Incident, found: Obstacles) -> str:
+    """Return the reasons as the end of a title."""
+    first, own = found.roots[0], [root for root in found.roots if not _is_of_node(root)]
+    kinds, nodes = {root.kind for root in own}, listed(root.node or "" for root in own)
+    if kinds == {"opt-in"}:
+        why = Phrase("the cluster is opt-in (symmetric-cluster=false), and no location constraint allows a node")
+    elif kinds == {"health"} and all(" is red " in root.text for root in own):
+        why = Phrase("the health of {nodes} is red", nodes=nodes)
+    elif kinds and kinds <= {*_BANS} and not found.links:
+        why = Phrase("banned from {nodes}", nodes=nodes)
+    else:
+        return first.text
+    absent = {root.node for root in found.roots if _is_of_node(root)}
+    away = listed(
+        state_of(node) for node in incident.nodes if node.name in absent and node.state not in (None, "online")
+    )
+    return Phrase("{why}, and {others}", why=why, others=away) if away else why
+
+
+def banning_attribute(incident: Incident, name: str) -> tuple[Constraint, str] | None:
+    """Return the location rule that bans a resource from all nodes that are up, and the node attribute that it tests."""
+    found = obstacles(incident).get(name)
+    bans = {(root.kind, root.element) for root in found.roots if not _is_of_node(root)} if found else set()
+    for constraint in constraints_on(incident, name, "location"):
+        if bans == {("location", constraint.id)}:
+            tested = (expression.attrib["attribute"] for expression in rule_of(constraint).children)
+            return next(((constraint, attribute) for attribute in tested if attribute not in ("#uname", "date")), None)
+    return None
+
+
+def _with_attribute(incident: Incident, names: list[str], found: Obstacles) -> Finding | None:
+    """Return that a rule on a node attribute bans a resource from all nodes, such as one on a lost ping target."""
+    if (ban := banning_attribute(incident, names[0])) is None:
+        return None
+    (constraint, attribute), pings = ban, ping_attributes(incident)
+    nodes = [root.node or "" for root in found.roots if not _is_of_node(root)]
+    values = ((node, incident.attributes.get(node, {}).get(attribute, Phrase("not set"))) for node in nodes)
+    cause = Phrase(
+        "The location rule {constraint} tests the node attribute {attribute}, which is {values}.",
+        constraint=constraint.id,
+        attribute=attribute,
+        values=listed(Phrase("{value} on {node}", value=value, node=node) for node, value in values),
+    )
+    why = Phrase("the rule {constraint} bans it from every node", constraint=constraint.id)
+    step = Phrase("Check why the attribute has this value:")
+    if attribute in pings:
+        why = Phrase("no node can reach the ping target {hosts}", hosts=pings[attribute] or "").rstrip()
+        step = Phrase("Bring the ping target back, or configure several targets. Then watch the attribute recover:")
+        cause += Phrase(" Because all nodes lost it, the target itself is most likely down.") if nodes[1:] else ""
+    proof = (*quotes(incident, [constraint.source]), *line_of(incident, attribute, ":"))
+    return not_started(incident, names, why, cause, proof, (step, watch_attributes(incident)))
 
 
 def promotion_obstacles(incident: Incident, name: str) -> Obstacles | None:
@@ -133,4 +241,4 @@ def promotion_obstacles(incident: Incident, name: str) -> Obstacles | None:
     if not running or not all(answer.reasons and answer.reasons[0].kind in _AGAINST_PROMOTION for answer in running):
         return None
     roots = dict.fromkeys(answer.reasons[0] for answer in running)
-    return Obstacles(state.file, tuple(roots)[:_MOST_REASONS], is_after_failure=False)
+    return Obstacles(state.file, tuple(roots), is_after_failure=False)

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import cleanup, node_command, set_property, watch
-from ha_report.diagnosis.evidence.resources.spare_nodes import active_nodes
+from ha_report.diagnosis.impact.spare_nodes import active_nodes
 from ha_report.diagnosis.rules.held_back.start_refused import RULE, TRUE, in_maintenance, named
 from ha_report.incident.claim import Claim
 from ha_report.incident.configuration import Configuration

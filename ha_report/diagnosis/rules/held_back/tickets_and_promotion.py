@@ -6,27 +6,27 @@ Sources: Pacemaker Explained, on ticket constraints and promotion scores; crm_ti
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, watch_attributes
-from ha_report.diagnosis.rules.held_back.bans import banned_and_not_listed
-from ha_report.diagnosis.rules.held_back.drbd_fence_constraints import BY_DRBD
-from ha_report.diagnosis.rules.held_back.no_eligible_node import no_healthy_node, no_node_opted_in
-from ha_report.diagnosis.rules.held_back.scheduler_reasons import promotion_obstacles
-from ha_report.diagnosis.rules.held_back.start_refused import RULE, TRUE
+from ha_report.diagnosis.rules.held_back.scheduler_reasons import not_listed, promotion_obstacles
+from ha_report.diagnosis.rules.held_back.shown_reasons import is_of_promotion
+from ha_report.diagnosis.rules.held_back.start_refused import RULE
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim
-from ha_report.incident.configuration import ConfiguredResource, Constraint
+from ha_report.incident.configuration import Constraint
 from ha_report.incident.configuration_lookups import (
     configurations,
+    is_promotable,
     parents_of,
-    resource_of,
+    primitives_in,
 )
+from ha_report.incident.constraints import BY_DRBD, MINUS_INFINITY, constraints, constraints_on, holder_names, ties
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import is_down_now
-from ha_report.incident.model import PROMOTED, UNPROMOTED, Event, ResourceState, Source
+from ha_report.incident.model import PROMOTED, UNPROMOTED, ResourceState
 from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
@@ -36,8 +36,6 @@ from ha_report.translation import Phrase
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-_PROMOTED_ROLE = when_used(r"role=['\"]?(?:Master|Promoted)", re.IGNORECASE)
-_PAIR = 2  # resources of a colocation
 _TICKET = when_used(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")
 
 
@@ -47,34 +45,6 @@ def waiting(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     yield from forbidden.values()
     yield from (finding for finding in _unpromoted(incident, stopped) if finding.resource not in forbidden)
     yield from _without_ticket(incident, stopped)
-    yield from no_healthy_node(incident, stopped)
-    yield from no_node_opted_in(incident, stopped)
-
-
-def _waits(
-    title: str,
-    cause: str,
-    confidence: str,
-    resources: Sequence[str],
-    evidence: Iterable[Source | Event | None],
-    remedy: tuple[str, ...],
-    verify: tuple[str, ...],
-    incident: Incident,
-    severity: str = "error",
-) -> Finding:
-    """Return the finding on `resources`, of which the others wait for the first."""
-    return Finding(
-        rule=RULE,
-        severity=severity,
-        confidence=confidence,
-        title=title,
-        cause=cause,
-        resource=resources[0],
-        claim=Claim(resources=tuple(resources)),
-        evidence=quotes(incident, evidence),
-        remedy=remedy,
-        verify=verify,
-    )
 
 
 def _forbidden_promotions(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
@@ -85,17 +55,19 @@ def _forbidden_promotions(incident: Incident, stopped: list[str]) -> Iterator[Fi
             continue
         following = [other for other in stopped if _follows(incident, other, shown[0].parent or name)]
         is_meant = found.roots[0].kind == "not-to-be-promoted" and not following
-        yield _waits(
-            Phrase("No instance of {clone} is promoted: {why}", clone=name, why=found.roots[0].text)
-            + _waiting_for_one(following),
-            found.cause,
-            "likely",
-            [name, *following],
-            found.sources(found.roots),
-            found.remedy(incident),
-            (Phrase("One instance must be promoted:"), watch_attributes(incident)),
-            incident,
+        yield Finding(
+            rule=RULE,
             severity="notice" if is_meant else "error",
+            confidence="likely",
+            title=Phrase("No instance of {clone} is promoted: {why}", clone=name, why=found.roots[0].text)
+            + _waiting_for_one(following),
+            cause="",
+            parts=found.parts(incident, found.roots[0].text),
+            resource=name,
+            claim=Claim(resources=(name, *following)),
+            evidence=quotes(incident, found.sources(found.roots)),
+            remedy=found.remedy(incident),
+            verify=(Phrase("One instance must be promoted:"), watch_attributes(incident)),
         )
 
 
@@ -130,64 +102,47 @@ def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
         following = [other for other in stopped if _follows(incident, other, holder)]
         unrelated = stopped if not following and next(configurations(incident), None) is None else []
         where = listed(instance.node for instance in shown if instance.node)
-        bars = [
-            constraint
-            for constraint in _constraints(incident)
-            if constraint.kind == "location" and constraint.score == "-INFINITY" and {holder, name} & set(constraint.resources)
-            and _PROMOTED_ROLE.search(constraint.text)
-        ]  # fmt: skip
-        yield _waits(
-            Phrase(
-                "No instance of {clone} is promoted, although it is running on {nodes}",
-                clone=_named(holder, name),
-                nodes=where,
-            )
-            + _waiting_for_one(following)
-            + (
-                Phrase.counted(
-                    "; {resources} is stopped", "; {resources} are stopped", len(unrelated), resources=listed(unrelated)
-                )
-                if unrelated
-                else ""
-            ),
-            Phrase(
-                "Nothing failed. The cluster promotes an instance only on a node where it has a promotion score. The"
-                " agent sets this score (master-{resource}) once the instance can be promoted. A location constraint"
-                " can also set it.",
-                resource=name,
-            )
-            + _forbidden(bars)
-            + _may_have_newer_data(offline),
-            "likely",
-            [name, *following],
-            [
-                *(constraint.source for constraint in bars),
-                clone.source if clone else None,
-                *_constraints_with(incident, holder),
-            ],
-            (
+        locations = constraints_on(incident, name, "location")
+        bars = [row for row in locations if row.score in MINUS_INFINITY and is_of_promotion(row)]
+        colocations = [row for row in constraints(incident, "colocation") if holder in row.resources]
+        title = Phrase(
+            "No instance of {clone} is promoted, although it is running on {nodes}",
+            clone=_named(holder, name),
+            nodes=where,
+        )
+        also = Phrase.counted(
+            "; {resources} is stopped", "; {resources} are stopped", len(unrelated), resources=listed(unrelated)
+        )
+        cause = Phrase(
+            "Nothing failed. The cluster promotes an instance only on a node where it has a promotion score. The"
+            " agent sets this score (master-{resource}) once the instance can be promoted. A location constraint"
+            " can also set it.",
+            resource=name,
+        )
+        yield Finding(
+            rule=RULE,
+            severity="error",
+            confidence="likely",
+            title=title + _waiting_for_one(following) + (also if unrelated else ""),
+            cause=cause + _forbidden(bars) + _may_have_newer_data(offline),
+            resource=name,
+            claim=Claim(resources=(name, *following)),
+            evidence=quotes(incident, [row.source for row in (*bars, clone, *colocations) if row]),
+            remedy=(
                 Phrase("Check the promotion scores. If there are none, the agent's log shows why:"),
                 show_scores(incident),
                 watch_attributes(incident),
             ),
-            (Phrase("One instance must be promoted:"), watch_attributes(incident)),
-            incident,
+            verify=(Phrase("One instance must be promoted:"), watch_attributes(incident)),
         )
 
 
 def _is_bound_to_down(incident: Incident, names: set[str], failed: set[str]) -> bool:
     """Say whether the clone may be promoted only beside a resource that failed or is banned, and is down."""
-    beside = [
-        constraint.resources[1]
-        for constraint in _constraints(incident)
-        if constraint.kind == "colocation" and constraint.score == "INFINITY" and len(constraint.resources) == _PAIR
-        and constraint.resources[0] in names
-    ]  # fmt: skip
-    holders = [resource for name in beside if (resource := resource_of(incident, name)) is not None]
-    bound = {*beside, *(leaf for holder in holders for leaf in _leaves(incident, holder))}
-    return any(is_down_now(incident, name) for name in bound & failed) or not bound.isdisjoint(
-        banned_and_not_listed(incident)
-    )
+    colocations = (tie for tie in ties(incident) if tie.kind == "colocation" and tie.constraint and tie.is_mandatory)
+    beside = [tie.needed for tie in colocations if tie.dependent in names]
+    bound = {*beside, *(inner for name in beside for inner in primitives_in(incident, name))}
+    return any(is_down_now(incident, name) for name in bound & failed) or not bound.isdisjoint(not_listed(incident))
 
 
 def _forbidden(bars: list[Constraint]) -> str:
@@ -221,10 +176,9 @@ def _named(clone: str, resource: str) -> str:
 def _unpromoted_clones(incident: Incident) -> dict[str, list[ResourceState]]:
     """Return the running instances of promotable clones without a promoted instance."""
     found: dict[str, list[ResourceState]] = {}
-    promotable = {name for clone in _promotable(incident) for name in _leaves(incident, clone)}
     for instance in incident.resources:
         if instance.node and (
-            instance.role in (*UNPROMOTED, *PROMOTED) or (base_name(instance.id) in promotable and instance.runs)
+            instance.role in (*UNPROMOTED, *PROMOTED) or (instance.runs and is_promotable(incident, instance.id))
         ):
             found.setdefault(_name_of_all(instance), []).append(instance)
     return {name: shown for name, shown in found.items() if not any(instance.role in PROMOTED for instance in shown)}
@@ -236,78 +190,39 @@ def _name_of_all(instance: ResourceState) -> str:
     return instance.parent if instance.parent and is_replica else base_name(instance.id)
 
 
-def _promotable(incident: Incident) -> list[ConfiguredResource]:
-    configured = next(configurations(incident), None)
-    resources = configured.resources if configured is not None else ()
-    return [
-        resource
-        for resource in resources
-        if resource.kind == "master" or resource.meta.get("promotable", "").lower() in TRUE
-    ]
-
-
-def _leaves(incident: Incident, holder: ConfiguredResource) -> Iterator[str]:
-    """Yield the primitives that a clone or group holds."""
-    for name in holder.children:
-        inner = resource_of(incident, name)
-        if inner is not None and inner.children:
-            yield from _leaves(incident, inner)
-        else:
-            yield base_name(name)
-
-
-def _constraints_with(incident: Incident, name: str) -> list[Source]:
-    return [
-        constraint.source
-        for constraint in _constraints(incident)
-        if name in constraint.resources and constraint.kind == "colocation"
-    ]
-
-
-def _constraints(incident: Incident) -> tuple[Constraint, ...]:
-    configured = next(configurations(incident), None)
-    return configured.constraints if configured is not None else ()
-
-
 def _follows(incident: Incident, name: str, clone: str) -> bool:
     """Say whether a colocation constraint binds a resource to the promoted instance of the clone."""
-    names = _names_with_parents(incident, name)
-    return any(
-        constraint.kind == "colocation" and clone in constraint.resources and names & set(constraint.resources)
-        and re.search(r"[Mm]aster|[Pp]romoted", constraint.text)
-        for constraint in _constraints(incident)
-    )  # fmt: skip
-
-
-def _names_with_parents(incident: Incident, name: str) -> set[str]:
-    return {name, *(resource.id for resource in parents_of(incident, name))}
+    names = holder_names(incident, name)
+    of_roles = ({tie.dependent, tie.needed} for tie in ties(incident) if tie.kind == "colocation" and tie.is_of_role)
+    return any(clone in pair and pair & names for pair in of_roles)
 
 
 def _without_ticket(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Yield the stopped resources that may run only while this cluster has a ticket."""
-    for constraint in _constraints(incident):
-        names = [name for name in stopped if _names_with_parents(incident, name) & set(constraint.resources)]
-        if constraint.kind != "ticket" or not names:
+    for constraint in constraints(incident, "ticket"):
+        names = [name for name in stopped if holder_names(incident, name) & set(constraint.resources)]
+        if not names:
             continue
         found = _TICKET.search(constraint.text)
         ticket = next((name for name in found.groups() if name), "") if found else ""
-        yield _waits(
-            Phrase.counted(
+        yield Finding(
+            rule=RULE,
+            severity="warning",  # the other site of a geo cluster has no ticket, either
+            confidence="likely",
+            title=Phrase.counted(
                 "{resources} is not started: it needs the ticket {ticket}",
                 "{resources} are not started: they need the ticket {ticket}",
                 len(names),
                 resources=listed(names),
                 ticket=ticket,
             ),
-            Phrase(
+            cause=Phrase(
                 "Nothing failed: a ticket constraint lets them run only at the site that holds the ticket, and nothing"
                 " shows that it was granted to this one."
             ),
-            "likely",
-            names,
-            [constraint.source],
-            (*grant_ticket(incident, ticket),),
-            (Phrase("The ticket must be granted:"), SHOW_TICKETS),
-            incident,
-            severity="warning",  # the other site of a geo cluster has no ticket, either
+            resource=names[0],
+            claim=Claim(resources=tuple(names)),
+            evidence=quotes(incident, [constraint.source]),
+            remedy=tuple(grant_ticket(incident, ticket)),
+            verify=(Phrase("The ticket must be granted:"), SHOW_TICKETS),
         )

@@ -12,10 +12,10 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking, watch, watch_attributes
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.machines.ping_targets import attribute_ban, nodes_without_ping
 from ha_report.diagnosis.frozen_nodes import WHY_STILL, deciding_timeout, look_at_stall
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.held_back.scheduler_reasons import banning_attribute
 from ha_report.diagnosis.rules.network.cluster_links import links_down
 from ha_report.diagnosis.rules.network.contradicting_snapshots import separate_clusters
 from ha_report.diagnosis.rules.network.split_brain import is_split, links_lost, paused, stood_still
@@ -30,6 +30,7 @@ from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.nodes.partitions import Partition, partitions
+from ha_report.incident.nodes.ping_attributes import nodes_without_ping
 from ha_report.incident.nodes.separated_nodes import both_run_resources, separated_nodes
 from ha_report.incident.nodes.stalls import PAUSE_MS, SECOND_MS, blind_observer, milliseconds, stall_of
 from ha_report.incident.phrases import clock, listed
@@ -181,7 +182,7 @@ def _cut_off_sources(
 
 def _unreachable(incident: Incident) -> Iterator[Finding]:
     """Yield the nodes with a ping attribute that fell to 0, unless it keeps a resource down, which is another finding."""
-    banning = {ban.attribute for name in stopped_everywhere(incident) if (ban := attribute_ban(incident, name))}
+    banning = {ban[1] for name in stopped_everywhere(incident) if (ban := banning_attribute(incident, name))}
     changes = [
         event for event in distinct_events(events_of(incident, "attribute-changed")) if "ping" in (event.reason or "")
     ]

@@ -1,1 +1,0 @@
-"""What a failure means for its resource and for those that depend on it."""
