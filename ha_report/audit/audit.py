@@ -13,7 +13,7 @@ from ha_report.audit.problems import Kind
 from ha_report.audit.rehearsal import rehearsal_of
 from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of
 from ha_report.incident.audit_result import Audit, Problem
-from ha_report.incident.check_result import CheckResult, Level, Outcome
+from ha_report.incident.check_result import CheckOutcome, CheckResult, Level
 from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.times import local_zone, utc
@@ -50,7 +50,7 @@ def names_of_checks() -> set[str]:
 def audit_of(incident: Incident, deviations: Iterable[Deviation] = ()) -> Audit:
     """Return the audit of a cluster."""
     rehearsal, results = rehearsal_of(incident), checks_of(incident)
-    faults = [result for result in results if result.outcome is Outcome.FAILED]
+    faults = [result for result in results if result.outcome is CheckOutcome.FAILED]
     found = [*rehearsal.problems, *(_problem(fault) for fault in faults if not _is_shown(fault, rehearsal.problems))]
     found.sort(key=lambda problem: list(Level).index(problem.level))
     today = datetime.now(local_zone()).date()
@@ -65,8 +65,8 @@ def audit_of(incident: Incident, deviations: Iterable[Deviation] = ()) -> Audit:
         scenarios=rehearsal.scenarios,
         problems=tuple(problem for problem in problems if problem.accepted is None),
         accepted=tuple(problem for problem in problems if problem.accepted is not None),
-        passed=tuple(result for result in results if result.outcome is Outcome.PASSED),
-        not_made=tuple(result for result in results if result.outcome is Outcome.NOT_MADE),
+        passed=tuple(result for result in results if result.outcome is CheckOutcome.PASSED),
+        not_made=tuple(result for result in results if result.outcome is CheckOutcome.NOT_MADE),
         margins=margins_of(incident),
         notes=(*rehearsal.notes, *notes),
     )

@@ -11,7 +11,7 @@ from ha_report.incident.audit_result import Ending, Fate
 from ha_report.placement.model import Kind
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.nodes import node_reasons
-from ha_report.placement.reasons.reason import Answer, Reason, Verdict
+from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -53,7 +53,7 @@ class Explanation:
         containers = {node.name for node in moment.nodes if node.is_in_bundle}
         answers = [row for row in self._explainer.answers(first_stopped or fate.service) if row.node not in containers]
         if fate.ending is Ending.UNPROMOTED:
-            answers = [answer for answer in answers if answer.verdict is Verdict.RUNS]
+            answers = [answer for answer in answers if answer.verdict is NodeVerdict.RUNS]
         found = [cause for answer in answers for cause in self._of_answer(answer)]
         found = [*self._played.failed.get(fate.service, ()), *found]
         distinct = list({str(cause.sentence): cause for cause in found}.values())

@@ -51,7 +51,7 @@ class Trouble(NamedTuple):
         return Level.WILL_FAIL if is_down and is_certain else Level.AT_RISK
 
 
-class Outcome(NamedTuple):
+class ScenarioOutcome(NamedTuple):
     """A scenario with its troubles."""
 
     scenario: Scenario
@@ -72,7 +72,9 @@ class _Draft:
         return [*dict.fromkeys(trouble.fate.service for trouble in self.troubles if trouble.fate)]
 
 
-def with_problems(incident: Incident, outcomes: Sequence[Outcome]) -> tuple[tuple[Scenario, ...], tuple[Problem, ...]]:
+def with_problems(
+    incident: Incident, outcomes: Sequence[ScenarioOutcome]
+) -> tuple[tuple[Scenario, ...], tuple[Problem, ...]]:
     """Return the scenarios with their levels, and the problems.  The losses of nodes have to come first."""
     drafts: dict[tuple[object, ...], _Draft] = {}
     by_cause: dict[tuple[str, str], _Draft] = {}  # by sentence and service
@@ -105,7 +107,7 @@ def _by_causes(troubles: Iterable[Trouble]) -> Iterable[list[Trouble]]:
     return found.values()
 
 
-def _with_levels(outcome: Outcome) -> Scenario:
+def _with_levels(outcome: ScenarioOutcome) -> Scenario:
     levels: dict[str, list[Level]] = {}
     for trouble in outcome.troubles:
         levels.setdefault(trouble.fate.service if trouble.fate else "", []).append(trouble.level)

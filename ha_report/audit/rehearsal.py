@@ -11,7 +11,7 @@ from ha_report.audit.explanation import Explanation, absent_nodes
 from ha_report.audit.fencing import Fencing
 from ha_report.audit.parts import Parts
 from ha_report.audit.play import Played, doubts_of, fate_of, play, stopped_members
-from ha_report.audit.problems import Kind, Outcome, Trouble, with_problems
+from ha_report.audit.problems import Kind, ScenarioOutcome, Trouble, with_problems
 from ha_report.audit.quorum import quorum_after
 from ha_report.audit.resource_failures import Reaction, failing_instances, monitor_interval_ms, reaction_to
 from ha_report.audit.stage import Instance, Stage
@@ -104,7 +104,7 @@ class _Director:
         self._starts, self._fencing = Starts(incident, stage, file), Fencing(incident, stage, file)
         self._parts, self.left_out = Parts(stage), 0
 
-    def loss(self, node: Node) -> Outcome:
+    def loss(self, node: Node) -> ScenarioOutcome:
         """Return what happens when a node vanishes."""
         stage = self._stage
         quorum, no_quorum = (None, []) if node.is_remote else quorum_after(self._incident, stage, node)
@@ -132,7 +132,7 @@ class _Director:
                 root = what_if.with_failure(root, failure)
         return play(self._stage, self._starts, root, partial(self._parts.decide, names))
 
-    def _without_quorum(self, scenario: Scenario, node: Node, causes: list[Cause]) -> Outcome:
+    def _without_quorum(self, scenario: Scenario, node: Node, causes: list[Cause]) -> ScenarioOutcome:
         stage = self._stage
         if stage.moment.no_quorum_policy == "fence":  # the other nodes reset themselves
             fates = [Fate(name, Ending.DOWN) for name, instances in stage.running.items() if instances]
@@ -142,7 +142,7 @@ class _Director:
         hit = [fate for fate in fates if fate.ending in _DOWN]
         return _outcome(scenario, fates, [Trouble(Kind.QUORUM, fate, tuple(causes)) for fate in hit])
 
-    def _unfenced(self, outcome: Outcome, node: Node, causes: list[Cause]) -> Outcome:
+    def _unfenced(self, outcome: ScenarioOutcome, node: Node, causes: list[Cause]) -> ScenarioOutcome:
         """Return the outcome if the lost node is not fenced, or may not be: what ran there is not recovered."""
         is_certain = outcome.scenario.fencing is not None and outcome.scenario.fencing.holds is Holds.NO
         fates, troubles = [], list(outcome.troubles)
@@ -155,7 +155,7 @@ class _Director:
             troubles.append(Trouble(Kind.FENCING, None, tuple(causes)))
         return _outcome(outcome.scenario, fates, troubles)
 
-    def _played(self, scenario: Scenario, played: Played) -> Outcome:
+    def _played(self, scenario: Scenario, played: Played) -> ScenarioOutcome:
         stage, starts = self._stage, self._starts
         explanation = Explanation(self._incident, self._file, played, scenario.node)
         fates = [*filter(None, (fate_of(stage, starts, played, service) for service in played.running))]
@@ -170,13 +170,13 @@ class _Director:
                 troubles.append(Trouble(Kind.START, fate, tuple(causes)))
         return _outcome(scenario, fates, troubles)
 
-    def resource_failures(self) -> list[Outcome]:
+    def resource_failures(self) -> list[ScenarioOutcome]:
         """Return what happens when each resource fails, and does not start on its node again."""
         waiting: dict[str, list[_Failing]] = {}
         for service, instance in failing_instances(self._stage):
             reaction = reaction_to(self._incident, self._stage.moment, instance)
             waiting.setdefault(service, []).append(_Failing(service, instance, reaction))
-        outcomes: dict[str, list[Outcome]] = {service: [] for service in waiting}
+        outcomes: dict[str, list[ScenarioOutcome]] = {service: [] for service in waiting}
         work = 0
         while waiting and work < _MOST_WORK:
             batch = self._batch([queue[0] for queue in waiting.values()])
@@ -203,7 +203,7 @@ class _Director:
                 taken |= parts.affected(top, names)
         return batch
 
-    def _failures(self, batch: list[tuple[_Failing, set[str]]], names: set[str]) -> Iterator[Outcome]:
+    def _failures(self, batch: list[tuple[_Failing, set[str]]], names: set[str]) -> Iterator[ScenarioOutcome]:
         root, played = self._parts.cib_of(names), None
         for instance in (failing.instance for failing, _ in batch if failing.reaction.ending is None):
             interval_ms = monitor_interval_ms(instance)
@@ -224,7 +224,7 @@ class _Director:
                 )
 
 
-def _with_alike(outcome: Outcome, queue: list[_Failing]) -> Outcome:
+def _with_alike(outcome: ScenarioOutcome, queue: list[_Failing]) -> ScenarioOutcome:
     """Take the first failure off the queue of a group; if it does no harm, also those after it that are set up alike."""
     first, names = queue.pop(0), list(outcome.scenario.resources)
     while queue and not outcome.troubles and (queue[0].instance.node, queue[0].reaction) == (first.instance.node, first.reaction):  # fmt: skip
@@ -232,5 +232,5 @@ def _with_alike(outcome: Outcome, queue: list[_Failing]) -> Outcome:
     return outcome._replace(scenario=outcome.scenario._replace(resources=tuple(names)))
 
 
-def _outcome(scenario: Scenario, fates: list[Fate], troubles: list[Trouble]) -> Outcome:
-    return Outcome(scenario._replace(fates=tuple(fates)), tuple(troubles))
+def _outcome(scenario: Scenario, fates: list[Fate], troubles: list[Trouble]) -> ScenarioOutcome:
+    return ScenarioOutcome(scenario._replace(fates=tuple(fates)), tuple(troubles))

@@ -14,7 +14,7 @@ from ha_report.incident.phrases import listed
 from ha_report.masking.mask import Mask
 from ha_report.placement.moments import Evaluated
 from ha_report.placement.moves import Move
-from ha_report.placement.reasons.reason import Answer, Reason, Verdict
+from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason
 from ha_report.times import instant
 from ha_report.translation import Phrase
 from reports.control_characters import one_line
@@ -23,10 +23,10 @@ from reports.terminal_finding import command_line, explanation, step_lines
 from reports.terminal_style import Terminal
 
 _VERDICTS = {
-    Verdict.RUNS: Phrase("runs"),
-    Verdict.MAY_RUN: Phrase("may run"),
-    Verdict.MAY_NOT_RUN: Phrase("may not run"),
-    Verdict.UNKNOWN: Phrase("may still run: unknown until the node is fenced or rejoins"),
+    NodeVerdict.RUNS: Phrase("runs"),
+    NodeVerdict.MAY_RUN: Phrase("may run"),
+    NodeVerdict.MAY_NOT_RUN: Phrase("may not run"),
+    NodeVerdict.UNKNOWN: Phrase("may still run: unknown until the node is fenced or rejoins"),
 }
 _EFFECTS = {
     "reads": Phrase("changes nothing"),
@@ -35,7 +35,12 @@ _EFFECTS = {
     "destroys": Phrase("can destroy data"),
     "powers off": Phrase("powers a node off"),
 }
-_COLOURS = {Verdict.RUNS: "notice", Verdict.MAY_RUN: "head", Verdict.MAY_NOT_RUN: "error", Verdict.UNKNOWN: "warning"}
+_COLOURS = {
+    NodeVerdict.RUNS: "notice",
+    NodeVerdict.MAY_RUN: "head",
+    NodeVerdict.MAY_NOT_RUN: "error",
+    NodeVerdict.UNKNOWN: "warning",
+}
 
 
 class Page:
@@ -73,10 +78,10 @@ class Page:
     def _headline(self, name: str, answers: Sequence[Answer], node: str | None) -> str:
         if node is not None:
             return Phrase("{resource} on {node}", resource=name, node=answers[0].node)
-        running = [answer.node for answer in answers if answer.verdict == Verdict.RUNS]
+        running = [answer.node for answer in answers if answer.verdict == NodeVerdict.RUNS]
         if running:
             return Phrase("{resource} runs on {nodes}.", resource=name, nodes=listed(running))
-        unknown = [answer.node for answer in answers if answer.verdict == Verdict.UNKNOWN]
+        unknown = [answer.node for answer in answers if answer.verdict == NodeVerdict.UNKNOWN]
         if unknown:
             return Phrase("{resource} may still run on {nodes}.", resource=name, nodes=listed(unknown))
         starts = [answer.node for answer in answers if answer.stays]
@@ -96,7 +101,7 @@ class Page:
 
     def _common(self, answers: Sequence[Answer]) -> list[Reason]:
         """Return the reasons that hold on each node, if the resource runs nowhere."""
-        if len(answers) < 2 or any(answer.verdict == Verdict.RUNS or answer.stays for answer in answers):  # noqa: PLR2004
+        if len(answers) < 2 or any(answer.verdict == NodeVerdict.RUNS or answer.stays for answer in answers):  # noqa: PLR2004
             return []
         return [reason for reason in answers[0].reasons if all(reason in answer.reasons for answer in answers[1:])]
 
@@ -104,7 +109,7 @@ class Page:
         text = _VERDICTS[answer.verdict]
         if answer.role is not None:
             text = Phrase("{verdict}, {role}", verdict=text, role=Phrase(answer.role))
-        if answer.verdict == Verdict.RUNS and not answer.stays:
+        if answer.verdict == NodeVerdict.RUNS and not answer.stays:
             text = Phrase("{verdict}, but the cluster is moving it off this node", verdict=text)
         yield from self._terminal.wrapped(f"{answer.node}: {self._say.text(text)}", style=_COLOURS[answer.verdict])
 

@@ -16,7 +16,7 @@ class Level(Enum):
     ADVICE = "advice"
 
 
-class Outcome(Enum):
+class CheckOutcome(Enum):
     """How a check ended."""
 
     FAILED = "failed"
@@ -32,7 +32,7 @@ class CheckResult(NamedTuple):
     """
 
     id: str  # of the check; stable
-    outcome: Outcome
+    outcome: CheckOutcome
     topic: str  # "Fencing"
     title: str  # what the check expects: "Every node has a fence device"
     references: tuple[str, ...]  # the sources of that expectation

@@ -15,7 +15,7 @@ _SIZE = 8000  # characters: more than rules look at
 _NOTICED_S = 0.06  # of the processor; quicker searches get no second look
 _GIVE_UP_S = 3.0  # the time of "(a+)+b" doubles with each character
 _WORDS = when_used(r"[A-Za-z/][A-Za-z '/:-]{3,}")
-Line = tuple[str, str, str]  # its beginning, what is repeated, and its end
+CraftedLine = tuple[str, str, str]  # its beginning, what is repeated, and its end
 
 
 class _GivenUp(Exception):
@@ -38,7 +38,7 @@ def slow_line(pattern: re.Pattern[str], examples: Iterable[str]) -> str | None:
     return None
 
 
-def _crafted(regex: str, examples: tuple[str, ...]) -> Iterator[Line]:
+def _crafted(regex: str, examples: tuple[str, ...]) -> Iterator[CraftedLine]:
     yield from (("", f"{example} ", "") for example in examples)
     for filler in FILLERS:
         yield "", filler, ""
@@ -48,18 +48,18 @@ def _crafted(regex: str, examples: tuple[str, ...]) -> Iterator[Line]:
             yield from ((word, filler, ""), ("", filler, word), ("", word + (filler * 40)[:40], ""))
 
 
-def _text(line: Line, size: int) -> str:
+def _text(line: CraftedLine, size: int) -> str:
     before, filler, after = line
     return before + (filler * (size // len(filler) + 1))[:size] + after
 
 
-def _seconds(pattern: re.Pattern[str], line: Line, size: int) -> float:
+def _seconds(pattern: re.Pattern[str], line: CraftedLine, size: int) -> float:
     text, begin = _text(line, size), time.process_time()
     pattern.search(text)
     return time.process_time() - begin
 
 
-def _grows_evenly(pattern: re.Pattern[str], line: Line) -> bool:
+def _grows_evenly(pattern: re.Pattern[str], line: CraftedLine) -> bool:
     """Say whether four times the length takes about four times as long, not 16; an odd measurement is repeated."""
     return any(_seconds(pattern, line, _SIZE) < 8 * _seconds(pattern, line, _SIZE // 4) + 0.01 for _ in range(3))
 

@@ -13,7 +13,7 @@ from ha_report.incident.configuration_lookups import primitives_in
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.placement.cib.elements import child, children
 from ha_report.placement.cib.values import whole_number
-from ha_report.placement.reasons.reason import Answer, Reason, Situation, Verdict
+from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason, Situation
 from ha_report.times import instant
 from ha_report.translation import Phrase
 
@@ -133,11 +133,13 @@ def up_to_date(incident: Incident, answers: Iterable[Answer]) -> list[Answer]:
 
 def _has_stopped(incident: Incident, answer: Answer) -> bool:
     names = primitives_in(incident, answer.resource)
-    return answer.verdict == Verdict.RUNS and any(answer.node in whereabouts(incident, name).stopped for name in names)
+    return answer.verdict == NodeVerdict.RUNS and any(
+        answer.node in whereabouts(incident, name).stopped for name in names
+    )
 
 
 def _stopped(answer: Answer) -> Answer:
     if not answer.stays:  # the reasons for which the cluster took it away
-        return replace(answer, verdict=Verdict.MAY_NOT_RUN, role=None)
+        return replace(answer, verdict=NodeVerdict.MAY_NOT_RUN, role=None)
     reason = Reason("stopped-since", Phrase("It has stopped there since the last CIB in these files was saved"))
-    return replace(answer, verdict=Verdict.UNKNOWN, role=None, stays=False, reasons=(reason,))
+    return replace(answer, verdict=NodeVerdict.UNKNOWN, role=None, stays=False, reasons=(reason,))

@@ -16,7 +16,7 @@ from ha_report.incident.story.steps import steps
 from ha_report.placement.model import Node, Resource, Role
 from ha_report.placement.moments import evaluated, scheduler_inputs, state_at
 from ha_report.placement.reasons.explain import Explainer, units_of
-from ha_report.placement.reasons.reason import Reason, Situation, Verdict
+from ha_report.placement.reasons.reason import NodeVerdict, Reason, Situation
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -128,7 +128,7 @@ def _no_longer(incident: Incident, name: str, node: Node | None, time_us: int) -
         text = Phrase("The resource had just been added")
         return (Reason("new", text),)
     before = next(
-        (answer for answer in answers if answer.node == node.name and answer.verdict == Verdict.MAY_NOT_RUN), None
+        (answer for answer in answers if answer.node == node.name and answer.verdict == NodeVerdict.MAY_NOT_RUN), None
     )
     if before is None or not before.reasons:
         return ()

@@ -13,7 +13,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Configuration
 from parsers.configuration.builder import ConfigurationBuilder, ResourceDraft, Settings, operation
 from parsers.configuration.pcs_constraints import ConstraintSection
-from parsers.configuration.pcs_syntax import Line, OpenSet, agent_of, lines_of, pair, pairs
+from parsers.configuration.pcs_syntax import OpenSet, PcsLine, agent_of, lines_of, pair, pairs
 
 FORMAT = "pcs"
 
@@ -61,7 +61,7 @@ class _PcsReader:
     block: str = ""  # heading inside a resource, such as "Operations"
     settings: Settings | None = None  # to which this section's lines are added
     open_set: OpenSet | None = None
-    operation: tuple[Line, str, dict[str, str]] | None = None  # line, name, and the settings on the lines below it
+    operation: tuple[PcsLine, str, dict[str, str]] | None = None  # line, name, and the settings on the lines below it
 
 
 def read(lines: Sequence[str], file: str) -> Configuration:
@@ -74,7 +74,7 @@ def read(lines: Sequence[str], file: str) -> Configuration:
     return reader.builder.build()
 
 
-def _take(line: Line, reader: _PcsReader) -> bool:
+def _take(line: PcsLine, reader: _PcsReader) -> bool:
     """Read a line; return whether it is known."""
     if _enter(line, reader):
         return True
@@ -97,7 +97,7 @@ def _take(line: Line, reader: _PcsReader) -> bool:
             return reader.section == _NOT_KEPT
 
 
-def _enter(line: Line, reader: _PcsReader) -> bool:
+def _enter(line: PcsLine, reader: _PcsReader) -> bool:
     """Read the heading of a section, or the cluster's name."""
     found = _HEADING.fullmatch(line.text)
     constraints = _CONSTRAINTS.fullmatch(line.text)
@@ -115,7 +115,7 @@ def _enter(line: Line, reader: _PcsReader) -> bool:
     return True
 
 
-def _enter_section(name: str, line: Line, reader: _PcsReader) -> None:
+def _enter_section(name: str, line: PcsLine, reader: _PcsReader) -> None:
     reader.section = _SECTIONS[name]
     if reader.section == _DEFAULTS:
         builder = reader.builder
@@ -149,7 +149,7 @@ def _leave_operation(reader: _PcsReader) -> None:
     reader.operation = None
 
 
-def _take_resource(line: Line, reader: _PcsReader) -> bool:
+def _take_resource(line: PcsLine, reader: _PcsReader) -> bool:
     """Read the first line of a resource."""
     found = _RESOURCE.fullmatch(line.text)
     if found is None:
@@ -165,7 +165,7 @@ def _take_resource(line: Line, reader: _PcsReader) -> bool:
     return True
 
 
-def _take_inside(line: Line, reader: _PcsReader) -> bool:
+def _take_inside(line: PcsLine, reader: _PcsReader) -> bool:
     """Read a line about the resource above it."""
     if not reader.holders:
         return False
@@ -183,7 +183,7 @@ def _take_inside(line: Line, reader: _PcsReader) -> bool:
     return reader.block != ""
 
 
-def _take_block(line: Line, rest: str, reader: _PcsReader) -> bool:
+def _take_block(line: PcsLine, rest: str, reader: _PcsReader) -> bool:
     """Read the heading of a part of a resource, and the text after it."""
     draft = reader.holders[-1][1]
     if reader.block == "Operations":
@@ -198,7 +198,7 @@ def _take_block(line: Line, rest: str, reader: _PcsReader) -> bool:
     return True
 
 
-def _take_operation(line: Line, reader: _PcsReader) -> bool:
+def _take_operation(line: PcsLine, reader: _PcsReader) -> bool:
     """Read `monitor interval=10s (id)`, or `monitor: id` with its settings on the lines below."""
     if found := _LATER_OPERATION.fullmatch(line.text):
         _leave_operation(reader)
@@ -214,7 +214,7 @@ def _take_operation(line: Line, reader: _PcsReader) -> bool:
     return found is not None
 
 
-def _take_setting(line: Line, reader: _PcsReader) -> bool:
+def _take_setting(line: PcsLine, reader: _PcsReader) -> bool:
     """Read a setting of the open set, or a line about the set itself."""
     if reader.open_set is None:
         return False
@@ -239,7 +239,7 @@ def _older_pair(text: str) -> tuple[str, str] | None:
     return (found["name"], found["value"]) if found else None
 
 
-def _take_attributes(line: Line, reader: _PcsReader) -> bool:
+def _take_attributes(line: PcsLine, reader: _PcsReader) -> bool:
     """Read `node01: standby=on`."""
     name, _, rest = line.text.partition(":")
     reader.builder.nodes.setdefault(name, {}).update(pairs(rest))

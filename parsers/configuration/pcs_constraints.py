@@ -17,7 +17,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Constraint
 from ha_report.incident.model import Source
 from parsers.configuration.builder import full_score
-from parsers.configuration.pcs_syntax import Line, pairs
+from parsers.configuration.pcs_syntax import PcsLine, pairs
 
 _NOTE = when_used(r"\((?P<name>[a-z-]+): ?(?P<value>[^()]*)\)")
 _QUOTED = when_used(r"'([^']*)'")
@@ -39,7 +39,7 @@ _OPENERS = ("Resource Sets:", "Rules:", "Lifetime:", "Resource Set:")
 class _Draft:
     """A constraint under construction."""
 
-    line: Line
+    line: PcsLine
     source: Source
     id: str | None = None
     score: str | None = None
@@ -67,7 +67,7 @@ class ConstraintSection:
     file: str
     constraints: list[Constraint] = field(default_factory=list)
     _draft: _Draft | None = None
-    _subject: Line | None = None  # "Resource: r_ip", of the older wording
+    _subject: PcsLine | None = None  # "Resource: r_ip", of the older wording
     _label: str = ""  # "Enabled on:"
 
     def close(self) -> list[Constraint]:
@@ -75,7 +75,7 @@ class ConstraintSection:
         self._finish()
         return self.constraints
 
-    def take(self, line: Line) -> bool:
+    def take(self, line: PcsLine) -> bool:
         """Read a line; return whether it is known."""
         if self._draft is not None and line.indent > self._draft.line.indent:
             return self._take_detail(self._draft, line)
@@ -89,14 +89,14 @@ class ConstraintSection:
             self.constraints.append(self._draft.build(self.kind))
         self._draft = None
 
-    def _open(self, line: Line, resources: list[str], *words: str) -> _Draft:
+    def _open(self, line: PcsLine, resources: list[str], *words: str) -> _Draft:
         notes = {found["name"]: found["value"].strip() for found in _NOTE.finditer(line.text)}
         score = full_score(notes.get("score") or notes.get("kind"))
         source = Source(self.file, line.number)
         self._draft = _Draft(line, source, notes.get("id"), score, resources=resources, words=[*words, line.text])
         return self._draft
 
-    def _take_older_location(self, line: Line) -> bool:
+    def _take_older_location(self, line: PcsLine) -> bool:
         """Read a line of a location constraint in the older wording."""
         if found := _SUBJECT.fullmatch(line.text):
             self._subject = line
@@ -117,7 +117,7 @@ class ConstraintSection:
         found = _SUBJECT.fullmatch(self._subject.text) if self._subject else None
         return [found["name"]] if found and found["name"] and not found["pattern"] else []
 
-    def _begin(self, line: Line) -> bool:
+    def _begin(self, line: PcsLine) -> bool:
         """Read the first line of a constraint."""
         if line.text.startswith("Set Constraint:"):
             self._open(line, []).id = line.text.partition(":")[2].strip() or None
@@ -131,7 +131,7 @@ class ConstraintSection:
             return False
         return True
 
-    def _begin_sets(self, line: Line) -> None:
+    def _begin_sets(self, line: PcsLine) -> None:
         """Read `set A B sequential=true (id:..) setoptions score=INFINITY (id:..)`."""
         sets, _, options = line.text.partition(" setoptions ")
         bare = re.sub(r"\([^()]*\)", "", sets).split()
@@ -140,7 +140,7 @@ class ConstraintSection:
             if name in _SCORED:
                 draft.score = full_score(value)
 
-    def _begin_later(self, line: Line) -> None:
+    def _begin_later(self, line: PcsLine) -> None:
         """Read a constraint in the later wording."""
         found = _PREFERS.search(line.text)
         quoted = _QUOTED.findall(line.text[: found.start()] if found else line.text)
@@ -150,7 +150,7 @@ class ConstraintSection:
             draft.node = found["node"]
             draft.score = full_score(("-" if found["verb"] == "avoids" else "") + found["score"])
 
-    def _take_detail(self, draft: _Draft, line: Line) -> bool:
+    def _take_detail(self, draft: _Draft, line: PcsLine) -> bool:
         """Read a line below the first line of a constraint."""
         draft.words.append(line.text)
         if line.text.startswith(("Resource Set:", "Lifetime:")):

@@ -22,7 +22,7 @@ _TRAILING_ID = when_used(r"(?<!\s)\s*\(id: ?[^()]*\)$")
 _QUOTES = "\"'"
 
 
-class Line(NamedTuple):
+class PcsLine(NamedTuple):
     """A line without its indentation."""
 
     number: int  # 1 is the first
@@ -46,12 +46,12 @@ class OpenSet:
         self.pairs.clear()
 
 
-def lines_of(lines: Sequence[str]) -> Iterator[Line]:
+def lines_of(lines: Sequence[str]) -> Iterator[PcsLine]:
     """Yield the lines that are not empty; a line that was broken at the terminal's width is joined."""
-    current: Line | None = None
+    current: PcsLine | None = None
     for number, raw in enumerate(lines, start=1):
         wide = raw.expandtabs()
-        line = Line(number, len(wide) - len(wide.lstrip()), plain(wide).strip())
+        line = PcsLine(number, len(wide) - len(wide.lstrip()), plain(wide).strip())
         if current is not None and _is_rest(line, current):
             current = current._replace(text=f"{current.text} {line.text}")
             continue
@@ -62,7 +62,7 @@ def lines_of(lines: Sequence[str]) -> Iterator[Line]:
         yield current
 
 
-def _is_rest(line: Line, before: Line) -> bool:
+def _is_rest(line: PcsLine, before: PcsLine) -> bool:
     heading = before.text.endswith(":") and not before.text.endswith("(id:")
     return line.text != "" and line.indent == before.indent + _CONTINUATION_INDENT and not heading
 

@@ -28,7 +28,7 @@ class Stamp(NamedTuple):
     offset_s: int | None  # seconds east of UTC; None: missing
 
 
-class Line(NamedTuple):
+class LogLine(NamedTuple):
     """The fields of a log line."""
 
     stamp: Stamp | None
@@ -46,7 +46,7 @@ class LineFormat:
     """One way to write a line; rows are tried in order, but first the one that matched the line before."""
 
     name: str
-    before: str  # regex of the text before the time; group names are Line fields
+    before: str  # regex of the text before the time; group names are LogLine fields
     stamp: str  # regex of the time to the second, with groups mon|month, day, hms, year; empty if the format has none
     after: str  # regex of the text after the time, from the zone to the message
     example: str

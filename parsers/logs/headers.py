@@ -12,7 +12,7 @@ from functools import lru_cache
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import LineFields
-from parsers.logs.formats import FORMATS, REST_OF_HEADER, STAMPS, YEARS, Line, LineFormat, Stamp
+from parsers.logs.formats import FORMATS, REST_OF_HEADER, STAMPS, YEARS, LineFormat, LogLine, Stamp
 from parsers.text.dates import MONTHS
 
 _TIME_OF_DAY = when_used(r"\d\d:\d\d:\d\d")
@@ -89,12 +89,12 @@ class LineReader:
         header = _HEADERS[row.name, before, between] = parse_header(row, text)
         return header
 
-    def read(self, text: str) -> Line:
+    def read(self, text: str) -> LogLine:
         """Return all fields of a line."""
         header, second, fraction, message = self.split(text)
         time = parse_stamp(second) if second else None
         stamp = time and time._replace(microsecond=microseconds(fraction), offset_s=header.offset_s)
-        return Line(
+        return LogLine(
             stamp, header.host, header.program, header.instance, header.level, message, header.format, header.pid
         )
 

@@ -12,7 +12,7 @@ _YES = frozenset({"yes", "on", "true", "1", "y"})
 _NO = frozenset({"no", "off", "false", "0", "n"})
 
 
-class Line(NamedTuple):
+class StrippedLine(NamedTuple):
     """A line that is not empty, without indentation."""
 
     number: int  # 1 is the first
@@ -28,17 +28,17 @@ class FactsBuilder:
     sources: dict[str, Source] = field(default_factory=dict)
     undecoded: list[Source] = field(default_factory=list)
 
-    def source(self, line: Line) -> Source:
+    def source(self, line: StrippedLine) -> Source:
         """Return the place of a line."""
         return Source(self.file, line.number)
 
-    def set(self, name: str, value: object, line: Line) -> None:
+    def set(self, name: str, value: object, line: StrippedLine) -> None:
         """Set a field of the facts unless `value` is None; as in the programs, the last value is used."""
         if value is not None:
             self.values[name] = value
             self.sources[name] = self.source(line)
 
-    def build(self, first: Line) -> StackFacts:
+    def build(self, first: StrippedLine) -> StackFacts:
         """Return the facts."""
         return StackFacts(self.source(first), **self.values, sources=self.sources, undecoded=tuple(self.undecoded))
 

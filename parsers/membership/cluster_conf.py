@@ -14,7 +14,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from ha_report.incident.configuration import Member
-from parsers.membership.builder import FactsBuilder, Line, boolean, number
+from parsers.membership.builder import FactsBuilder, StrippedLine, boolean, number
 
 if TYPE_CHECKING:
     from ha_report.incident.configuration import StackFacts
@@ -31,7 +31,7 @@ def read(root: Element, file: str) -> StackFacts:
     facts = FactsBuilder(file)
     facts.values["stack"] = "cman"
     for element in root.iter("cluster", "cman", "totem", "logging"):
-        line = Line(element.line, "")
+        line = StrippedLine(element.line, "")
         for name, value in element.attrib.items():
             if field := _TEXTS.get((element.tag, name)):
                 facts.set(field, value or None, line)
@@ -41,8 +41,8 @@ def read(root: Element, file: str) -> StackFacts:
                 facts.set(name, boolean(value), line)
     nodes = list(root.iter("clusternode"))
     if nodes:
-        facts.set("nodes", tuple(_member(node, facts) for node in nodes), Line(nodes[0].line, ""))
-    return facts.build(Line(root.line, ""))
+        facts.set("nodes", tuple(_member(node, facts) for node in nodes), StrippedLine(nodes[0].line, ""))
+    return facts.build(StrippedLine(root.line, ""))
 
 
 def _member(node: Element, facts: FactsBuilder) -> Member:
@@ -53,5 +53,5 @@ def _member(node: Element, facts: FactsBuilder) -> Member:
         number(node.get("nodeid") or ""),
         tuple(names),
         number(node.get("votes") or "1"),
-        facts.source(Line(node.line, "")),
+        facts.source(StrippedLine(node.line, "")),
     )

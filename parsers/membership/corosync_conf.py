@@ -25,7 +25,7 @@ from itertools import count
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Link, Member, StackFacts
 from ha_report.incident.system_facts import Setting
-from parsers.membership.builder import FactsBuilder, Line, boolean, number
+from parsers.membership.builder import FactsBuilder, StrippedLine, boolean, number
 
 _BLOCK = when_used(r"(?P<name>[A-Za-z_]+)\s*\{")
 _SETTING = when_used(r"(?P<name>[A-Za-z0-9_.]+)\s*:\s*(?P<value>.*)")
@@ -39,8 +39,8 @@ class _Block:
     """A block of settings in braces."""
 
     name: str
-    line: Line
-    values: dict[str, tuple[str, Line]] = field(default_factory=dict)
+    line: StrippedLine
+    values: dict[str, tuple[str, StrippedLine]] = field(default_factory=dict)
 
     def get(self, name: str) -> str | None:
         """Return a setting, or None."""
@@ -53,7 +53,7 @@ def is_corosync_conf_line(text: str) -> bool:
     return found is not None and found["name"] in _FIRST
 
 
-def read_corosync_conf(lines: Sequence[Line], file: str) -> StackFacts:
+def read_corosync_conf(lines: Sequence[StrippedLine], file: str) -> StackFacts:
     """Return the facts in corosync.conf."""
     facts = FactsBuilder(file)
     facts.values["stack"] = "corosync"
@@ -94,7 +94,7 @@ def _take_shared(blocks: Sequence[_Block], facts: FactsBuilder) -> None:
     facts.values["shared_settings"] = shared
 
 
-def _blocks(lines: Sequence[Line], facts: FactsBuilder) -> list[_Block]:
+def _blocks(lines: Sequence[StrippedLine], facts: FactsBuilder) -> list[_Block]:
     """Return the blocks, whose names include those of the blocks around them: "totem.interface"."""
     blocks: list[_Block] = []
     open_blocks: list[_Block] = []

@@ -17,7 +17,7 @@ from dataclasses import dataclass, field
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Link, Member, StackFacts
-from parsers.membership.builder import FactsBuilder, Line, boolean, number
+from parsers.membership.builder import FactsBuilder, StrippedLine, boolean, number
 
 _LOCAL = when_used(r"Local node ID (?P<id>\d{1,10})(?:, transport (?P<transport>\S+))?")
 _LINK = when_used(r"(?:RING|LINK) ID (?P<id>\d+)(?: .*)?")
@@ -63,7 +63,7 @@ def is_quorumtool_line(text: str) -> bool:
     return _QUORUMTOOL.fullmatch(text) is not None
 
 
-def read_cfgtool(lines: Sequence[Line], file: str) -> StackFacts:
+def read_cfgtool(lines: Sequence[StrippedLine], file: str) -> StackFacts:
     """Return the links with their state, for each node if the output has it."""
     reader = _LinkReader(FactsBuilder(file))
     reader.facts.values["stack"] = "corosync"
@@ -84,7 +84,7 @@ class _LinkReader:
     address: str | None = None
     peer: str | None = None
 
-    def take_setting(self, line: Line) -> bool:
+    def take_setting(self, line: StrippedLine) -> bool:
         """Read a heading, on which the meaning of the next lines depends."""
         if found := _LOCAL.fullmatch(line.text):
             self.facts.set("local_id", int(found["id"]), line)
@@ -97,7 +97,7 @@ class _LinkReader:
             self.peer = found["id"]
         return found is not None
 
-    def take_link(self, line: Line) -> bool:
+    def take_link(self, line: StrippedLine) -> bool:
         """Read the state of a link."""
         source = self.facts.source(line)
         if found := _STATUS.fullmatch(line.text):
@@ -122,7 +122,7 @@ def _state_of_peer_link(text: str) -> str:
     return "connected" if "connected" in text.split() else "disconnected"
 
 
-def read_quorumtool(lines: Sequence[Line], file: str) -> StackFacts:
+def read_quorumtool(lines: Sequence[StrippedLine], file: str) -> StackFacts:
     """Return the votes and the members."""
     facts = FactsBuilder(file)
     facts.values["stack"] = "corosync"
@@ -149,7 +149,7 @@ def _node_id(text: str) -> int | None:
     return int(text, 16) if re.fullmatch(r"0x[0-9a-fA-F]{1,8}", text) else number(text)
 
 
-def _take(name: str, value: str, line: Line, facts: FactsBuilder) -> bool:
+def _take(name: str, value: str, line: StrippedLine, facts: FactsBuilder) -> bool:
     """Add a setting to the facts; return whether its name is known."""
     match name:
         case "Quorate":

@@ -14,7 +14,7 @@ from collections.abc import Sequence
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Link, Member, StackFacts
-from parsers.membership.builder import FactsBuilder, Line
+from parsers.membership.builder import FactsBuilder, StrippedLine
 
 _DIRECTIVE = when_used(r"(?P<name>[a-z_]+)(?:\s+|=\s*)(?P<value>(?:[^#\s]+(?:\s+[^#\s]+)*)?)\s*(?:#.*)?")
 _TIME = when_used(r"(?P<number>[0-9]{1,9}(?:\.[0-9]{1,9})?)\s*(?P<unit>ms|us|s|sec|m|min|h)?")
@@ -43,7 +43,7 @@ def is_cl_status_line(text: str) -> bool:
     return _RUNS.fullmatch(text) is not None
 
 
-def read_ha_cf(lines: Sequence[Line], file: str) -> StackFacts:
+def read_ha_cf(lines: Sequence[StrippedLine], file: str) -> StackFacts:
     """Return the facts in ha.cf."""
     facts = FactsBuilder(file)
     facts.values["stack"] = "heartbeat"
@@ -59,7 +59,9 @@ def read_ha_cf(lines: Sequence[Line], file: str) -> StackFacts:
     return facts.build(lines[0])
 
 
-def _take(name: str, value: str, line: Line, facts: FactsBuilder, nodes: list[Member], links: list[Link]) -> bool:
+def _take(
+    name: str, value: str, line: StrippedLine, facts: FactsBuilder, nodes: list[Member], links: list[Link]
+) -> bool:
     """Read a directive; return whether its name is known."""
     source = facts.source(line)
     if name == "node":
@@ -92,7 +94,7 @@ def _seconds(value: str) -> float | None:
     return float(found["number"]) * _SECONDS[found["unit"]] if found else None
 
 
-def read_cl_status(lines: Sequence[Line], file: str) -> StackFacts:
+def read_cl_status(lines: Sequence[StrippedLine], file: str) -> StackFacts:
     """Return the links and their state; other lines of the tool do not show what their states belong to."""
     facts = FactsBuilder(file)
     facts.values["stack"] = "heartbeat"

@@ -15,7 +15,7 @@ from ha_report.incident.configuration import Member, MembersSeen, StackFacts
 from ha_report.incident.lines.shell_prompt import LONGEST, prompt_in
 from ha_report.incident.model import Source
 from ha_report.incident.system_facts import Setting
-from parsers.membership.builder import Line, boolean
+from parsers.membership.builder import StrippedLine, boolean
 from parsers.membership.corosync_tools import DEVICE_ROW
 
 _TABLE = when_used(r"Nodeid\s+(?:Votes\s+)?(?:Qdevice\s+)?Name")
@@ -49,7 +49,7 @@ class _Reader:
     quorate: bool | None = None
     _open: str = ""  # the kind of output in which the last line was: "table", "keys"
 
-    def take(self, line: Line) -> None:
+    def take(self, line: StrippedLine) -> None:
         """Read a line."""
         if prompt := prompt_in(line.text):
             self.host, self.command = prompt
@@ -70,7 +70,7 @@ class _Reader:
         elif not line.text.startswith("runtime."):
             self._open = ""
 
-    def _add(self, kind: str, member: str, line: Line, local: str | None = None) -> None:
+    def _add(self, kind: str, member: str, line: StrippedLine, local: str | None = None) -> None:
         """Add a member to the present output, or begin a new one."""
         if self._open != kind:
             self._open = kind
@@ -78,11 +78,11 @@ class _Reader:
         last = self.found[-1]
         self.found[-1] = last._replace(members=(*last.members, member), local_name=local or last.local_name)
 
-    def _source(self, line: Line) -> Source:
+    def _source(self, line: StrippedLine) -> Source:
         return Source(self.file, line.number)
 
 
-def members_seen(lines: Sequence[Line], file: str) -> tuple[MembersSeen, ...]:
+def members_seen(lines: Sequence[StrippedLine], file: str) -> tuple[MembersSeen, ...]:
     """Return the members in each output, in the order of the text."""
     reader = _Reader(file)
     for line in _without_long(lines):
@@ -90,7 +90,7 @@ def members_seen(lines: Sequence[Line], file: str) -> tuple[MembersSeen, ...]:
     return tuple(reader.found)
 
 
-def read_members(lines: Sequence[Line], file: str) -> StackFacts:
+def read_members(lines: Sequence[StrippedLine], file: str) -> StackFacts:
     """Return the nodes that Pacemaker knows, with their ids, the votes of a quorum device, and corosync's settings."""
     found = [
         (known["state"], Member(known["name"], int(known["id"]), (), None, Source(file, line.number)))
@@ -112,5 +112,5 @@ def read_members(lines: Sequence[Line], file: str) -> StackFacts:
     )
 
 
-def _without_long(lines: Sequence[Line]) -> Iterator[Line]:
+def _without_long(lines: Sequence[StrippedLine]) -> Iterator[StrippedLine]:
     return (line for line in lines if len(line.text) <= LONGEST)

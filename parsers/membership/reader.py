@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.model import Source
-from parsers.membership.builder import Line
+from parsers.membership.builder import StrippedLine
 from parsers.membership.corosync_conf import is_corosync_conf_line, read_corosync_conf
 from parsers.membership.corosync_tools import is_cfgtool_line, is_quorumtool_line, read_cfgtool, read_quorumtool
 from parsers.membership.heartbeat import is_cl_status_line, is_ha_cf_line, read_cl_status, read_ha_cf
@@ -23,7 +23,7 @@ class _Format(NamedTuple):
 
     name: str
     is_typical_line: Callable[[str], bool]
-    read: Callable[[Sequence[Line], str], StackFacts]
+    read: Callable[[Sequence[StrippedLine], str], StackFacts]
 
 
 _FORMATS = (
@@ -38,7 +38,9 @@ _FORMATS = (
 
 def read(lines: Sequence[str], file: str) -> StackFacts:
     """Return the facts in the lines; empty facts for any other text."""
-    text_lines = [Line(number, text) for number, raw in enumerate(lines, start=1) if (text := plain(raw).strip())]
+    text_lines = [
+        StrippedLine(number, text) for number, raw in enumerate(lines, start=1) if (text := plain(raw).strip())
+    ]
     for row in _FORMATS:
         if any(row.is_typical_line(line.text) for line in text_lines):
             return replace(row.read(text_lines, file), members_seen=members_seen(text_lines, file))

@@ -11,12 +11,12 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import when_used
 from parsers.status.failed_actions import CONTINUATION, Failure, read_failure
-from parsers.status.pasted_lines import MOST_PARTS, Line
+from parsers.status.pasted_lines import MOST_PARTS, StatusLine
 
 _PADDING = when_used(r"(?<=\S) {24,}(?=\S)")
 
 
-def take_entry(lines: Sequence[Line], position: int) -> tuple[Failure | None, int]:
+def take_entry(lines: Sequence[StatusLine], position: int) -> tuple[Failure | None, int]:
     """Return the failure that begins at `position`, and how many lines it takes."""
     parts = _without_padding(lines[position])
     failure, taken = _most_complete(parts), 1
@@ -30,7 +30,7 @@ def take_entry(lines: Sequence[Line], position: int) -> tuple[Failure | None, in
     return failure, taken
 
 
-def _without_padding(line: Line) -> list[Line]:
+def _without_padding(line: StatusLine) -> list[StatusLine]:
     """Return the parts of a line between which a terminal filled up its width; mostly this is the line itself."""
     texts = _PADDING.split(line.bare, maxsplit=MOST_PARTS - 1)
     if len(texts) == 1:
@@ -41,11 +41,11 @@ def _without_padding(line: Line) -> list[Line]:
     ]
 
 
-def _most_complete(parts: Sequence[Line]) -> Failure | None:
+def _most_complete(parts: Sequence[StatusLine]) -> Failure | None:
     return max(map(read_failure, _joined_texts(parts[:MOST_PARTS])), key=_completeness)
 
 
-def _following(lines: Sequence[Line], position: int) -> Iterator[tuple[int, Line]]:
+def _following(lines: Sequence[StatusLine], position: int) -> Iterator[tuple[int, StatusLine]]:
     """Yield the lines that may belong to the entry; after an empty line, only those that cannot begin an entry."""
     after_blank = False
     for index, line in enumerate(lines[position + 1 : position + MOST_PARTS], start=position + 1):
@@ -58,14 +58,14 @@ def _following(lines: Sequence[Line], position: int) -> Iterator[tuple[int, Line
         yield index, line
 
 
-def _joined_texts(parts: Sequence[Line]) -> Iterator[str]:
+def _joined_texts(parts: Sequence[StatusLine]) -> Iterator[str]:
     """Yield the lines joined in every way, the most likely first."""
     orders = [_joints(part, after) for part, after in itertools.pairwise(parts)]
     for joints in itertools.product(*orders):
         yield parts[0].bare + "".join(joint + part.bare for joint, part in zip(joints, parts[1:], strict=True))
 
 
-def _joints(part: Line, after: Line) -> tuple[str, str]:
+def _joints(part: StatusLine, after: StatusLine) -> tuple[str, str]:
     return ("", " ") if part.joint == "" and not after.indent else (" ", "")
 
 

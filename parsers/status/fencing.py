@@ -9,7 +9,7 @@ from datetime import tzinfo
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import Event
-from parsers.status.pasted_lines import Line
+from parsers.status.pasted_lines import StatusLine
 from parsers.status.printed_times import read_time
 from parsers.text.xml_tree import Element
 
@@ -30,7 +30,7 @@ def is_entry(text: str) -> bool:
     return _ENTRY.match(text) is not None
 
 
-def take_entry(lines: Sequence[Line], position: int, file: str, zone: tzinfo) -> tuple[list[Event], int]:
+def take_entry(lines: Sequence[StatusLine], position: int, file: str, zone: tzinfo) -> tuple[list[Event], int]:
     """Return the fencing results in the entry at `position`, and how many lines it takes: 0 if it is no entry."""
     text, taken = lines[position].bare, 1
     while position + taken < len(lines) and _SECOND_LINE.match(lines[position + taken].bare):

@@ -38,7 +38,7 @@ _OPEN = when_used(rf"\[[^\[\]]*$|='[^']*$|\({AGENT}\):$|Current DC: (?!NONE)(?!.
 _ENTRY = when_used(r"\S+_\d+ (?:on|\(node=)|\S+ (?:\S+-interval )?[a-z_-]+ on \S+ (?:returned|could)")
 
 
-class Line(NamedTuple):
+class StatusLine(NamedTuple):
     """A line as crm_mon printed it, joined if it was broken."""
 
     number: int  # of its first line; 1 is the first
@@ -60,7 +60,7 @@ def has_control_characters(text: str) -> bool:
     return _CONTROL.search(text) is not None or ("^[" in text and _ESCAPES_AND_CONTROL.search(text) is not None)
 
 
-def restored(lines: Sequence[str]) -> list[Line]:
+def restored(lines: Sequence[str]) -> list[StatusLine]:
     """Return the lines as crm_mon printed them."""
     raw = [_line(number, text) for number, text in enumerate(lines, start=1)]
     width = _terminal_width(raw)
@@ -70,7 +70,7 @@ def restored(lines: Sequence[str]) -> list[Line]:
     return list(_joined(raw))
 
 
-def _terminal_width(lines: Sequence[Line]) -> int | None:
+def _terminal_width(lines: Sequence[StatusLine]) -> int | None:
     """Return the width of the terminal that broke lines; None if no line is broken."""
     widths = [
         line.width for line, following in itertools.pairwise(lines) if line.bare and line.begins and _is_rest(following)
@@ -81,13 +81,13 @@ def _terminal_width(lines: Sequence[Line]) -> int | None:
     return widest if widest >= NARROWEST_TERMINAL else None
 
 
-def _is_rest(line: Line) -> bool:
+def _is_rest(line: StatusLine) -> bool:
     return not line.blank and not line.begins and line.indent <= 1
 
 
-def _line(number: int, raw: str) -> Line:
+def _line(number: int, raw: str) -> StatusLine:
     if not raw or raw.isspace():
-        return Line(number, 0, "", bullet=False, width=0, begins=True)
+        return StatusLine(number, 0, "", bullet=False, width=0, begins=True)
     if not raw.isprintable() or "^[" in raw:
         raw = _ESCAPES_AND_CONTROL.sub("", raw.replace("\u00a0", " ")).expandtabs()
     text = raw.rstrip()
@@ -96,7 +96,7 @@ def _line(number: int, raw: str) -> Line:
     bare = _HEADING.sub("", text.lstrip(), count=1)
     content = BULLET.sub("", bare, count=1)
     bullet = content != bare
-    return Line(number, len(text) - len(bare), content, bullet, len(text), _begins(content, bullet=bullet))
+    return StatusLine(number, len(text) - len(bare), content, bullet, len(text), _begins(content, bullet=bullet))
 
 
 # In running text, the heading of the list and its first entry share a line.
@@ -107,7 +107,7 @@ def _begins(bare: str, *, bullet: bool) -> bool:
     return bullet or _BEGINNING.match(bare) is not None
 
 
-def _joined(lines: list[Line]) -> Iterator[Line]:
+def _joined(lines: list[StatusLine]) -> Iterator[StatusLine]:
     position = 0
     while position < len(lines):
         line, taken = lines[position], 1
@@ -118,14 +118,14 @@ def _joined(lines: list[Line]) -> Iterator[Line]:
         position += taken
 
 
-def _continues(line: Line, following: Line) -> bool:
+def _continues(line: StatusLine, following: StatusLine) -> bool:
     """Return whether `following` is the rest of `line`; parsers.status.failed_action_lines joins failed actions."""
     if line.blank or following.blank or following.begins or _ENTRY.match(line.bare) or not line.begins:
         return False
     return _OPEN.search(line.bare) is not None or (line.joint is not None and following.indent <= 1)
 
 
-def _join(line: Line, following: Line) -> Line:
+def _join(line: StatusLine, following: StatusLine) -> StatusLine:
     """Join a line with its rest, and with the space that may have been lost between them."""
     inside_number = line.bare[-1].isdigit() and following.bare[0].isdigit()
     joint = line.joint if line.joint is not None else "" if inside_number else " "

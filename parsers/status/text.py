@@ -17,7 +17,7 @@ from parsers.status.failed_action_lines import take_entry
 from parsers.status.failed_actions import ENTRY_START, Failure
 from parsers.status.header import Header, begins_snapshot
 from parsers.status.history import HistoryEntry, with_history
-from parsers.status.pasted_lines import Line, restored
+from parsers.status.pasted_lines import StatusLine, restored
 from parsers.status.resources import Parent
 from parsers.status.sections import Section, is_known, section_of
 
@@ -28,7 +28,7 @@ _PROMPT = when_used(r"\[?[\w.-]+@[\w.-]+[^#$]*[#$](?: |$)|[#$] \S")
 _HEADING = when_used(r"[A-Z][A-Za-z /-]+:")
 
 
-def _is_other_text(line: Line) -> bool:
+def _is_other_text(line: StatusLine) -> bool:
     return not line.bullet and not line.indent and _HEADING.fullmatch(line.bare) is None
 
 
@@ -49,7 +49,7 @@ class SnapshotReader:
     _last_parent: Parent | None = None  # for text that lost its indentation
     _after_blank: bool = False  # an empty line came after the last known line
 
-    def take(self, lines: Sequence[Line], position: int) -> int:
+    def take(self, lines: Sequence[StatusLine], position: int) -> int:
         """Read the entry at `position`; return how many lines it takes."""
         line = lines[position]
         if line.blank:
@@ -104,10 +104,10 @@ class SnapshotReader:
         self._after_blank = False
         self._parents.clear()
 
-    def _source(self, line: Line) -> Source:
+    def _source(self, line: StatusLine) -> Source:
         return Source(self.snapshot.file, line.number)
 
-    def _count_line(self, line: Line, *, known: bool) -> None:
+    def _count_line(self, line: StatusLine, *, known: bool) -> None:
         """Count an unknown line as undecoded, unless the output has ended before it."""
         if known:
             self._after_blank = False
@@ -116,7 +116,7 @@ class SnapshotReader:
         elif self._section is not None:
             self.snapshot.undecoded.append(self._source(line))
 
-    def _take_entry(self, lines: Sequence[Line], position: int) -> int:
+    def _take_entry(self, lines: Sequence[StatusLine], position: int) -> int:
         failure, taken = take_entry(lines, position)
         line = lines[position]
         if failure is None:
@@ -127,7 +127,7 @@ class SnapshotReader:
         self.failures.append((failure, self._source(line)))
         return taken
 
-    def _read_line(self, line: Line) -> bool:
+    def _read_line(self, line: StatusLine) -> bool:
         """Read a line by its section, or else by its own words; return whether it is known."""
         if self._section is Section.WARNINGS:
             return True
@@ -142,13 +142,13 @@ class SnapshotReader:
             or is_known(self._section, line.bare)
         )
 
-    def _take_header(self, line: Line) -> bool:
+    def _take_header(self, line: StatusLine) -> bool:
         if not self.header.take(line.bare, self.zone):
             return False
         self._section = self._section or Section.HEADER
         return True
 
-    def _take_nodes(self, line: Line) -> bool:
+    def _take_nodes(self, line: StatusLine) -> bool:
         states = nodes.read_list(line.bare)
         if states is None and self._section is Section.NODES:
             states = nodes.read_bare_list(line.bare)
@@ -165,7 +165,7 @@ class SnapshotReader:
         self._section, self._node = Section.NODES, heading
         self._parents.clear()
 
-    def _take_resources(self, line: Line) -> bool:
+    def _take_resources(self, line: StatusLine) -> bool:
         while self._parents and self._parents[-1].indent >= line.indent:
             self._parents.pop()
         parent = resources.read_parent(line.bare, line.indent, self._parents[-1] if self._parents else None)
@@ -176,13 +176,13 @@ class SnapshotReader:
             return True
         return self._take_members(line) or self._take_resource(line)
 
-    def _take_members(self, line: Line) -> bool:
+    def _take_members(self, line: StatusLine) -> bool:
         parent = self._parents[-1] if self._parents else self._last_parent
         states = resources.read_members(line.bare, parent) if parent else None
         self.snapshot.resources += states or []
         return states is not None
 
-    def _take_resource(self, line: Line) -> bool:
+    def _take_resource(self, line: StatusLine) -> bool:
         states = resources.read_resource(line.bare, self._parent_of(line), self._node)
         if states is None:
             return resources.is_known(line.bare) or line.bare == "Resources:"
@@ -191,13 +191,13 @@ class SnapshotReader:
             self._section = Section.RESOURCES
         return True
 
-    def _parent_of(self, line: Line) -> Parent | None:
+    def _parent_of(self, line: StatusLine) -> Parent | None:
         if self._parents:
             return self._parents[-1]
         name = line.bare.split(maxsplit=1)[0].partition(":")[0]
         return self._last_parent if self._last_parent and self._last_parent.child == name else None
 
-    def _take_attribute(self, line: Line) -> bool:
+    def _take_attribute(self, line: StatusLine) -> bool:
         if self._take_heading(line):
             return True
         pair = crm_mon_history.read_attribute(line.bare) if self._node else None
@@ -206,7 +206,7 @@ class SnapshotReader:
         self.snapshot.attributes[self._node][pair[0]] = pair[1]
         return True
 
-    def _take_heading(self, line: Line) -> bool:
+    def _take_heading(self, line: StatusLine) -> bool:
         """Read the node in the heading above attributes or a history."""
         guests = {node.name for node in self.snapshot.nodes if "guest" in node.roles}
         node = nodes.read_heading(line.bare, guests)
@@ -217,7 +217,7 @@ class SnapshotReader:
             self.snapshot.attributes.setdefault(node, {})
         return True
 
-    def _take_history(self, line: Line) -> bool:
+    def _take_history(self, line: StatusLine) -> bool:
         if self._take_heading(line) or self._node is None:
             return self._node is not None
         summary = crm_mon_history.read_summary(line.bare, self._node)

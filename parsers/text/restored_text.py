@@ -31,7 +31,7 @@ from parsers.text.forms.characters import (
 )
 from parsers.text.forms.escaped_lines import ESCAPED_LINES
 from parsers.text.forms.export import Export, ExportFacts, log_lines
-from parsers.text.forms.form import Form, Line, Lines, joined, numbered
+from parsers.text.forms.form import Form, Lines, NumberedLine, joined, numbered
 from parsers.text.forms.html_page import HTML_PAGE, XML_PAGE
 from parsers.text.forms.indented import INDENTED
 from parsers.text.forms.journal import JOURNAL_FORMS
@@ -128,7 +128,7 @@ def forms_of(head: bytes, encoding: str | None, size: int) -> list[Form | Export
     return forms
 
 
-def _undone(form: Form | Export, lines: Lines, facts: ExportFacts) -> Iterator[Line]:
+def _undone(form: Form | Export, lines: Lines, facts: ExportFacts) -> Iterator[NumberedLine]:
     if isinstance(form, Export):
         return log_lines(form.entries(lines), facts, of_viewer=form.of_viewer)
     return form.undo(lines)
@@ -138,7 +138,7 @@ def _write(path: Path, encoding: str | None, forms: Sequence[Form | Export], tex
     """Write the text, and note where its lines stand in the file."""
     with opened(path) as file, text.path.open("xb") as output:
         file.seek(text.size.bytes)
-        lines: Iterator[Line] = _numbered(
+        lines: Iterator[NumberedLine] = _numbered(
             lines_of(_blocks(cast("BufferedIOBase", file), text.size), encoding), text.size
         )
         for form in forms:
@@ -160,7 +160,7 @@ def _blocks(file: BufferedIOBase, size: OriginalSize) -> Iterator[bytes]:
         size.damage = str(problem)
 
 
-def _numbered(lines: Iterator[str], size: OriginalSize) -> Iterator[Line]:
+def _numbered(lines: Iterator[str], size: OriginalSize) -> Iterator[NumberedLine]:
     for text in lines:
         size.lines += 1
         yield size.lines, text

@@ -10,7 +10,7 @@ import pytest
 from ha_report.diagnosis.checks import measurements
 from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of, faults_of, results_of
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.check_result import Level, Outcome
+from ha_report.incident.check_result import CheckOutcome, Level
 from ha_report.knowledge.checks import check_texts
 from tests.checks import cases_of_cluster as cluster
 from tests.checks import cases_of_services as services
@@ -38,7 +38,7 @@ def test_a_fault_is_found_with_its_proof_and_its_near_miss_is_not(case, tmp_path
     with incident_with(tmp_path / "fault", *case.changes) as (incident, _):
         assert {fault.kind for fault in faults_of(incident, SUBJECT_OF[check], check)} == {kind}
         result = next(results_of(incident, SUBJECT_OF[check], check))
-    assert (result.outcome, result.level) == (Outcome.FAILED, Level(case.level))
+    assert (result.outcome, result.level) == (CheckOutcome.FAILED, Level(case.level))
     assert case.said in result.sentence
     assert result.proof
     assert result.fix
@@ -59,9 +59,9 @@ def test_each_check_has_texts_with_a_source_and_each_kind_of_fault_has_a_case():
 
 def test_a_healthy_cluster_has_no_fault_and_what_it_does_not_use_does_not_apply(tmp_path):
     results = outcomes(tmp_path)
-    assert [result.sentence for result in results.values() if result.outcome == Outcome.FAILED] == []
-    assert {results[name].outcome for name in ("address-network", "two-node", "fence-delay")} == {Outcome.PASSED}
-    assert {results[name].outcome for name in ("sbd-msgwait", "drbd-state", "token")} == {Outcome.NOT_APPLICABLE}
+    assert [result.sentence for result in results.values() if result.outcome == CheckOutcome.FAILED] == []
+    assert {results[name].outcome for name in ("address-network", "two-node", "fence-delay")} == {CheckOutcome.PASSED}
+    assert {results[name].outcome for name in ("sbd-msgwait", "drbd-state", "token")} == {CheckOutcome.NOT_APPLICABLE}
 
 
 @pytest.mark.parametrize(
@@ -77,14 +77,14 @@ def test_a_healthy_cluster_has_no_fault_and_what_it_does_not_use_does_not_apply(
 )
 def test_a_check_without_its_file_names_it_and_has_not_passed(check, changes, file, tmp_path):
     result = outcomes(tmp_path, *changes)[check]
-    assert (result.outcome, result.lacks) == (Outcome.NOT_MADE, (file,))
+    assert (result.outcome, result.lacks) == (CheckOutcome.NOT_MADE, (file,))
 
 
 def test_a_part_of_a_configuration_does_not_prove_that_something_is_missing(tmp_path):
     results = outcomes(
         tmp_path, drop(""), add("node01/crm.txt", "primitive vip IPaddr2 params ip=10.0.1.5 op monitor interval=10\n")
     )
-    assert {results[name].outcome for name in ("device-for-each-node", "fencing-enabled")} == {Outcome.NOT_MADE}
+    assert {results[name].outcome for name in ("device-for-each-node", "fencing-enabled")} == {CheckOutcome.NOT_MADE}
 
 
 def test_the_worst_comes_first(tmp_path):

@@ -4,7 +4,7 @@ import hashlib
 
 import pytest
 
-from ha_report.placement.reasons.reason import Verdict
+from ha_report.placement.reasons.reason import NodeVerdict
 from tests.growth import grows_evenly
 from tests.placement.cibs import (
     FENCE_DEVICE,
@@ -77,7 +77,7 @@ REASONS = {
 @pytest.mark.parametrize("kind", REASONS)
 def test_the_first_reason_is_the_one_that_the_cib_has(kind):
     answer = answers(REASONS[kind])["node02"]
-    assert (answer.verdict, answer.reasons[0].kind) == (Verdict.MAY_NOT_RUN, kind)
+    assert (answer.verdict, answer.reasons[0].kind) == (NodeVerdict.MAY_NOT_RUN, kind)
 
 
 def test_a_reason_knows_the_constraint_and_its_line():
@@ -104,14 +104,14 @@ def test_resources_that_need_each_other_end_the_chain():
         '<rsc_colocation id="b" rsc="db" with-rsc="app" score="INFINITY"/>'
         '<rsc_location id="l" rsc="app" node="node02" score="-INFINITY"/>',
     )
-    assert answers(circle, "db")["node02"].verdict == Verdict.MAY_NOT_RUN
+    assert answers(circle, "db")["node02"].verdict == NodeVerdict.MAY_NOT_RUN
 
 
 def test_what_runs_stays_for_its_stickiness():
     text = cib(primitive("app", resource_stickiness="100"), states=[state("node02", ONLINE, started("app"))])  # fmt: skip
     found = answers(text)
-    assert (found["node02"].verdict, found["node02"].stays) == (Verdict.RUNS, True)
-    assert (found["node01"].verdict, found["node01"].reasons[0].kind) == (Verdict.MAY_RUN, "stickiness")
+    assert (found["node02"].verdict, found["node02"].stays) == (NodeVerdict.RUNS, True)
+    assert (found["node01"].verdict, found["node01"].reasons[0].kind) == (NodeVerdict.MAY_RUN, "stickiness")
 
 
 LEFT_ALONE = {
@@ -126,7 +126,7 @@ LEFT_ALONE = {
 @pytest.mark.parametrize("kind", LEFT_ALONE)
 def test_what_the_cluster_leaves_alone_runs_on_and_says_why(kind):
     answer = answers(LEFT_ALONE[kind])["node02"]
-    assert (answer.verdict, answer.stays, answer.reasons[-1].kind) == (Verdict.RUNS, True, kind)
+    assert (answer.verdict, answer.stays, answer.reasons[-1].kind) == (NodeVerdict.RUNS, True, kind)
 
 
 def test_a_constraint_outweighs_stickiness():
@@ -142,7 +142,7 @@ def test_a_constraint_outweighs_stickiness():
 
 def test_it_is_not_known_whether_a_resource_still_runs_on_a_lost_node():
     text = cib(primitive("app") + FENCE_DEVICE, states=[state("node02", LOST, started("app"))], stonith_enabled="true")
-    assert answers(text)["node02"].verdict == Verdict.UNKNOWN
+    assert answers(text)["node02"].verdict == NodeVerdict.UNKNOWN
 
 
 def test_a_clone_has_no_more_instances_than_it_may():
@@ -151,14 +151,21 @@ def test_a_clone_has_no_more_instances_than_it_may():
         '<rsc_location id="l" rsc="c" node="node01" score="5"/>',
     )
     answer = answers(text)["node02"]
-    assert (answer.verdict, [reason.kind for reason in answer.reasons]) == (Verdict.MAY_RUN, ["clone-max", "prefers"])
+    assert (answer.verdict, [reason.kind for reason in answer.reasons]) == (
+        NodeVerdict.MAY_RUN,
+        ["clone-max", "prefers"],
+    )
 
 
 def test_nobody_is_promoted_without_a_promotion_score():
     promotable = CLONE.format('<nvpair id="x" name="promotable" value="true"/>', primitive("app"))
     states = [state("node02", ONLINE, started("app"))]
     answer = answers(cib(promotable, states=states))["node02"]
-    assert (answer.verdict, answer.role, answer.reasons[0].kind) == (Verdict.RUNS, "Unpromoted", "no-promotion-score")
+    assert (answer.verdict, answer.role, answer.reasons[0].kind) == (
+        NodeVerdict.RUNS,
+        "Unpromoted",
+        "no-promotion-score",
+    )
 
 
 def test_a_rule_bans_by_date_and_attribute():
@@ -166,8 +173,8 @@ def test_a_rule_bans_by_date_and_attribute():
         '<rsc_location id="l" rsc="app"><rule id="r" score="-INFINITY" boolean-op="and"><date_expression id="d"'
         ' operation="gt" start="{}"/><expression id="e" attribute="#uname" operation="eq" value="node02"/></rule></rsc_location>'
     )
-    assert answers(cib(constraints=rule.format("2026-11-01")))["node02"].verdict == Verdict.MAY_NOT_RUN
-    assert answers(cib(constraints=rule.format("2026-12-01")))["node02"].verdict != Verdict.MAY_NOT_RUN
+    assert answers(cib(constraints=rule.format("2026-11-01")))["node02"].verdict == NodeVerdict.MAY_NOT_RUN
+    assert answers(cib(constraints=rule.format("2026-12-01")))["node02"].verdict != NodeVerdict.MAY_NOT_RUN
 
 
 def test_an_expired_failure_no_longer_counts():
@@ -175,7 +182,7 @@ def test_an_expired_failure_no_longer_counts():
     kept = cib(states=[state("node02", **failures)])
     expired = cib(primitive("app", failure_timeout="1h"), states=[state("node02", **failures)])
     assert answers(kept)["node02"].reasons[0].kind == "fail-count"
-    assert answers(expired)["node02"].verdict != Verdict.MAY_NOT_RUN
+    assert answers(expired)["node02"].verdict != NodeVerdict.MAY_NOT_RUN
 
 
 @pytest.mark.parametrize(
@@ -193,7 +200,7 @@ def test_a_failure_counts_until_the_parameters_change(parameters, counts):
         primitive("app", settings(parameters, "instance_attributes")),
         states=[state("node02", ONLINE, history("app", failure, stopped), **failures)],
     )
-    assert (answers(text)["node02"].verdict == Verdict.MAY_NOT_RUN) == counts
+    assert (answers(text)["node02"].verdict == NodeVerdict.MAY_NOT_RUN) == counts
 
 
 def test_a_resource_that_runs_twice_is_left_on_one_node():

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.placement.reasons.reason import Verdict
+from ha_report.placement.reasons.reason import NodeVerdict
 from tests.placement.cibs import ONLINE, answers, cib, primitive, settings, state
 
 # On Monday, 2026-11-23 at noon; node02 has attributes, the others have none.
@@ -67,5 +67,5 @@ def test_a_rule_is_met_on_these_nodes(nodes, condition):
     app = primitive("app", settings({"cores": "8"}, "instance_attributes"), priority="8")
     ban = f'<rsc_location id="l" rsc="app"><rule id="b" score="-INFINITY">{condition}</rule></rsc_location>'
     found = answers(cib(app, ban, [state("node02", ONLINE, **ATTRIBUTES)]))
-    banned = [node for node, answer in found.items() if answer.verdict == Verdict.MAY_NOT_RUN]
+    banned = [node for node, answer in found.items() if answer.verdict == NodeVerdict.MAY_NOT_RUN]
     assert banned == {"all three": [*found], "none": []}.get(nodes, [node for node in found if node in nodes])

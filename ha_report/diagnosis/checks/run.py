@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.diagnosis.checks.verdicts import Fault, Lacks, Verdicts
 from ha_report.incident.cache import per_incident
-from ha_report.incident.check_result import CheckResult, Level, Outcome
+from ha_report.incident.check_result import CheckOutcome, CheckResult, Level
 from ha_report.incident.event_lookups import quotes
 from ha_report.knowledge.checks import check_texts
 from ha_report.translation import Phrase
@@ -37,7 +37,7 @@ def checks_of(incident: Incident) -> tuple[CheckResult, ...]:
         for check in checks_in(subject)
         for result in results_of(incident, subject, check)
     )
-    outcomes, levels = list(Outcome), [*Level, None]
+    outcomes, levels = list(CheckOutcome), [*Level, None]
     return tuple(sorted(results, key=lambda result: (outcomes.index(result.outcome), levels.index(result.level))))
 
 
@@ -48,9 +48,9 @@ def results_of(incident: Incident, subject: str, check: str) -> Iterator[CheckRe
     lacks = tuple(dict.fromkeys(verdict.file for verdict in verdicts if isinstance(verdict, Lacks)))
     yield from (in_words(incident, subject, check, fault) for fault in faults)
     if lacks:
-        yield _result(subject, check, Outcome.NOT_MADE)._replace(lacks=lacks)
+        yield _result(subject, check, CheckOutcome.NOT_MADE)._replace(lacks=lacks)
     elif not faults:
-        yield _result(subject, check, Outcome.PASSED if verdicts else Outcome.NOT_APPLICABLE)
+        yield _result(subject, check, CheckOutcome.PASSED if verdicts else CheckOutcome.NOT_APPLICABLE)
 
 
 def faults_of(incident: Incident, subject: str, check: str) -> list[Fault]:
@@ -67,7 +67,7 @@ def in_words(incident: Incident, subject: str, check: str, fault: Fault) -> Chec
     else:
         sentence = Phrase(text.sentence, **words)
     introduction = [Phrase(text.fix, **words)] if text.fix else []
-    return _result(subject, check, Outcome.FAILED)._replace(
+    return _result(subject, check, CheckOutcome.FAILED)._replace(
         level=max(Level(text.level), fault.at_most, key=list(Level).index),
         resource=fault.resource,
         node=fault.node,
@@ -79,6 +79,6 @@ def in_words(incident: Incident, subject: str, check: str, fault: Fault) -> Chec
     )
 
 
-def _result(subject: str, check: str, outcome: Outcome) -> CheckResult:
+def _result(subject: str, check: str, outcome: CheckOutcome) -> CheckResult:
     text = check_texts(subject)[check]
     return CheckResult(check, outcome, Phrase(text.topic), Phrase(text.title), text.sources)

@@ -78,14 +78,14 @@ def moves_from(incident: Incident, departure: Departure) -> tuple[list[str], lis
     return sentences, [gap.ended_by for gap in back if gap.ended_by is not None][:1]
 
 
-class Outcome(NamedTuple):
+class ClusterResponse(NamedTuple):
     """The cluster's reaction to a failure."""
 
     sentence: str
     sources: tuple[Event, ...] = ()
 
 
-def fenced_for(incident: Incident, failure: Failure) -> Outcome | None:
+def fenced_for(incident: Incident, failure: Failure) -> ClusterResponse | None:
     """Return that the node was fenced because of a failure, or is to be; None if nothing shows it."""
     decision = decision_to_fence(incident, failure)
     if decision is None and failure.operation not in HAVE_OUTCOME:
@@ -94,7 +94,7 @@ def fenced_for(incident: Incident, failure: Failure) -> Outcome | None:
     results = (event for event in later(events_of(incident, "fencing-result"), since) if event.node == failure.node)
     done = next((event for event in results if event.status in ("OK", "Succeeded") or event.value == ""), None)
     if done is not None:
-        return Outcome(
+        return ClusterResponse(
             Phrase(
                 "{node} was fenced because of this at {time}, so that the resource could start on another node.",
                 node=failure.node,
@@ -106,7 +106,7 @@ def fenced_for(incident: Incident, failure: Failure) -> Outcome | None:
     request = decision or next((event for event in requests if event.node == failure.node), None)
     if request is None:
         return None
-    return Outcome(
+    return ClusterResponse(
         Phrase(
             "Because of this failure, the cluster asked for {node} to be fenced at {time}.",
             node=failure.node,

@@ -14,7 +14,7 @@ from ha_report.placement.reasons.limits import capacity_reasons, limit_reasons
 from ha_report.placement.reasons.nodes import node_reasons
 from ha_report.placement.reasons.preferences import negative_reasons, preference_reasons
 from ha_report.placement.reasons.promotions import promotion_reasons
-from ha_report.placement.reasons.reason import Answer, Reason, Situation, Verdict, shown_name
+from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason, Situation, shown_name
 from ha_report.placement.reasons.settings import setting_reasons
 from ha_report.translation import Phrase
 
@@ -84,18 +84,20 @@ class Explainer:
         here = next((unit for unit in units if all(node in member.active_on for member in unit)), None)
         goes = next((unit for unit in units if self._goes_to(unit, node)), None)
         if here is not None:
-            verdict = Verdict.RUNS if node.online and not node.unclean else Verdict.UNKNOWN
+            verdict = NodeVerdict.RUNS if node.online and not node.unclean else NodeVerdict.UNKNOWN
             left_alone = self._why_left_alone(here, node)
             stays = goes is not None or not any(member.managed for member in here)
             reasons = left_alone + self._why_unpromoted(here, node) if stays else self._why_leaving(here, node)
             return Answer(name, node.name, verdict, _role(here), stays, reasons)
         if goes is not None:
             text = Phrase("The cluster is about to start {resource} on {node}", resource=name, node=node.name)
-            return Answer(name, node.name, Verdict.MAY_RUN, None, stays=True, reasons=(Reason("starts", text),))
+            return Answer(name, node.name, NodeVerdict.MAY_RUN, None, stays=True, reasons=(Reason("starts", text),))
         unit = max(units, key=lambda candidate: min(self._situation.score(member, node) for member in candidate))
         if self._may_run(unit, node):
-            return Answer(name, node.name, Verdict.MAY_RUN, None, stays=False, reasons=self._why_elsewhere(unit, node))
-        return Answer(name, node.name, Verdict.MAY_NOT_RUN, None, stays=False, reasons=self.why_not(unit, node))
+            return Answer(
+                name, node.name, NodeVerdict.MAY_RUN, None, stays=False, reasons=self._why_elsewhere(unit, node)
+            )
+        return Answer(name, node.name, NodeVerdict.MAY_NOT_RUN, None, stays=False, reasons=self.why_not(unit, node))
 
     def _why_left_alone(self, unit: list[Resource], node: Node) -> tuple[Reason, ...]:
         """Return why the cluster does nothing with what runs on a node."""

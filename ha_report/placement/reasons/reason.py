@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from ha_report.placement.model import Node, Resource
 
 
-class Verdict(Enum):
+class NodeVerdict(Enum):
     """Whether a resource runs on a node."""
 
     RUNS = "runs"
@@ -47,7 +47,7 @@ class Answer:
 
     resource: str
     node: str
-    verdict: Verdict
+    verdict: NodeVerdict
     role: str | None  # in which it runs there: "Promoted", "Unpromoted"; None for one without roles
     stays: bool  # the cluster leaves it there, or starts it there
     reasons: tuple[Reason, ...]  # the first one would still hold without the others

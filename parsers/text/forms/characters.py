@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
-from parsers.text.forms.form import Form, Line, Lines, changing
+from parsers.text.forms.form import Form, Lines, NumberedLine, changing
 
 _SINGLE, _DOUBLE = "‘’‚‛´", "“”„‟"
 _SPACES = "\u00a0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u202f\u205f\u3000"
@@ -75,7 +75,7 @@ def _has_markdown_escapes(head: str) -> bool:
     return "\\*" in head and len(_ESCAPED_BULLET.findall(head, 0, _SEARCHED)) >= _FEWEST_BULLETS
 
 
-def _split_at_separators(lines: Lines) -> Iterator[Line]:
+def _split_at_separators(lines: Lines) -> Iterator[NumberedLine]:
     return ((number, part) for number, text in lines for part in re.split("[\u2028\u2029]", text))
 
 

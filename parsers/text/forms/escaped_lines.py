@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from parsers.text.forms.form import Form, Line, Lines
+from parsers.text.forms.form import Form, Lines, NumberedLine
 
 _MOST_LINES, _FEWEST_ESCAPED = 2, 3
 _ESCAPED = (("\\t", "\t"), ('\\"', '"'), ("\\'", "'"), ("\\r", ""))
@@ -14,7 +14,7 @@ def _is_escaped(head: str) -> bool:
     return head.count("\\n") >= _FEWEST_ESCAPED and head.rstrip().count("\n") < _MOST_LINES
 
 
-def _with_newlines(lines: Lines) -> Iterator[Line]:
+def _with_newlines(lines: Lines) -> Iterator[NumberedLine]:
     for number, text in lines:
         for part in text.split("\\n"):
             plain = part

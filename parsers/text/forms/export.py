@@ -16,7 +16,7 @@ from typing import IO, NamedTuple
 
 from parsers.logs.clock import DAY, FileClock, Moment, in_nearest_year, zone_difference_s
 from parsers.logs.headers import LineReader
-from parsers.text.forms.form import Line, Lines
+from parsers.text.forms.form import Lines, NumberedLine
 from parsers.text.written_times import WrittenTime, readings_of
 
 _IN_MEMORY = 16 << 20  # bytes of entries; more wait in a file
@@ -59,7 +59,7 @@ class ExportFacts:
     damage: str | None = None
 
 
-def log_lines(entries: Iterable[Entry], facts: ExportFacts, *, of_viewer: bool = True) -> Iterator[Line]:
+def log_lines(entries: Iterable[Entry], facts: ExportFacts, *, of_viewer: bool = True) -> Iterator[NumberedLine]:
     """Yield the lines of the log in an export, the oldest first, and add to `facts` what else it shows."""
     with SpooledTemporaryFile(_IN_MEMORY) as file:
         spool = _Spool(file)

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
-Line = tuple[int, str]  # the line of the original file on which it begins, and its text without the newline
-Lines = Iterable[Line]
+NumberedLine = tuple[int, str]  # the line of the original file on which it begins, and its text without the newline
+Lines = Iterable[NumberedLine]
 
 
 class Form(NamedTuple):
@@ -14,11 +14,11 @@ class Form(NamedTuple):
 
     name: str  # for people, as in "saved as NAME"
     has_sign: Callable[[str], bool]  # whether the beginning of a text has this form
-    undo: Callable[[Lines], Iterator[Line]]
+    undo: Callable[[Lines], Iterator[NumberedLine]]
     of_any_size: bool = False  # also for files that are too large to be pasted
 
 
-def numbered(text: str) -> Iterator[Line]:
+def numbered(text: str) -> Iterator[NumberedLine]:
     """Yield the lines of a text."""
     return enumerate(text.removesuffix("\n").split("\n"), start=1)
 
@@ -28,10 +28,10 @@ def joined(lines: Lines) -> str:
     return "\n".join(text for _, text in lines)
 
 
-def changing(change: Callable[[str], str]) -> Callable[[Lines], Iterator[Line]]:
+def changing(change: Callable[[str], str]) -> Callable[[Lines], Iterator[NumberedLine]]:
     """Return the `undo` of a form that changes each line by itself."""
 
-    def undo(lines: Lines) -> Iterator[Line]:
+    def undo(lines: Lines) -> Iterator[NumberedLine]:
         return ((number, change(text)) for number, text in lines)
 
     return undo

@@ -8,7 +8,7 @@ from html import escape
 
 from ha_report.files.safe_regex import when_used
 from parsers.recognise import xml_format
-from parsers.text.forms.form import Form, Line, Lines
+from parsers.text.forms.form import Form, Lines, NumberedLine
 from parsers.text.forms.page_text import shown_lines
 
 _PAGE = when_used(
@@ -20,7 +20,7 @@ _CDATA = when_used(r"<!\[CDATA\[(.*?)\]\]>", re.DOTALL)
 _TAG = when_used(r"<(?:p|br|div|pre|code)\b[^<>]{0,200}>", re.IGNORECASE)
 
 
-def _texts_of(lines: Lines) -> Iterator[Line]:
+def _texts_of(lines: Lines) -> Iterator[NumberedLine]:
     raw = list(lines)
     return ((raw[min(place, len(raw)) - 1][0], text) for place, text in shown_lines("\n".join(text for _, text in raw)))
 
@@ -31,7 +31,7 @@ def _is_xml_page(head: str) -> bool:
     return _XML.match(start) is not None and "</" in start and xml_format(start) is None
 
 
-def _texts_of_xml(lines: Lines) -> Iterator[Line]:
+def _texts_of_xml(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the text in an XML document of a ticket system; the description in it may be a page itself."""
     raw = list(lines)
     whole = _CDATA.sub(lambda found: escape(found[1]), "\n".join(text for _, text in raw))

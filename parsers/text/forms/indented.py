@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from textwrap import dedent
 
-from parsers.text.forms.form import Form, Line, Lines, joined
+from parsers.text.forms.form import Form, Lines, NumberedLine, joined
 
 _INDENTS = ("    ", "\t")  # of a code block in Markdown
 
@@ -16,7 +16,7 @@ def _is_indented(head: str) -> bool:
     )
 
 
-def _without_indent(lines: Lines) -> Iterator[Line]:
+def _without_indent(lines: Lines) -> Iterator[NumberedLine]:
     kept = [(number, part) for number, text in lines for part in text.split("\n")]
     return zip((number for number, _ in kept), dedent(joined(kept)).split("\n"), strict=False)
 

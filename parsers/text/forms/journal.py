@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from ha_report.files.safe_regex import when_used
-from parsers.text.forms.form import Form, Line, Lines, changing
+from parsers.text.forms.form import Form, Lines, NumberedLine, changing
 from parsers.text.forms.log_line import iso_time, journal_line
 
 _JSON = when_used(r'^(?:\x1e|data: )?\{(?:[^\n]*|\n\s*)"(?:__REALTIME_TIMESTAMP|__CURSOR)"', re.MULTILINE)
@@ -24,9 +24,9 @@ _LENGTH_BYTES = 8  # of the little-endian number before a binary value
 _MOST_LINES = 10_000  # of one entry
 
 
-def _from_json(lines: Lines) -> Iterator[Line]:
+def _from_json(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the entries of -o json, json-pretty, json-seq and json-sse; other lines stay as they are."""
-    entry: list[Line] = []  # the lines of an entry that is not complete
+    entry: list[NumberedLine] = []  # the lines of an entry that is not complete
     for number, raw in lines:
         text = raw.removeprefix("\x1e").removeprefix("data: ")
         if not entry and not text.startswith("{"):
@@ -39,7 +39,7 @@ def _from_json(lines: Lines) -> Iterator[Line]:
     yield from entry
 
 
-def _json_entry(entry: list[Line]) -> Iterable[Line]:
+def _json_entry(entry: list[NumberedLine]) -> Iterable[NumberedLine]:
     try:
         fields = json.loads("\n".join(text for _, text in entry))
     except (ValueError, RecursionError):  # torn by a crash
@@ -57,7 +57,7 @@ def value_text(value: Any) -> str:
     return "" if value is None else str(value)
 
 
-def _from_export(lines: Lines) -> Iterator[Line]:
+def _from_export(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the entries of -o export; an empty line ends each."""
     fields: dict[str, str] = {}
     place, last, numbered = 0, 0, iter(lines)
@@ -75,7 +75,7 @@ def _from_export(lines: Lines) -> Iterator[Line]:
         yield place or last, journal_line(fields)
 
 
-def _binary_value(lines: Iterator[Line]) -> str:
+def _binary_value(lines: Iterator[NumberedLine]) -> str:
     """Return a value that is written with its length before it, as it contains control characters."""
     data = b""
     for _, text in lines:
@@ -86,7 +86,7 @@ def _binary_value(lines: Iterator[Line]) -> str:
     return data[_LENGTH_BYTES:-1].decode("utf-8", "replace")
 
 
-def _from_verbose(lines: Lines) -> Iterator[Line]:
+def _from_verbose(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the entries of -o verbose: a line with the time, then the fields, indented by four columns."""
     fields: dict[str, str] = {}
     place, name = 0, ""

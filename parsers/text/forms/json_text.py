@@ -15,7 +15,7 @@ from typing import Any
 
 from ha_report.files.safe_regex import when_used
 from parsers.text.forms.export import Entry, Export, ExportFacts, log_lines
-from parsers.text.forms.form import Form, Line, Lines, joined
+from parsers.text.forms.form import Form, Lines, NumberedLine, joined
 from parsers.text.forms.journal import value_text
 from parsers.text.forms.known_text import is_known
 from parsers.text.forms.log_columns import columns_by_name, is_line, row_entry
@@ -152,7 +152,7 @@ def entries_of_document(lines: Lines, *, only_entries: bool = False) -> Iterator
             yield entry._replace(place=raw[min(bisect_right(begins, entry.place), len(raw)) - 1][0])
 
 
-def _from_recording(lines: Lines) -> Iterator[Line]:
+def _from_recording(lines: Lines) -> Iterator[NumberedLine]:
     """Yield what a terminal showed: each line of the file has a time, "o" and some output."""
     rest, place = "", 0
     for number, text in lines:

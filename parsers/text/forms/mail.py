@@ -14,7 +14,7 @@ from ha_report.files.compression import DAMAGE, compression_of, decompressed
 from ha_report.files.safe_regex import when_used
 from parsers.recognise import HEAD, foreign_kind, is_binary
 from parsers.text.encodings import encoding_of
-from parsers.text.forms.form import Form, Line, Lines, joined
+from parsers.text.forms.form import Form, Lines, NumberedLine, joined
 
 if TYPE_CHECKING:
     from email.message import Message
@@ -35,7 +35,7 @@ def _is_mail(head: str) -> bool:
     return headers is not None and _ENCODED.search(headers[0]) is not None
 
 
-def _texts_of(lines: Lines) -> Iterator[Line]:
+def _texts_of(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the lines of all texts in a mail."""
     from email.parser import Parser  # noqa: PLC0415 - few inputs are mails
 
@@ -78,7 +78,7 @@ def _attached_text(part: Message) -> list[str]:
     return data.decode(encoding or "utf-8", "replace").replace("\r\n", "\n").split("\n")
 
 
-def _decoded(part: Message, lines: list[Line]) -> Iterable[Line]:
+def _decoded(part: Message, lines: list[NumberedLine]) -> Iterable[NumberedLine]:
     encoding = str(part.get("Content-Transfer-Encoding", "")).strip().lower()
     charset = part.get_content_charset() or "utf-8"
     if encoding == "base64":
@@ -99,7 +99,7 @@ def _text(data: bytes, charset: str) -> str:
         return data.decode("utf-8", "replace")
 
 
-def _from_base64(lines: Lines, charset: str) -> Iterator[Line]:
+def _from_base64(lines: Lines, charset: str) -> Iterator[NumberedLine]:
     """Yield the decoded lines, each with the line of base64 on which it begins."""
     rest, place, characters = b"", 0, ""
     for number, text in lines:
@@ -121,7 +121,7 @@ def _from_base64(lines: Lines, charset: str) -> Iterator[Line]:
         yield place, _text(rest, charset)
 
 
-def _from_quoted_printable(lines: Lines, charset: str) -> Iterator[Line]:
+def _from_quoted_printable(lines: Lines, charset: str) -> Iterator[NumberedLine]:
     """Yield the decoded lines; a line that ends in "=" goes on."""
     data, place = b"", 0
     for number, text in lines:
@@ -135,7 +135,7 @@ def _from_quoted_printable(lines: Lines, charset: str) -> Iterator[Line]:
         yield place, _text(data, charset)
 
 
-def _from_flowed(lines: Lines, *, deletes_space: bool) -> Iterator[Line]:
+def _from_flowed(lines: Lines, *, deletes_space: bool) -> Iterator[NumberedLine]:
     """Yield the lines as they were typed: one that ends in a space goes on."""
     flowing, place = "", 0
     for number, raw in lines:
@@ -155,7 +155,7 @@ def _is_uuencoded(head: str) -> bool:
     return begin is not None and head[begin.end() : begin.end() + 2].startswith("\nM")  # M: 45 bytes, a full line
 
 
-def _from_uuencoded(lines: Lines) -> Iterator[Line]:
+def _from_uuencoded(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the lines of a file that uuencode wrote, and those around it."""
     encoded, rest, place = False, b"", 0
     for number, text in lines:

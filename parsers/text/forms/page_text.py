@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from html.parser import HTMLParser
 
-from parsers.text.forms.form import Line
+from parsers.text.forms.form import NumberedLine
 
 _BLOCKS = {
     "address", "article", "blockquote", "body", "br", "dd", "div", "dl", "dt", "h1", "h2", "h3", "h4", "h5", "h6", "hr", "li", "ol", "p",
@@ -21,7 +21,7 @@ class _TextCollector(HTMLParser):
 
     def __init__(self) -> None:
         super().__init__(convert_charrefs=True)
-        self.lines: list[Line] = []
+        self.lines: list[NumberedLine] = []
         self._open: list[str] = []  # of the elements that matter here
         self._text = ""
         self._place = 1
@@ -66,7 +66,7 @@ class _TextCollector(HTMLParser):
         self._text = ""
 
 
-def shown_lines(page: str) -> list[Line]:
+def shown_lines(page: str) -> list[NumberedLine]:
     """Return the lines that a page shows, each with the line of the page on which it begins."""
     collector = _TextCollector()
     collector.feed(page)

@@ -8,7 +8,7 @@ from functools import lru_cache
 from itertools import chain, islice, takewhile
 
 from ha_report.files.safe_regex import when_used
-from parsers.text.forms.form import Form, Line, Lines
+from parsers.text.forms.form import Form, Lines, NumberedLine
 from parsers.text.forms.known_text import is_known
 
 _LINES = 200  # that show whether a text has a prefix
@@ -87,7 +87,7 @@ def _are_alike(first: str, second: str) -> bool:
     return first == second or (first.strip().isdigit() and second.strip().isdigit())
 
 
-def _without_prefix(lines: Lines) -> Iterator[Line]:
+def _without_prefix(lines: Lines) -> Iterator[NumberedLine]:
     rest = iter(lines)
     first = list(islice(rest, _LINES))
     cut = _cut_of("\n".join(text for _, text in first))

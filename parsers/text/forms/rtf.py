@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from ha_report.files.safe_regex import when_used
-from parsers.text.forms.form import Form, Line, Lines
+from parsers.text.forms.form import Form, Lines, NumberedLine
 
 _TOKEN = when_used(
     r"\\(?P<word>[a-z]{1,32})(?P<number>-?\d{1,10})? ?|\\'(?P<byte>[0-9a-f]{2})|\\(?P<symbol>[^a-z])|(?P<brace>[{}])|(?P<newline>\r?\n)"
@@ -113,7 +113,7 @@ def _codec_of(document: str) -> str:
     return "cp1252"
 
 
-def _texts_of(lines: Lines) -> Iterator[Line]:
+def _texts_of(lines: Lines) -> Iterator[NumberedLine]:
     raw = list(lines)
     whole = "\n".join(text for _, text in raw)
     reader = _Reader(_codec_of(whole))

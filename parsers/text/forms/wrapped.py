@@ -9,7 +9,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from parsers.text.forms.form import Form, Line, Lines
+from parsers.text.forms.form import Form, Lines, NumberedLine
 
 _LINES = 400  # that show whether a text is wrapped
 _NARROWEST, _WIDEST = 60, 320
@@ -84,7 +84,7 @@ def _is_width(width: int, broken: list[_Break], *, is_usual: bool) -> bool:
     return _NARROWEST <= width <= _WIDEST and fits >= len(broken) * _MOST and (len(broken) > 1 or is_usual)
 
 
-def _whole_lines(lines: Lines) -> Iterator[Line]:
+def _whole_lines(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the lines as they were before they were broken."""
     kept = list(lines)
     width = _width("\n".join(text for _, text in kept[:_LINES]))
@@ -122,7 +122,7 @@ def _is_flowed(head: str) -> bool:
     return sum(line.is_soft for line in broken) >= max(len(broken) * _MOST, _FEWEST)
 
 
-def _unflowed(lines: Lines) -> Iterator[Line]:
+def _unflowed(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the lines of a log, each joined with those that follow its blank at the end."""
     place, parts = 0, list[str]()
     for number, text in lines:

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 from functools import lru_cache
 
-from parsers.text.forms.form import Form, Line, Lines
+from parsers.text.forms.form import Form, Lines, NumberedLine
 from parsers.text.forms.known_text import XML_BEGIN, is_known_but_for_xml, xml_begin
 
 _LONG = 4096  # characters of a line; tags of Pacemaker's tools are shorter
@@ -20,7 +20,7 @@ def _is_in_long_lines(head: str) -> bool:
     return start.startswith("<") and "><" in head and max(map(len, head.split("\n"))) > _LONG
 
 
-def _with_line_breaks(lines: Lines) -> Iterator[Line]:
+def _with_line_breaks(lines: Lines) -> Iterator[NumberedLine]:
     """Yield each element on its own line: "><" stands only between tags, as values contain &lt; instead."""
     for number, text in lines:
         for part in text.replace("><", ">\n<").split("\n"):
@@ -48,7 +48,7 @@ def _ending_in_a_tag(lines: list[str]) -> Iterator[str]:
             yield line
 
 
-def _with_whole_tags(lines: Lines) -> Iterator[Line]:
+def _with_whole_tags(lines: Lines) -> Iterator[NumberedLine]:
     kept = list(lines)
     width = _width("\n".join(text for _, text in kept) + "\n")
     whole, place = "", 0
@@ -77,7 +77,7 @@ def _end_of(root: str, text: str) -> str:
     return f"</{found[1] if found else root}>"
 
 
-def _document_alone(lines: Lines) -> Iterator[Line]:
+def _document_alone(lines: Lines) -> Iterator[NumberedLine]:
     end = ""
     for number, text in lines:
         if not end:

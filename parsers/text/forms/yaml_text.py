@@ -9,7 +9,7 @@ from contextlib import suppress
 
 from ha_report.files.safe_regex import when_used
 from parsers.text.forms.export import DamagedExportError, Entry, Export
-from parsers.text.forms.form import Line, Lines, joined, numbered
+from parsers.text.forms.form import Lines, NumberedLine, joined, numbered
 from parsers.text.forms.json_text import entries_of_document
 from parsers.text.forms.known_text import is_known
 
@@ -21,7 +21,7 @@ _DEEPEST = 100  # lists and mappings inside one another; the parser's time grows
 _UNPRINTABLE = when_used("[^\t\n\r -~\xa0-\u2027\u202a-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")  # YAML 1.1, 5.1
 
 
-def _as_json(lines: Lines) -> Iterator[Line]:
+def _as_json(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the same document as JSON, a piece for each value.  Aliases, which can multiply a text, are left out."""
     import yaml  # noqa: PLC0415 - few reports need it
 
@@ -58,7 +58,7 @@ def _separator(counts: list[list[int]]) -> str:
 
 
 def _entries(lines: Lines) -> Iterator[Entry]:
-    pieces: list[Line] = []
+    pieces: list[NumberedLine] = []
     try:
         for piece in _as_json(lines):
             pieces.append(piece)  # noqa: PERF402 - what precedes damage is kept

@@ -27,7 +27,7 @@ from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of
 from ha_report.placement.moments import latest
-from ha_report.placement.reasons.reason import Reason, Verdict
+from ha_report.placement.reasons.reason import NodeVerdict, Reason
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -80,7 +80,11 @@ def obstacles(incident: Incident) -> dict[str, Obstacles]:
     explainer, found = state.explainer() if state else None, {}
     for name in stopped[:_MOST_RESOURCES]:
         answers = explainer.answers(name) if explainer else []
-        if state and answers and all(answer.verdict == Verdict.MAY_NOT_RUN and answer.reasons for answer in answers):
+        if (
+            state
+            and answers
+            and all(answer.verdict == NodeVerdict.MAY_NOT_RUN and answer.reasons for answer in answers)
+        ):
             roots = dict.fromkeys(root for answer in answers for root in _roots(answer.reasons[:1]))
             failed = any(is_after_failure(root) for answer in answers for root in _roots(answer.reasons))
             links = tuple(answer.reasons[0] for answer in answers if answer.reasons[0].because)[:1]
@@ -237,7 +241,7 @@ def promotion_obstacles(incident: Incident, name: str) -> Obstacles | None:
     state = latest(incident)
     if state is None:
         return None
-    running = [answer for answer in state.explainer().answers(name) if answer.verdict == Verdict.RUNS]
+    running = [answer for answer in state.explainer().answers(name) if answer.verdict == NodeVerdict.RUNS]
     if not running or not all(answer.reasons and answer.reasons[0].kind in _AGAINST_PROMOTION for answer in running):
         return None
     roots = dict.fromkeys(answer.reasons[0] for answer in running)

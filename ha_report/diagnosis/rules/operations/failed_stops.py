@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import CLEAN_UP, look_closer, watch
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.impact.fenced_nodes import Outcome, fenced_for
+from ha_report.diagnosis.impact.fenced_nodes import ClusterResponse, fenced_for
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.operations.silent_answers import meaning_of, steps_of
 from ha_report.diagnosis.symptom_search import findings_by_cause
@@ -33,13 +33,13 @@ if TYPE_CHECKING:
 _REFUSES_CONFIGURATION = (OcfRc.INVALID_PARAM, OcfRc.NOT_INSTALLED, OcfRc.NOT_CONFIGURED)
 
 
-def blocked_or_fenced(incident: Incident, failure: Failure) -> Outcome | None:
+def blocked_or_fenced(incident: Incident, failure: Failure) -> ClusterResponse | None:
     """Return the cluster's reaction to a failed stop; None if it is not known."""
     fenced = fenced_for(incident, failure)
     if fenced is not None:
         return fenced
     if _is_blocked(incident, failure):
-        return Outcome(
+        return ClusterResponse(
             Phrase(
                 "{resource} is blocked on {node}, because the cluster does not know whether it is still running. The"
                 " cluster neither stops it nor starts it elsewhere. Resources that depend on it have to wait.",
