@@ -60,6 +60,13 @@ def test_a_plan_is_found_again_from_its_seed_service_and_fault():
     assert plans == [plan_of(plan.seed, plan.service_name, plan.fault_name) for plan in plans]
 
 
+def test_with_systemd_a_unit_takes_the_place_of_an_init_script():
+    unit, script = (plan_of(1, "haproxy", "limit", systemd=systemd) for systemd in (True, False))
+    assert (unit.service.agent, script.service.agent) == ("systemd:haproxy", "lsb:haproxy")
+    assert unit.fault.thing == "/etc/systemd/system/haproxy.service.d/limits.conf has: LimitNOFILE=256"
+    assert (unit.names, unit.broken, unit.trigger) == (script.names, script.broken, script.trigger)
+
+
 def test_a_fault_is_old_only_where_the_service_does_not_run():
     old = [plan for seed in range(1, 200) if (plan := plan_of(seed)).trace == "old"]
     assert old

@@ -10,7 +10,7 @@ from pathlib import Path
 import click
 
 from benchmarks.incidents.faults import FAULTS
-from benchmarks.incidents.lab import HALAB, LabError
+from benchmarks.incidents.lab import LabError
 from benchmarks.incidents.make import answers, lab_of, make, still_broken
 from benchmarks.incidents.plan import CONTROL, SERVICES, Plan, plan_of
 from benchmarks.incidents.score import Score, report_on, score_of, without_rows_for
@@ -24,12 +24,13 @@ def main() -> None:
     """Make incidents with real services in the lab, and score what ha-report says of them."""
 
 
-def _plans(seeds: tuple[str, ...], service: str | None, fault: str | None) -> list[Plan]:
+def _plans(seeds: tuple[str, ...], service: str | None, fault: str | None, *, systemd: bool) -> list[Plan]:
     plans = []
     for text in seeds:
         if not (found := re.fullmatch(r"(\d+)(?:-(\d+))?", text)):
             raise click.UsageError(f"{text!r} is neither a seed nor a range such as 1-28.")
-        plans += [plan_of(seed, service, fault) for seed in range(int(found[1]), int(found[2] or found[1]) + 1)]
+        numbers = range(int(found[1]), int(found[2] or found[1]) + 1)
+        plans += [plan_of(seed, service, fault, systemd=systemd) for seed in numbers]
     if not any(plans):
         raise click.UsageError("None of these seeds gives an incident; not each service can have each fault.")
     return list({plan.name: plan for plan in plans if plan}.values())
@@ -47,7 +48,8 @@ def _made(plan: Plan, out: Path, *, keep: bool, prove: bool) -> bool:
         return True
     finally:
         if keep:
-            halab = f"HALAB_DIR={lab_of(plan).folder} {HALAB}"
+            lab = lab_of(plan)
+            halab = f"HALAB_DIR={lab.folder} {lab.script}"
             print(f"  enter a node: {halab} exec node01 bash\n  end the lab:  {halab} down", flush=True)
 
 
@@ -57,13 +59,21 @@ def _made(plan: Plan, out: Path, *, keep: bool, prove: bool) -> bool:
 @click.option("--jobs", type=click.IntRange(1), default=3, show_default=True, help="Labs side by side.")
 @click.option("--service", type=click.Choice(list(SERVICES)), help="Instead of the seed's.")
 @click.option("--fault", type=click.Choice([*FAULTS, CONTROL]), help="Instead of the seed's.")
+@click.option("--systemd/--no-systemd", default=True, show_default=True, help="Nodes of unitlab, or those of halab.")
 @click.option("--keep", is_flag=True, help="Leave the labs up, to follow a remedy.")
 @click.option("--prove", is_flag=True, help="After gathering, check that undoing the fault cures the service.")
 def make_command(
-    out: Path, seeds: tuple[str, ...], jobs: int, service: str | None, fault: str | None, keep: bool, prove: bool
+    out: Path,
+    seeds: tuple[str, ...],
+    jobs: int,
+    service: str | None,
+    fault: str | None,
+    systemd: bool,
+    keep: bool,
+    prove: bool,
 ) -> None:
     """Make the incidents of SEEDS, such as 1-28, each in a folder of OUT."""
-    plans = _plans(seeds, service, fault)
+    plans = _plans(seeds, service, fault, systemd=systemd)
     if os.geteuid():
         raise click.UsageError("The lab needs root.")
     with ThreadPoolExecutor(jobs) as pool:
@@ -108,7 +118,7 @@ def cured_command(folder: Path) -> None:
     """Say whether the incident in FOLDER, made with --keep, is cured.  This moves the service to each broken node."""
     try:
         truth = truth_in(folder)
-        (plan,) = _plans((str(truth.seed),), truth.service, truth.fault)
+        (plan,) = _plans((str(truth.seed),), truth.service, truth.fault, systemd=truth.systemd)
         lab = lab_of(plan)
         state, runs = lab.settled(), answers(lab, plan)
         still = still_broken(lab, plan)

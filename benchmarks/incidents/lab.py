@@ -1,4 +1,4 @@
-"""Drives tests/lab/halab: images with the services' packages, commands in the nodes, and the cluster's state."""
+"""Drives tests/lab/unitlab or halab: images with the services' packages, commands in the nodes, and the cluster's state."""
 
 import fcntl
 import hashlib
@@ -16,6 +16,7 @@ from benchmarks.incidents.services import IMAGES
 
 ROOT = Path(__file__).resolve().parents[2]
 HALAB = ROOT / "tests/lab/halab"
+UNITLAB = ROOT / "tests/lab/unitlab"
 CACHE = Path("/var/cache/ha-report-incidents")  # the nodes do not see /tmp and /run
 # pcs takes more processor time than all else that is gathered.  The kernel's log is the machine's, with the links of other
 # labs going down.  hello-world is there to be removed as noise.
@@ -91,11 +92,12 @@ class Lab:
     """A cluster of two nodes."""
 
     folder: Path
+    script: Path  # HALAB or UNITLAB, which have the same commands
 
     def halab(self, *arguments: object, text: str = "") -> str:
-        """Run a command of halab."""
+        """Run a command of the lab."""
         environment = {"HALAB_TOKEN": "8000", **os.environ, "HALAB_DIR": str(self.folder)}
-        return run(HALAB, *arguments, environment=environment, text=text)
+        return run(self.script, *arguments, environment=environment, text=text)
 
     def shell(self, node: str, script: str) -> str:
         """Run a script as root; it ends at the first error."""

@@ -9,7 +9,7 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 from benchmarks.incidents import set_up
-from benchmarks.incidents.lab import Lab, LabError, State, run
+from benchmarks.incidents.lab import HALAB, UNITLAB, Lab, LabError, State, run
 from benchmarks.incidents.names import NODES
 from benchmarks.incidents.plan import Plan
 from benchmarks.incidents.truth import Truth
@@ -17,7 +17,7 @@ from benchmarks.incidents.truth import Truth
 
 def lab_of(plan: Plan) -> Lab:
     """Return the lab in which an incident is made."""
-    return Lab(Path(f"/run/halab-{plan.name}"))
+    return Lab(Path(f"/run/halab-{plan.name}"), UNITLAB if plan.systemd else HALAB)
 
 
 def _with_admin(lab: Lab, plan: Plan, node: str, script: str) -> None:
@@ -99,6 +99,7 @@ def _truth(plan: Plan, state: State) -> Truth:
         decoys=[noise.decoy for noise in plan.noise if noise.decoy],
         failed=state.failed | {noise.fails: [plan.active] for noise in plan.noise if noise.fails},
         running=state.running,
+        systemd=plan.systemd,
     )
 
 

@@ -8,6 +8,7 @@ from benchmarks.incidents.faults import FAULTS, Fault
 from benchmarks.incidents.inhouse import inhouse
 from benchmarks.incidents.names import NODES, Names, names_from
 from benchmarks.incidents.noise import Noise, noises
+from benchmarks.incidents.units import under_systemd
 
 SERVICES = {
     "nginx": services.nginx,
@@ -37,6 +38,7 @@ class Plan:
     trigger: str  # "restart", "standby", "move"; "none" if the fault needs none
     trace: str  # "sudo"; "root": recent, but in no log of commands; "old": as old as the set-up
     noise: tuple[Noise, ...]
+    systemd: bool  # the nodes have it
 
     @property
     def name(self) -> str:
@@ -70,7 +72,9 @@ def _course(fault_name: str, fault: Fault | None, active: str, random: Random) -
     return broken, "none" if fault.acts_at_once else trigger, trace
 
 
-def plan_of(seed: int, service_name: str | None = None, fault_name: str | None = None) -> Plan | None:
+def plan_of(
+    seed: int, service_name: str | None = None, fault_name: str | None = None, *, systemd: bool = True
+) -> Plan | None:
     """Return a seed's plan, with the service and the fault if they are given; None if that service cannot have that fault."""
     random = Random(seed)
     names, active = names_from(random), random.choice(NODES)
@@ -78,10 +82,12 @@ def plan_of(seed: int, service_name: str | None = None, fault_name: str | None =
     for candidate in [service_name] if service_name else random.sample(list(SERVICES), len(SERVICES)):
         random = Random(f"{seed} {candidate}")  # the same, whether the service was drawn or given
         service = SERVICES[candidate](names, random)
+        if systemd:
+            service = under_systemd(service, names)
         fault = None if fault_name == CONTROL else FAULTS[fault_name](service, names, random)
         if fault or fault_name == CONTROL:
             possible = [noise for noise in noises(service, names, random) if fault or not noise.fails]
             noise = tuple(random.sample(possible, random.randint(1, 3)))
             course = _course(fault_name, fault, active, random)
-            return Plan(seed, candidate, fault_name, names, service, fault, active, *course, noise)
+            return Plan(seed, candidate, fault_name, names, service, fault, active, *course, noise, systemd)
     return None

@@ -120,8 +120,9 @@ def age(lab: Lab, plan: Plan) -> None:
         lab.shell(
             node,
             f"""
-            rm -f /var/log/dpkg.log /var/log/alternatives.log; : >/var/log/auth.log
+            rm -f /var/log/dpkg.log /var/log/alternatives.log; truncate --no-create --size 0 /var/log/auth.log
             find {places} -mtime -{AGE_DAYS} -print0 | xargs -0 touch --no-dereference --date='{AGE_DAYS} days ago'
+            {"systemctl daemon-reload" if plan.systemd else ""}
             """,
         )
 
@@ -131,6 +132,7 @@ def start(lab: Lab, plan: Plan) -> None:
     with ThreadPoolExecutor() as pool:  # corosync's init script sleeps for 5 s
         list(pool.map(lambda node: lab.halab("cluster", node, "start"), NODES))
     time.sleep(4)  # no cluster is faster, and each look costs processor time
+    lab.halab("wait", 180)
     lab.until("the service runs", lambda state: state.failed or all(state.running.values()))
     state = lab.settled()
     if state.failed or state.running[plan.names.resource] != plan.active:

@@ -26,6 +26,7 @@ class Truth:
     decoys: list[str]
     failed: dict[str, list[str]]  # the nodes on which each resource failed
     running: dict[str, str | None]  # the node of each resource at the end
+    systemd: bool = False  # the nodes have it
 
     def write(self, folder: Path) -> None:
         """Store it in an incident's folder."""
