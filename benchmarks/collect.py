@@ -1,12 +1,19 @@
-"""How fast `collect` is beside crm report and crm_report: the same live cluster and window, turn by turn.
+"""How fast `collect` is beside crm report and crm_report, and how much it loads a node beside another version.
 
-The peers run on a node, as they must; `collect` runs there, too, and once more on a workstation that is no node.
+    python benchmarks/collect.py                      both; the load beside that of 812ee10e
+    python benchmarks/collect.py --only peers
+    python benchmarks/collect.py --only load --against ../other     a checkout or a commit
 
-Needs root and Debian's cluster packages (make system-packages); takes about six minutes.
+peers: the same live cluster and window, turn by turn.  The peers run on a node, as they must; `collect` runs there, too,
+and once more on a workstation that is no node.
 
-    .venv/bin/python benchmarks/collect.py
+load: the processor time of all that runs on a node with systemd while a workstation gathers from it, less what the node
+uses when idle.  That includes the login, and what systemd and Pacemaker do to answer.
+
+Needs root and Debian's cluster packages (make system-packages); each part takes about six minutes.
 """
 
+import argparse
 import json
 import os
 import statistics
@@ -15,15 +22,21 @@ import sys
 import sysconfig
 import tempfile
 import time
+from functools import partial
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 HALAB = ROOT / "tests/lab/halab"
+UNITLAB = ROOT / "tests/lab/unitlab"
 LAB = f"/run/halab-bench-{os.getpid()}"
 ENVIRONMENT = os.environ | {"HALAB_DIR": LAB, "PYTHONPATH": str(ROOT)}
 ENVIRONMENT.pop("PYTHONDONTWRITEBYTECODE", None)  # an installed program is compiled, as that of the peers is
 ROUNDS = 5
 OFF_ROUNDS = 3  # with a node without power a round takes most of a minute
+LOAD_ROUNDS = 3
+IDLE_S = 15
+LOGOUT_S = 12  # systemd ends a user's manager 10 s after the logout; until then, the next login would cost less
+NODES = ("node01", "node02")
 NODE_PYTHON = "/usr/bin/python3"  # what a node of the lab has; the folder of the checkout it may not see
 THERE = "/opt/ha-report"
 COLLECT = "from ha_report.commands.collect import collect; collect(prog_name='ha-report collect')"
@@ -124,23 +137,100 @@ def huge(folder):
     lab("exec", "node01", "rm", "/var/log/huge.log")
 
 
-def main():
+def beside_peers(folder):
     """Bring up a cluster with something to tell, and measure."""
+    try:
+        lab("up")
+        lab("fail", "nic-none-one")
+        bring("node01")
+        ours(folder, "first", ["-n", "node01 node02"])  # compiles what no installation compiled
+        print("Two nodes:")
+        tell(alternating(folder, "two-", ROUNDS, ["-n", "node01 node02"]), 1 / 2)
+        huge(folder)
+        print("One of them without power:")
+        lab("power", "node02", "off")
+        time.sleep(10)
+        tell(alternating(folder, "one-", OFF_ROUNDS, ["-n", "node01 node02"]), 1 / 3)
+    finally:
+        lab("down")
+
+
+def unitlab(*command):
+    """Return the output of a command of the lab with systemd."""
+    return subprocess.run([UNITLAB, *command], check=True, env=ENVIRONMENT, stdout=subprocess.PIPE, text=True).stdout
+
+
+def spent(run):
+    """Return the processor seconds of the average node during `run`, and the seconds on the clock."""
+
+    def so_far():
+        return statistics.mean(int(unitlab("cpu", node)) for node in NODES) / 1e6
+
+    before = so_far()
+    seconds, _ = timed(run)
+    return so_far() - before, seconds
+
+
+def gather_with(checkout, folder):
+    """Gather with the defaults of a checkout, and wait until the nodes are done with the login."""
+    source = ["-F", f"{LAB}/ssh_config", "--from-node", NODES[0]]
+    command = [sys.executable, "-c", COLLECT, "-q", *source, "--no-report", "--force", f"{folder}/load"]
+    subprocess.run(command, check=True, cwd=checkout, env=ENVIRONMENT | {"PYTHONPATH": str(checkout)})
+    time.sleep(LOGOUT_S)
+
+
+def compare_load(case, checkouts, folder):
+    """Print what gathering costs a node with each checkout, and the ratio of the first to the second."""
+    idle, seconds = spent(lambda: time.sleep(IDLE_S))
+    idle_share = idle / seconds
+    costs = {name: [] for name in checkouts}
+    for _ in range(LOAD_ROUNDS):
+        for name, checkout in checkouts.items():
+            used, seconds = spent(partial(gather_with, checkout, folder))
+            costs[name].append(used - idle_share * seconds)
+            print(f"  {name}: {costs[name][-1]:.2f} s", flush=True)
+    medians = {name: statistics.median(seconds) for name, seconds in costs.items()}
+    here, other = medians.values()
+    words = ", ".join(f"{name} {seconds:.2f} s" for name, seconds in medians.items())
+    print(f"Processor time of a node, {case}: {words}; ours takes {here / other:.2f} (bar 1.00)", flush=True)
+
+
+def checkout_of(name, folder):
+    """Return the folder of a checkout, or one into which a commit is unpacked."""
+    if Path(name, "ha_report").is_dir():
+        return Path(name).resolve()
+    packed = subprocess.run(["git", "archive", name], check=False, cwd=ROOT, capture_output=True)
+    if packed.returncode:
+        sys.exit(f"{name} is neither a checkout nor a commit of this repository.")
+    root = Path(folder, "other")
+    root.mkdir()
+    subprocess.run(["tar", "-xf", "-", "-C", root], check=True, input=packed.stdout)
+    return root
+
+
+def load(folder, checkouts):
+    """Bring up a cluster with systemd, and measure when it is healthy and when a unit has failed."""
+    try:
+        unitlab("up")
+        unitlab("shop")
+        compare_load("healthy", checkouts, folder)
+        unitlab("fail", "env-file-missing")
+        compare_load("with a failed unit", checkouts, folder)
+    finally:
+        unitlab("down")
+
+
+def main():
+    """Measure what the arguments ask for."""
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--only", choices=("peers", "load"))
+    parser.add_argument("--against", default="812ee10e", metavar="CHECKOUT|COMMIT")
+    arguments = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
-        try:
-            lab("up")
-            lab("fail", "nic-none-one")
-            bring("node01")
-            ours(folder, "first", ["-n", "node01 node02"])  # compiles what no installation compiled
-            print("Two nodes:")
-            tell(alternating(folder, "two-", ROUNDS, ["-n", "node01 node02"]), 1 / 2)
-            huge(folder)
-            print("One of them without power:")
-            lab("power", "node02", "off")
-            time.sleep(10)
-            tell(alternating(folder, "one-", OFF_ROUNDS, ["-n", "node01 node02"]), 1 / 3)
-        finally:
-            lab("down")
+        if arguments.only != "peers":
+            load(folder, {"this version": ROOT, arguments.against: checkout_of(arguments.against, folder)})
+        if arguments.only != "load":
+            beside_peers(folder)
 
 
 if __name__ == "__main__":
