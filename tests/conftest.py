@@ -25,6 +25,7 @@ ROOT = Path(__file__).resolve().parent.parent
 SHARED = Path(os.environ.get("HA_REPORT_TEST_DATA") or ROOT.parent / "shared").resolve()
 OCF_AGENT = Path("/usr/lib/ocf/resource.d/heartbeat/IPaddr2")
 CLUSTER_PROGRAMS = "pacemakerd crm_mon cibadmin corosync crm sshd rsyslogd ip ifconfig unshare nsenter".split()
+CLUSTER_PROGRAMS += ["systemctl", "dbus-daemon", "socat"]  # for the nodes with systemd
 ADMINS_PATH = os.pathsep.join([os.environ.get("PATH", os.defpath), "/usr/sbin", "/sbin"])
 
 # The tests start the program hundreds of times: it is compiled once, as an installed one is.

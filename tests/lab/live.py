@@ -12,6 +12,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 HALAB = Path(__file__).with_name("halab")
+UNITLAB = Path(__file__).with_name("unitlab")  # the same commands, and systemd on the nodes
 COLLECT = "from ha_report.commands.collect import collect; collect(prog_name='ha-report collect')"
 # A node has Debian's Python and a file system of its own: the program is copied there, with what it needs.
 PACKAGES = ("ha_report", "collectors", "parsers", "reports")
@@ -42,15 +43,16 @@ def without_caches(member):
 class Lab:
     """A cluster, and a workstation in its network."""
 
-    def __init__(self, folder, nodes):
+    def __init__(self, folder, nodes, script=HALAB):
         self.folder = folder
         self.nodes = nodes
+        self.script = script
         self.installed = set()
         self.environment = os.environ | {"HALAB_DIR": folder, "PYTHONPATH": str(ROOT)}
 
     def __call__(self, *command, check=True, data=None):
         done = subprocess.run(
-            [HALAB, *map(str, command)],
+            [self.script, *map(str, command)],
             check=False,
             capture_output=True,
             timeout=600,
@@ -63,7 +65,7 @@ class Lab:
     def collect_command(self, *arguments):
         """Return the command line on the workstation, over the lab's network."""
         ssh = ["-F", f"{self.folder}/ssh_config.ws", "--ssh-timeout", str(SSH_TIMEOUT_S)]
-        return [HALAB, "exec", "ws", sys.executable, "-c", COLLECT, *ssh, *map(str, arguments)]
+        return [self.script, "exec", "ws", sys.executable, "-c", COLLECT, *ssh, *map(str, arguments)]
 
     def collect(self, *arguments):
         """Run it, and return how it ended."""
@@ -94,15 +96,15 @@ class Lab:
         """Run ha-report on a node, as a user, and return how it ended."""
         self.install_on(node)
         return subprocess.run(
-            [HALAB, "exec", node, "runuser", "-u", user, "--", "ha-report", *map(str, arguments)], check=False, capture_output=True, text=True,
+            [self.script, "exec", node, "runuser", "-u", user, "--", "ha-report", *map(str, arguments)], check=False, capture_output=True, text=True,
             timeout=600, env=self.environment, stdin=subprocess.DEVNULL,
         )  # fmt: skip
 
 
 @contextmanager
-def cluster(name, nodes):
+def cluster(name, nodes, script=HALAB):
     """Bring a cluster up, and take down what there is of it in the end."""
-    lab = Lab(f"/run/halab-{name}-{os.getpid()}", nodes)
+    lab = Lab(f"/run/halab-{name}-{os.getpid()}", nodes, script)
     try:
         lab("up", "--nodes", nodes)
         yield lab

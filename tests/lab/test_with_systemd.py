@@ -1,0 +1,121 @@
+"""The main job on nodes with systemd and the journal (see `unitlab`), with the defaults that a user has.
+
+One cluster goes through all of it: healthy, then with a broken unit, then fenced.  With HALAB_RELEASE=13 its nodes
+are Debian 13 with Pacemaker 3.
+"""
+
+import json
+import subprocess
+import sys
+import tarfile
+import time
+
+import pytest
+
+from tests.lab import live
+
+pytestmark = pytest.mark.cluster
+
+NODES = ["node01", "node02"]
+BOOT_ID = "/proc/sys/kernel/random/boot_id"
+
+
+def ha_report(*arguments):
+    done = subprocess.run(
+        [sys.executable, "-m", "ha_report", *map(str, arguments)],
+        check=False, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=600,
+    )  # fmt: skip
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
+def report_in(folder):
+    return json.loads((folder / "report.json").read_text())
+
+
+def findings_of(report):
+    return [(finding["severity"], finding["rule"], finding["title"]) for finding in report["findings"]]
+
+
+@pytest.fixture(scope="module")
+def lab():
+    with live.cluster("systemd", 2, live.UNITLAB) as lab:
+        lab("shop")
+        yield lab
+
+
+@pytest.fixture(scope="module")
+def healthy(lab, tmp_path_factory):
+    """The archive that `ha-report collect`, without any argument, writes on a node."""
+    lab.install_on("node01")
+    lab("exec", "node01", "sh", "-c", "cd /root && ha-report collect")
+    archive = tmp_path_factory.mktemp("healthy") / "bundle.tar.xz"
+    with archive.open("wb") as file:
+        command = [lab.script, "exec", "node01", "sh", "-c", "cat /root/ha-report-*.tar.xz"]
+        subprocess.run(command, check=True, stdout=file, env=lab.environment)
+    return archive
+
+
+@pytest.fixture(scope="module")
+def healthy_report(healthy):
+    with tarfile.open(healthy) as archive:
+        [member] = [member for member in archive if member.name.endswith("/report.json")]
+        return json.load(archive.extractfile(member))
+
+
+@pytest.fixture(scope="module")
+def broken(lab, healthy):
+    """The bundle that a workstation gathers after the service was moved to a node that lacks its environment file."""
+    lab("fail", "env-file-missing")
+    dest = healthy.with_name("broken")
+    ha_report("collect", "-F", f"{lab.folder}/ssh_config", "--from-node", "node01", dest)
+    return dest
+
+
+def test_a_healthy_cluster_has_no_finding_above_a_notice(healthy_report):
+    assert [finding for finding in findings_of(healthy_report) if finding[0] in ("error", "warning")] == []
+    state = healthy_report["state"]
+    assert (state["nodes_online"], state["resources_running"], state["outages"]) == (2, 3, [])
+
+
+def test_the_bundle_tells_the_same_when_it_is_read_again(healthy, healthy_report, tmp_path):
+    ha_report("analyze", healthy, "-o", tmp_path / "again")
+    again = report_in(tmp_path / "again")
+    assert findings_of(again) == findings_of(healthy_report)
+    assert len(again["timeline"]) == len(healthy_report["timeline"]) > 0
+
+
+def test_the_audit_of_a_healthy_cluster_says_only_what_is_true(healthy):
+    audit = json.loads(ha_report("audit", healthy, "--format", "json"))
+    assert {problem["check"] for problem in audit["problems"]} == {"failures-expire"}  # see shop.xml
+    [loss] = [case for case in audit["scenarios"] if (case["kind"], case["node"]) == ("node loss", "node01")]
+    assert (loss["quorum"]["holds"], loss["fencing"]["holds"]) == ("yes", "yes")
+    assert [(service["name"], service["ending"], service["nodes"]) for service in loss["services"]] == [
+        ("g_shop", "moves", ["node02"])
+    ]
+
+
+@pytest.mark.parametrize("node", NODES)
+def test_the_bundle_has_the_journal_the_cib_and_the_status(broken, node):
+    assert "Started pacemaker.service" in (broken / node / "journal.log").read_text()
+    assert 'type="shop"' in (broken / node / "cib.xml").read_text()
+    assert "Current DC: node0" in (broken / node / "crm_mon.txt").read_text()
+
+
+def test_the_report_names_the_broken_unit(broken):
+    report = report_in(broken)
+    first = report["findings"][0]
+    assert (first["severity"], first["resource"], first["node"]) == ("error", "shop", "node02")
+    assert {outage["resource"] for outage in report["state"]["outages"]} & {"shop", "g_shop"}
+
+
+@pytest.mark.usefixtures("broken")
+def test_a_fenced_node_boots_again_and_keeps_its_journal(lab):
+    before = lab("exec", "node02", "sh", "-c", f"journalctl --sync; cat {BOOT_ID}")
+    lab("exec", "node01", "stonith_admin", "--reboot", "node02")
+    script = f"test -d /run/systemd/system && journalctl --boot {before.strip().replace('-', '')} --unit shop"
+    end = time.monotonic() + 300
+    while "Failed to start" not in lab("exec", "node02", "sh", "-c", script, check=False):
+        assert time.monotonic() < end
+        time.sleep(1)
+    assert lab("exec", "node02", "cat", BOOT_ID) != before
