@@ -1,4 +1,4 @@
-"""Imports point down: a package imports what stands below it in LAYERS, and nothing of its own row."""
+"""Imports point down: a package imports what stands below it in LAYERS, and nothing of its own row.  No modules import each other."""
 
 import ast
 from pathlib import Path
@@ -30,6 +30,10 @@ LAYERS = (
     ("ha_report.__main__",),
 )
 HEIGHTS = {name: height for height, names in enumerate(LAYERS) for name in names}
+# To be removed; the test fails until one that is gone is taken off this list.
+KNOWN_CYCLES = {
+    frozenset({"ha_report.diagnosis.build_finding", "ha_report.diagnosis.investigation.faults.explanation"})
+}
 SOURCES = sorted(
     path for package in ("ha_report", "collectors", "parsers", "reports") for path in (ROOT / package).rglob("*.py")
 )
@@ -65,6 +69,39 @@ def test_imports_point_down():
     wrong = {module_of(path): wrong_imports(module_of(path), path.read_text()) for path in SOURCES}
     assert len(wrong) > 100
     assert {module: names for module, names in wrong.items() if names} == {}
+
+
+def cycles_in(imports):
+    """Return the sets of modules that import each other, directly or not; `imports` has those of each module."""
+
+    def reached_from(module):
+        reached, waiting = set(), [module]
+        while waiting:
+            new = imports[waiting.pop()] - reached
+            reached |= new
+            waiting += new
+        return reached
+
+    reached = {module: reached_from(module) for module in imports}
+    cycles = (frozenset(other for other in reached[module] if module in reached[other]) for module in imports)
+    return set(filter(None, cycles))
+
+
+def test_no_modules_import_each_other():
+    """Imports inside functions and for annotations count, too."""
+    names = {module_of(path): imports_of(path.read_text()) for path in SOURCES}
+    modules = {
+        module: {name if name in names else name.rpartition(".")[0] for name in imported}
+        for module, imported in names.items()
+    }
+    assert (
+        cycles_in({module: (imported & names.keys()) - {module} for module, imported in modules.items()})
+        == KNOWN_CYCLES
+    )
+
+
+def test_a_cycle_is_found():
+    assert cycles_in({"a": {"b"}, "b": {"c", "d"}, "c": {"a"}, "d": set(), "e": {"a"}}) == {frozenset("abc")}
 
 
 def test_no_module_has_more_than_400_lines():

@@ -16,7 +16,7 @@ from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, ip_of,
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
-    from ha_report.audit.start import Move
+    from ha_report.audit.move import Move
 
 _MOST_LINES = 3
 

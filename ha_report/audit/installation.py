@@ -25,7 +25,7 @@ from ha_report.incident.nodes.node_system import system_of
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
-    from ha_report.audit.start import Move
+    from ha_report.audit.move import Move
     from ha_report.incident.system_facts import Agent, PathStatus
 
 # Parameters that name what a service reads or runs.  What others name, it may create; for a missing httpd, agents find another.

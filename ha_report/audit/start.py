@@ -2,80 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
 
 from ha_report.audit.addresses import address_obstacles
 from ha_report.audit.cause import Cause
 from ha_report.audit.installation import installation_obstacles
+from ha_report.audit.move import ADDRESS_AGENTS, Move
 from ha_report.incident.cache import per_incident
-from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_network import NodeNetwork, network_at
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.placement.cib.parameters import parameters_on
-from ha_report.placement.cib.values import line_of
 from ha_report.placement.model import Kind, Node, Resource
 from ha_report.placement.reasons.reason import holders, shown_name
 
 if TYPE_CHECKING:
     from ha_report.audit.stage import Instance, Stage
     from ha_report.incident.incident import Incident
-
-_ADDRESS_AGENTS = ("IPaddr2", "IPaddr")
-# Agents that add no interface, account or file to a node, other than what they mount.
-_BRING_NOTHING = frozenset(
-    {
-        *_ADDRESS_AGENTS,
-        "IPv6addr",
-        "IPsrcaddr",
-        "Route",
-        "SendArp",
-        "Filesystem",
-        "LVM",
-        "LVM-activate",
-        "drbd",
-        "Raid1",
-    }
-    | {
-        "iscsi",
-        "lvmlockd",
-        "controld",
-        "sfex",
-        "ping",
-        "pingd",
-        "ethmonitor",
-        "azure-lb",
-        "portblock",
-        "Dummy",
-        "Delay",
-    }
-    | {"Stateful", "pgsql", "mysql", "apache", "nginx"}
-)
-
-
-class Move(NamedTuple):
-    """A resource that is to start on a node."""
-
-    incident: Incident
-    name: str
-    agent: str  # "ocf:heartbeat:IPaddr2"
-    node: str
-    home: str | None  # where it runs; None: that is not known
-    parameters: dict[str, str]  # on the new node
-    file: str
-    after: frozenset[str]  # the agents of what starts before it: "Filesystem"
-
-    def source_of(self, parameter: str) -> Source | None:
-        """Return the line that sets a parameter."""
-        line = line_of(self.parameters.get(parameter))
-        return Source(self.file, line) if line else None
-
-    def obstacle(
-        self, kind: str, sentence: str, sources: Iterable[Source | None], fix: Iterable[str], rc: int | None = None
-    ) -> Cause:
-        """Return an obstacle; with `rc` the start is certain to fail, unless another resource may prepare it."""
-        rc = rc if self.after <= _BRING_NOTHING or kind == "no-agent" else None
-        return Cause(kind, sentence, tuple(sources), tuple(fix), rc is not None, self.name, self.node, rc)
 
 
 class Starts:
@@ -98,7 +41,7 @@ class Starts:
 
     def _find(self, home: Instance, node: Node) -> tuple[Cause, ...] | None:
         incident, attributes = self._incident, home.resource.element.attrib
-        is_address, network = attributes.get("type") in _ADDRESS_AGENTS, _network(incident, node.name)
+        is_address, network = attributes.get("type") in ADDRESS_AGENTS, _network(incident, node.name)
         has_facts = bool(network if is_address else system_of(incident, node.name).agents)
         if not has_facts and not any(system_of(incident, node.name)):
             return None
