@@ -13,22 +13,19 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from dataclasses import dataclass, field
-from datetime import datetime
+from functools import partial
 from pathlib import Path
 from typing import TypeVar
 
 from collectors.node import collected_items, shared_paths, ssh, stream
+from collectors.node.conversation import Conversation
 from collectors.node.program import Window, for_paths, program
-from collectors.node.receive import LOST, TELLS_SECRETS, NodeReceiver, harmless
+from collectors.node.receive import LOST, TELLS_SECRETS, NodeReceiver
 from collectors.redaction.hold_until_masked import BlockStore
 from collectors.redaction.mask_file import Redactor
 from ha_report.files import bundle
 from ha_report.files.bundle import NodeRecord
 
-# Silence that no item explains: the longest limit, what killing it takes, and a slow line.
-SILENCE_S = max(item.limit_s for rows in collected_items.PHASES.values() for item in rows) + 15
-NO_ANSWER = "it does not answer"
-SILENT = "it stopped responding"
 AT_ONCE = 64  # nodes; a cluster of Pacemaker has no more
 _Asked = TypeVar("_Asked")
 
@@ -42,6 +39,7 @@ class Progress:
     received_bytes: int
     seconds: float
     done: NodeRecord | None = None
+    waits_for: str = ""  # if nothing has come for some seconds
 
 
 @dataclass
@@ -93,10 +91,8 @@ class Gathering:
 
     def new_receiver(self, node: str, folder: Path, store: BlockStore) -> NodeReceiver:
         """Return the receiver for the files of `node`."""
-        begin = time.monotonic()
         record = NodeRecord(node, over="local" if node == self.here else "ssh")
-        tell = lambda item: self.tell(_progress(record, item, begin))  # noqa: E731 - it reports for this node
-        return NodeReceiver(record, folder, self.redactor, store, tell)
+        return NodeReceiver(record, folder, self.redactor, store)
 
     def stop(self) -> None:
         """End all sessions; their threads then end by themselves."""
@@ -112,35 +108,57 @@ class Gathering:
         self.tell(Progress(record.name, "", 0, 0.0))
         if not self.stopped:
             items = only if only is None or not self.redactor else {*only, TELLS_SECRETS}
-            self.ask(receiver, program(self.window, items, self.key))
+            self.ask(receiver, program(self.window, items, self.key), begin)
         else:
             record.problem = "stopped by Ctrl-C"
         record.seconds = round(time.monotonic() - begin, 3)
         self.close(receiver, only, settled=False)
         self.tell(Progress(record.name, "", record.received_bytes, record.seconds, record))
 
-    def ask(self, receiver: NodeReceiver, text: str) -> None:
-        """Run the program `text` on a node, and receive what it sends."""
+    def ask(self, receiver: NodeReceiver, text: str, begin: float, *, tells_items: bool = True) -> None:
+        """Run the program `text` on a node, receive what it sends, and note in its record how that ended."""
         record = receiver.record
-        session = ssh.start_here(self.access) if record.name == self.here else ssh.start(self.access, record.name)
+
+        def tell(item: str = "", waits_for: str = "") -> None:
+            self.tell(Progress(record.name, item, talk.received_bytes, time.monotonic() - begin, waits_for=waits_for))
+
+        def receive(arrival: stream.Arrival) -> None:
+            receiver.receive(arrival)
+            if tells_items and arrival.kind not in ("err", "status"):
+                tell(arrival.name)
+
+        node = None if record.name == self.here else record.name
+        note_session = partial(self.note_session, record.name)
+        talk = Conversation(self.access, node, receive, lambda what: tell(waits_for=what), note_session, self.limits)
+        problem = talk.run(text)
+        receiver.end()
+        record.problem = "stopped by Ctrl-C" if self.stopped and problem else problem
+        record.received_bytes = talk.received_bytes
+        if talk.greeting:
+            record.state = bundle.PARTIAL if problem else bundle.COMPLETE
+            record.clock_offset_s = round(talk.greeting.clock_offset_s, 3)
+            record.user_id = talk.greeting.user_id
+
+    def note_session(self, node: str, session: ssh.Session) -> None:
+        """Remember the session with a node, for `stop`."""
         with self.lock:
-            self.sessions[record.name] = session
+            self.sessions[node] = session
             if self.stopped:
                 session.stop()
-        session.feed(text)
-        self.finish(record, session, self.receive(receiver, session))
 
     def add_paths(self, receiver: NodeReceiver, paths: list[str]) -> None:
         """Add the status of paths that other nodes have named to the list of this one; the list says if that fails."""
-        again = NodeReceiver(
-            NodeRecord(receiver.record.name), receiver.folder, self.redactor, receiver.store, lambda _: None
-        )
+        record = receiver.record
+        again = NodeReceiver(NodeRecord(record.name), receiver.folder, self.redactor, receiver.store)
         if not self.stopped:
-            self.ask(again, for_paths(self.window, paths, self.key))
+            self.ask(
+                again, for_paths(self.window, paths, self.key), time.monotonic() - record.seconds, tells_items=False
+            )
         came = again.files.get(collected_items.PATHS)
         lines = came.plain.take() if came else iter([b"# the paths that other nodes name could not be looked at\n"])
         receiver.files[collected_items.PATHS].plain.fill(lines)
-        receiver.record.received_bytes += again.record.received_bytes
+        record.received_bytes += again.record.received_bytes
+        self.tell(Progress(record.name, "", record.received_bytes, record.seconds, record))
 
     def close(self, receiver: NodeReceiver, only: Collection[str] | None, *, settled: bool) -> None:
         """Write the records of a node's items; sizes and hashes are known once the files are written (`settled`)."""
@@ -151,58 +169,12 @@ class Gathering:
         if record.state == bundle.COMPLETE and any(item.problem == LOST for item in record.items):
             record.state, record.problem = bundle.PARTIAL, "the connection closed before the transfer was complete"
 
-    def receive(self, receiver: NodeReceiver, session: ssh.Session) -> str | None:
-        """Receive the files of a node; return what went wrong, None if nothing did."""
-        wire = stream.Wire(session.output, self.limits)
-        try:
-            greeting, begun = stream.greeting(wire, self.access.patience_s)
-            receiver.record.state = bundle.PARTIAL
-            receiver.record.clock_offset_s = round(greeting.clock_offset_s, 3)
-            receiver.record.user_id = greeting.user_id
-            silence_s = max(SILENCE_S, self.window.wait_s + 15)
-            for arrival in stream.arrivals(stream.Frames(wire, greeting.compressor, begun, silence_s)):
-                receiver.record.received_bytes = wire.received_bytes
-                receiver.receive(arrival)
-        except stream.Stalled:
-            return NO_ANSWER if receiver.record.state == bundle.UNREACHABLE else SILENT
-        except stream.TooMuch as error:
-            return str(error)
-        except stream.Garbled as error:
-            if wire.ended and receiver.record.state == bundle.PARTIAL:
-                return ""  # it came as far as the connection lasted
-            return f"what it sent cannot be read ({error})" if str(error) else ""
-        except OSError as error:
-            return f"what it sent could not be written here: {error.strerror}"
-        finally:
-            receiver.record.received_bytes = wire.received_bytes
-        return None
-
-    def finish(self, record: NodeRecord, session: ssh.Session, problem: str | None) -> None:
-        """Note in the record how the session ended."""
-        status, errors = session.end(grace_s=0.0 if problem else 5.0)
-        if self.stopped:
-            problem = "stopped by Ctrl-C"
-        elif problem == NO_ANSWER:
-            by_hand = ssh.by_hand(self.access, record.name)
-            problem = f"it did not answer within {self.access.patience_s} s; is it up? try: {by_hand}"
-        elif problem is None and status == 0:
-            record.state = bundle.COMPLETE
-        elif record.state == bundle.PARTIAL and problem in (None, "", SILENT):
-            problem = f"{problem or 'the connection was lost'} at {datetime.now().astimezone():%H:%M:%S}"
-        elif not problem:
-            problem = ssh.meaning(errors, status, record.name, None if record.name == self.here else self.access)
-        record.problem = problem and harmless(problem)
-
 
 def _paths_of(receiver: NodeReceiver) -> list[str]:
     """Return the paths that a node has looked at; none if it has trouble, and is not to be asked again."""
     file, status = receiver.files.get(collected_items.PATHS), receiver.status.get(collected_items.PATHS, ("",))[0]
     is_sound = receiver.record.state == bundle.COMPLETE and status == "0"
     return shared_paths.paths_in(file.plain.look()) if file and is_sound else []
-
-
-def _progress(record: NodeRecord, item: str, begin: float) -> Progress:
-    return Progress(record.name, item, record.received_bytes, time.monotonic() - begin)
 
 
 def _expected(window: Window, only: Collection[str] | None) -> dict[str, str]:

@@ -8,16 +8,15 @@ from __future__ import annotations
 
 import ipaddress
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
 from collectors.node import ssh, stream
+from collectors.node.conversation import Conversation
 from collectors.node.program import discovery
-from collectors.node.receive import harmless
 from ha_report.errors import UserError
 
 LONGEST_BYTES = 64 << 20  # of a file that lists the nodes
-ANSWER_S = 25  # that discovery may take, its items' limits included
 
 
 @dataclass(frozen=True)
@@ -47,31 +46,21 @@ class Cluster:
         return any(node.partition(".")[0] == host or _is_address(node) for node in self.nodes)
 
 
-def discover(access: ssh.Access, node: str | None) -> Cluster:
+def discover(access: ssh.Access, node: str | None, tell_wait: Callable[[str], None] = lambda _: None) -> Cluster:
     """Return the cluster of `node`, None for that of this machine; raises UserError if it cannot be asked."""
-    session = ssh.start(access, node) if node else ssh.start_here(access)
-    session.feed(discovery())
-    wire = stream.Wire(session.output)
-    problem: Exception | None = None
     texts = dict.fromkeys(READERS, "")
-    try:
-        greeting, begun = stream.greeting(wire, access.patience_s)
-        for arrival in stream.arrivals(stream.Frames(wire, greeting.compressor, begun, ANSWER_S)):
-            if arrival.kind == "out" and arrival.name in texts:
-                texts[arrival.name] = arrival.read(LONGEST_BYTES).decode("utf-8", "replace")
-    except (stream.Stalled, stream.Garbled, stream.TooMuch) as error:
-        problem = error
-    status, errors = session.end(grace_s=0.0 if problem else 5.0)
-    if problem or status:
-        why = (
-            "it does not answer"
-            if isinstance(problem, stream.Stalled)
-            else ssh.meaning(errors, status, node or "", access if node else None)
-        )
+
+    def receive(arrival: stream.Arrival) -> None:
+        if arrival.kind == "out" and arrival.name in texts:
+            texts[arrival.name] = arrival.read(LONGEST_BYTES).decode("utf-8", "replace")
+
+    talk = Conversation(access, node, receive, tell_wait)
+    problem = talk.run(discovery())
+    if problem or not talk.greeting:
         raise UserError(
-            f"{node or 'This machine'} could not list the cluster's nodes: {harmless(why)}.\nOr name them with -n."
+            f"{node or 'This machine'} could not list the cluster's nodes: {problem}.\nOr name them with -n."
         )
-    return _cluster(texts, greeting.node)
+    return _cluster(texts, talk.greeting.node)
 
 
 def _cluster(texts: dict[str, str], asked: str) -> Cluster:

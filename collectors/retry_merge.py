@@ -14,10 +14,20 @@ def merged(before: list[NodeRecord], now: list[NodeRecord], came: Path, folder: 
     """Return the records of all nodes; the files of `came`/NODE move to `folder`/NODE."""
     records = {record.name: record for record in before}
     for record in now:
+        _drop_lesser(record, came / record.name, folder / record.name)
         _move(came / record.name, folder / record.name)
         earlier = records.get(record.name)
         records[record.name] = _both(earlier, record, folder / record.name) if earlier else record
     return list(records.values())
+
+
+def _drop_lesser(record: NodeRecord, came: Path, folder: Path) -> None:
+    """Remove the files that came in part again, and are shorter than the first time."""
+    for item in record.items:
+        earlier = folder / item.name
+        if not item.came and earlier.is_file() and earlier.stat().st_size > item.bytes:
+            (came / item.name).unlink(missing_ok=True)
+            item.sha256 = None
 
 
 def _both(before: NodeRecord, now: NodeRecord, folder: Path) -> NodeRecord:

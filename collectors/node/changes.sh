@@ -6,21 +6,59 @@
 #
 # Sources: "Log format" of sudoers(5); syslog.conf(5); those of parsers/system/package_logs.py.
 
-: "${from:=0}" "${to:=0}" "${at:=0}" "${sudo_with_arguments=}" "${sudo_on_files=}"
+: "${from:=0}" "${to:=0}" "${at:=0}" "${sudo_with_arguments=}" "${sudo_on_files=}" "${value=}"
 
-# Prints the lines of the window that fit the expression $1, of the last $2 such lines of each log; $3 has a log a line.
+searched_bytes=16777216  # of each log
+
+# Prints the lines of the window that fit the expression $1, at most $2 of each log; $3 has a log a line.  The function $4
+# chooses among more lines; without it, the last are taken.
 recent_lines() {
     printf '%s\n' "$3" | log_facts | sort -n -k 2 | {
         recent_seen=' '
-        while read -r _ recent_changed recent_id recent_path; do
+        while read -r recent_size recent_changed recent_id recent_path; do
             case $recent_path in *.gz | *.bz2 | *.xz | *.zst) continue ;; esac
             case $recent_seen in *" $recent_id "*) continue ;; esac
             [ "$recent_changed" -ge "$from" ] || continue
             recent_seen="$recent_seen$recent_id "
             last_changed "$recent_changed"
-            read_file "$recent_path" tail -c 16777216 </dev/null | matching "$1" | tail -n "$2" | tac | back_to_window | tac
+            (reach "$recent_path" && fitting_lines "$1" "$2" "${4:-last_of}") </dev/null | tac | back_to_window | tac
         done
     }
+}
+
+# Prints $2 lines that fit the expression $1 of the log that was reached, as the function $3 chooses them.
+fitting_lines() {
+    if [ "$3" = last_of ] || [ "$recent_size" -lt $(($2 * 60)) ]; then
+        opened tail -c $searched_bytes | matching "$1" | tail -n "$2"
+        return
+    fi
+    # shellcheck disable=SC2046  # three numbers
+    set -- "$@" $(cap=$searched_bytes; part_of "$recent_size")
+    [ "$5" = 0 ] || bytes_of "$4" "$5" 2>/dev/null | matching "$1" | "$3" "$2"
+}
+
+# Passes on at most $1 of sudo's lines.  Monitoring runs the same commands all day, and must not push out the others: these
+# are the commands that are rare, those typed at a terminal, the last run of each command, and the last lines.
+telling_commands() {
+    telling_lines=$(cat -n)
+    [ -n "$telling_lines" ] || return 0
+    if [ "$(numbered_commands | wc -l)" -le "$1" ]; then numbered_commands | cut -f 2-; return; fi
+    {
+        numbered_commands | without_frequent | tail -n $(($1 / 2))
+        numbered_commands | matching 'TTY=[pt]' | tail -n $(($1 / 4))
+        numbered_commands | tac | sort -s -u -t = -k 2 | sort -n | tail -n $(($1 * 3 / 20))
+        numbered_commands | tail -n $(($1 / 10))
+    } | sort -n -u | cut -f 2-
+}
+
+numbered_commands() { printf '%s\n' "$telling_lines"; }
+
+# Passes on the lines of commands that ran at most 50 times.  A tab marks the end of a command: one may begin another.
+without_frequent() {
+    frequent=$(numbered_commands | cut -d = -f 2- | sort | uniq -c | sort -rn | head -n 200 | while read -r frequent_count frequent; do
+        [ "$frequent_count" -le 50 ] || printf '%s\t\n' "$frequent"
+    done)
+    if [ -n "$frequent" ] && have grep; then paste - /dev/null | grep -a -v -F -e "$frequent" | cut -f 1,2; else cat; fi
 }
 
 # Passes on the lines of the window, which come last to first.  A line without a time belongs to the one before it.
@@ -61,8 +99,9 @@ login_logs() {
 sudo_commands() {
     ! hidden /var/log/auth.log && ! hidden /var/log/secure || echo 'only root may read the log of logins' >&2
     sudo_types=" $(agents_in_use | cut -d ' ' -f 3 | tr '\n' ' ')"
+    sudo_names=" $(names_in_cib)"
     sudo_folders="/etc /usr/lib/ocf /var/lib/pacemaker /var/lib/corosync /var/lib/heartbeat $(parameter_paths | sort -u | head -n 200)"
-    recent_lines 'sudo.*COMMAND=' 2000 "$(login_logs)" | while IFS= read -r sudo_line; do
+    recent_lines 'sudo.*COMMAND=' 2000 "$(login_logs)" telling_commands | while IFS= read -r sudo_line; do
         sudo_fields=${sudo_line#* : } sudo_fields=${sudo_fields# } sudo_tty=unknown
         case ${sudo_line%% : *} in *' sudo:'* | *' sudo['* | *' sudo-rs'*) ;; *) continue ;; esac
         case $sudo_fields in
@@ -78,24 +117,113 @@ sudo_commands() {
     done
 }
 
-# Sets public: the command $@, in which "..." stands for arguments that do not concern the cluster.
+# Prints the names of the nodes, resources and agents, each followed by a blank.
+names_in_cib() {
+    the_cib | matching '<\(primitive\|group\|clone\|master\|bundle\|node\|rsc_[a-z]*\) ' | while IFS= read -r names_line; do
+        case $names_line in *'<nvpair '*) continue ;; esac
+        for names_key in id uname type; do
+            attribute $names_key "$names_line"
+            [ -z "$value" ] || printf '%s ' "$value"
+        done
+    done
+}
+
+# Sets public: the command $@, in which "..." stands for arguments that a diagnosis does not need.
 public_part() {
-    public=$* public_program=${1##*/}
-    case $1 in /etc/init.d/* | /usr/lib/ocf/*) return ;; esac
-    case $sudo_types in *" $public_program "*) case $public_program in *sql* | mariadb | redis*) ;; *) return ;; esac ;; esac
+    public=$1 public_program=${1##*/}
+    choose_sudo_rule "$@"
+    shift
+    public_hides=''
+    for public_word; do
+        public_kept=''
+        [ -n "$public_hides" ] || "$public_rule" "$public_word"
+        if [ -n "$public_kept" ]; then public="$public $public_kept"; else public="${public% ...} ..."; fi
+        [ "$public_rule" = only_paths ] || [ "$public_rule" = any_word ] || note_secret "$public_word"
+    done
+}
+
+# Sets public_rule: the function that sets public_kept to what is kept of an argument of the command $@.
+choose_sudo_rule() {
+    public_rule=plain_words
     for public_pattern in $sudo_with_arguments; do
         # shellcheck disable=SC2254  # a pattern
         case $public_program in $public_pattern) return ;; esac
     done
-    public_whole=$* public=$1
+    public_rule=actions
+    case $1 in /etc/init.d/* | /usr/lib/ocf/*) return ;; esac
+    case $sudo_types in *" $public_program "*) return ;; esac
+    public_rule=only_paths
+    case " $sudo_on_files " in *" $public_program "*) ;; *) return ;; esac
     shift
     for public_word; do
         # shellcheck disable=SC2086  # a list of folders
-        if is_below "$public_word" $sudo_folders; then
-            case " $sudo_on_files " in *" $public_program "*) public=$public_whole; return ;; esac
-            public="$public $public_word"
-        else
-            public="${public% ...} ..."
-        fi
+        ! is_below "$public_word" $sudo_folders || public_rule=any_word
     done
+}
+
+# Hides the rest of a command after the word $1, if that announces a secret or XML.  NAME=VALUE has its value in itself.
+note_secret() {
+    case $sudo_names in *" $1 "*) return ;; esac
+    case $public_program:$1 in
+    *:[!-\<]*=* | *:/*) ;;
+    ip:xfrm | ip:macsec | *:-X | *:--xml-text* | *:\<* | pcs:-p | zypper:-p | mount:-p) public_hides=yes ;;
+    *) ! names_secret "$1" || public_hides=yes ;;
+    esac
+}
+
+names_secret() {
+    case $1 in
+    *[Pp][Aa][Ss][Ss]* | *[Pp][Ww]* | *[Ss][Ee][Cc][Rr][Ee][Tt]* | *[Tt][Oo][Kk][Ee][Nn]* | *[Kk][Ee][Yy]*) ;;
+    *auth* | *cred* | *community* | *login* | *regcode* | pin | *[_-]pin) ;;
+    *) return 1 ;;
+    esac
+}
+
+any_word() { public_kept=$1; }
+
+only_paths() {
+    # shellcheck disable=SC2086  # a list of folders
+    ! is_below "$1" $sudo_folders || public_kept=$1
+}
+
+# For a service's own program, whose arguments nobody knows: what it is to do, and the names of its options.
+actions() {
+    case ${1#--} in
+    start | stop | restart | reload | force-reload | status | monitor | promote | demote | shutdown | quit | validate-all)
+        public_kept=$1 ;;
+    *) case $1 in -*) option_name "$1" ;; *) only_paths "$1" ;; esac ;;
+    esac
+}
+
+# Keeps an option without its value.
+option_name() {
+    case $1 in
+    --[a-z]*=*) case ${1%%=*} in *[!a-z0-9-]*) ;; *) public_kept=${1%%=*}=... ;; esac ;;
+    --*[!a-z0-9-]*) ;;
+    --* | -[A-Za-z0-9] | -[A-Za-z0-9][A-Za-z0-9] | -[A-Za-z][A-Za-z][A-Za-z] | -KILL | -TERM | -STOP | -CONT | -SIG[A-Z]*) public_kept=$1 ;;
+    esac
+}
+
+# For the tools of the cluster and the system: options, and the words that `is_plain`.
+plain_words() {
+    case $1 in
+    *=*)
+        case ${1%%=*} in *[!A-Za-z0-9._-]*) return ;; esac
+        if ! names_secret "${1%%=*}" && is_plain "${1#*=}"; then public_kept=$1; else public_kept=${1%%=*}=...; fi ;;
+    -*) option_name "$1" ;;
+    *) ! is_plain "$1" || public_kept=$1 ;;
+    esac
+}
+
+# Succeeds for a name of the CIB, a path, a number, an address, a word in one case, and a name such as eth0 or php8.2-fpm.
+is_plain() {
+    case $sudo_names in *" $1 "*) return 0 ;; esac
+    case $1 in
+    *://* | *:*@* | 0x* | *[!A-Za-z0-9@._:/,+~\&-]*) return 1 ;;
+    /*/* | /[a-z]* | Started | Stopped | Master | Slave | Promoted | Unpromoted | ocf:*) return 0 ;;
+    *[A-Z]*) case $1 in NetworkManager*) ;; *[a-z0-9]*) return 1 ;; esac ;;
+    *[.:/_-]*) ;;
+    ????????????*) case $1 in *[0-9]*) return 1 ;; esac ;;
+    esac
+    [ ${#1} -le 64 ]
 }

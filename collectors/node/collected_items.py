@@ -5,7 +5,8 @@ says what its command may touch.  Look that up in the program's manual or source
 show something may load kernel modules, wait for locks, repair metadata, start services or arm a watchdog.
 
 Commands may use the functions of node.sh (`copy PATH...`, `copy_all PATH...` with names, `run_installed COMMAND...`,
-`have PROGRAM`, `runs PROGRAM...`, `on_dc`) and of read_only.sh (`loaded MODULE...`, `as_root`, `corosync_answers` and
+`have PROGRAM`, `runs PROGRAM...`, `on_dc`, `unless_slow`), of limits.sh (`step COMMAND`, for one that may hang among
+others) and of read_only.sh (`loaded MODULE...`, `as_root`, `corosync_answers` and
 others).  They read files through `copy`, `copy_all`, `show_file PATH PROGRAM...` or `read_file PATH PROGRAM...` alone, which
 keep to the rights of whoever can write the folder (rights.sh).  Each may fail: a node without crm_mon still gives its logs, and the manifest says what is missing.  Exit status
 127 says that the node does not have it.  Logs are not here: logs.sh finds them.
@@ -28,7 +29,7 @@ class Item(NamedTuple):
     file: str  # inside the node's folder of the bundle
     command: str
     touches: str = ""  # what the command may change or start on the node; NOTHING where it reads only
-    limit_s: int = 10  # a hanging command is ended then
+    limit_s: int = 10  # a hanging command is ended then; limits.sh says what hangs
     slow: bool = False  # left out with -Q/--quick
     needs: str = ""  # programs and paths; if none exists, the command is not run
 
@@ -60,16 +61,23 @@ CIB_ON_DISK = "/var/lib/pacemaker/cib/cib.xml /var/lib/heartbeat/crm/cib.xml"
 _SETTINGS = "'^[[:space:]]*[^#[:space:]]'"  # lines that are no comments
 DAEMONS = "pacemakerd pacemaker-contro crmd heartbeat"  # the kernel keeps 15 characters of a name
 
-# The state of the cluster comes first, so that all nodes record it at about the same time.  Items for the DC only come
-# after crm_mon, which names the DC.
-CLUSTER = (
+# The state of the cluster comes first, so that all nodes record it at about the same time.
+STATUS = (
     # -1 once, -r inactive resources too, -f fail counts, -A node attributes; 1.0 before 1.0.10 has no -A.
     Item("crm_mon.txt", '{ crm_mon -1 -r -f -A || crm_mon -1 -r -f; } && dc_of "$box/out/crm_mon.txt"', NOTHING, needs="crm_mon"),
+    # 124: it hung, and would again.
+    Item("cib.xml", f"step cibadmin -Q -l || {{ [ $? != 124 ] && step cibadmin -Q; }} || copy {CIB_ON_DISK}", LOGS_CALL),
     # Pacemaker 2.0.3 and later; before, --as-xml.
     Item("crm_mon.xml", "crm_mon -1 --output-as=xml -r -f -A || crm_mon --as-xml -r -f", NOTHING, needs="crm_mon"),
-    Item("cib.xml", f"cibadmin -Q -l || cibadmin -Q || copy {CIB_ON_DISK}", LOGS_CALL),
     # It also lists the members, as corosync-quorumtool -l does.
     Item("quorum.txt", "corosync_answers && corosync-quorumtool -s", ASKS_COROSYNC, needs="corosync-quorumtool"),
+    Item("RUNNING", f"runs {DAEMONS} && date || exit 127", NOTHING),
+    Item("STOPPED", f"runs {DAEMONS} && exit 127 || date", NOTHING),
+    _copied("corosync.conf", "/etc/corosync/corosync.conf"),
+)  # fmt: skip
+
+# What else the daemons know.  crm_mon has named the DC by now.
+CLUSTER = (
     # It reports on standard error.
     Item("crm_verify.txt", "on_dc && crm_verify -V -V -L 2>&1", NOTHING, needs="crm_verify"),
     Item("corosync_status.txt", "corosync_answers && run_installed 'corosync-cfgtool -s' 'corosync-cfgtool -n' 'corosync-cpgtool -e'",
@@ -86,8 +94,6 @@ CLUSTER = (
     Item("crm_node.txt", "crm_node -l", NOTHING, needs="crm_node"),
     Item("fence_devices.txt", "stonith_admin --list-registered", LOGS_CALL, needs="stonith_admin"),
     Item("cl_status.txt", "run_installed 'cl_status hbstatus' 'cl_status listnodes' 'cl_status rscstatus'", NOTHING, needs="cl_status"),
-    Item("RUNNING", f"runs {DAEMONS} && date || exit 127", NOTHING),
-    Item("STOPPED", f"runs {DAEMONS} && exit 127 || date", NOTHING),
     # timedatectl would start a service; systemd-timesyncd touches the file when it has set the clock.
     Item("time.txt", "run_installed 'date +%Y-%m-%dT%H:%M:%S%z' 'date +%s.%N' date 'ls -l /etc/localtime /run/systemd/timesync/synchronized'"
          " 'chronyc -n tracking' 'chronyc -n sources' 'ntpq -pn' 'ntpdc -pn'", "chronyc: a socket in /run/chrony while it runs", 6),
@@ -102,22 +108,33 @@ JOURNAL = (
          needs="journalctl"),
 )  # fmt: skip
 
-# These take longest, so they begin first, and run while the other phases do.
-LONG = (
-    Item("sysstats.txt", "run_installed 'ps axwwf -o pid,ppid,user,cls,rtprio,nice,stat,wchan:20,pcpu,pmem,rss,lstart,time,args' 'top -b -n 1'"
-         " 'head -v -n 9999 /proc/loadavg /proc/meminfo /proc/pressure/cpu /proc/pressure/io /proc/pressure/memory /proc/cpuinfo'"
-         " lsscsi lspci", NOTHING),
+# No report needs these, so they come last, and not from a slow node.
+EXTRAS = (
     # crm_configure.txt is not here: ha_report.commands.collect_configuration makes it from the CIB.  pcs is slow, and its
     # output is the same on all nodes, so only the DC runs it.  For users other than root, pcs asks pcsd.  `pcs status
     # --full` connects to pcsd on all nodes, and waits for those that are down.
-    Item("pcs_config.txt", "as_root && on_dc && pcs config", PCS, 30, needs="pcs"),
-    Item("pcs_status.txt", "as_root && on_dc && pcs status", PCS, 30, needs="pcs"),
+    Item("pcs_config.txt", "as_root && on_dc && unless_slow && pcs config", PCS, 30, needs="pcs"),
+    Item("pcs_status.txt", "as_root && on_dc && unless_slow && pcs status", PCS, 30, needs="pcs"),
     # --noscripts, as a package may have its own script for `rpm -V`.
-    Item("verify.txt", """set -- 'pacemaker*' 'corosync*' 'heartbeat*' 'cluster-glue*' 'resource-agents*' 'fence-agents*' 'libqb*' 'sbd*' 'booth*'
+    Item("verify.txt", """unless_slow
+set -- 'pacemaker*' 'corosync*' 'heartbeat*' 'cluster-glue*' 'resource-agents*' 'fence-agents*' 'libqb*' 'sbd*' 'booth*'
 if have dpkg; then dpkg-query -W -f '${db:Status-Abbrev}${Package}\\n' "$@" 2>/dev/null | sed -n 's/^ii *//p' | xargs dpkg --verify
 else rpm -qa "$@" | xargs rpm -V --noscripts
 fi""", PACKAGES, 60, slow=True),
-    Item("unit_files.txt", "systemctl --no-pager --no-legend --full list-unit-files | titled unit-files", NOTHING, 30, needs="systemctl"),
+    # The core names the program that wrote it.
+    Item("backtraces.txt", """for core in /var/lib/pacemaker/cores/* /var/lib/heartbeat/cores/* /var/lib/heartbeat/cores/*/* /var/lib/corosync/core*; do
+    [ -f "$core" ] || continue
+    unless_slow
+    program=$(read_file "$core" gdb -nx -batch -c /proc/self/fd/0 2>/dev/null | while read -r line; do
+        case $line in *"generated by"*) line=${line#*generated by ?}; line=${line%%[\\'\\" ]*}; command -v "$line" ;; esac
+    done)
+    show_file "$core" gdb -nx -batch -ex 'thread apply all bt full' ${program:+"$program"} -c /proc/self/fd/0 2>&1
+done""", NOTHING, 60, slow=True, needs="gdb"),
+    Item("blackbox.txt", """for file in /var/lib/corosync/fdata /var/lib/pacemaker/blackbox/*; do
+    [ -f "$file" ] || continue
+    unless_slow
+    show_file "$file" qb-blackbox /proc/self/fd/0
+done""", "qb-blackbox: two files /dev/shm/qb-create_from_file-* while it runs", 30, slow=True, needs="qb-blackbox"),
 )  # fmt: skip
 
 NETWORK = (
@@ -138,11 +155,14 @@ NETWORK = (
 )
 
 SYSTEM = (
+    Item("sysstats.txt", "run_installed 'ps axwwf -o pid,ppid,user,cls,rtprio,nice,stat,wchan:20,pcpu,pmem,rss,lstart,time,args' 'top -b -n 1'"
+         " 'head -v -n 9999 /proc/loadavg /proc/meminfo /proc/pressure/cpu /proc/pressure/io /proc/pressure/memory /proc/cpuinfo'"
+         " lsscsi lspci", NOTHING),
     Item("sysinfo.txt", "run_installed hostname 'uname -a' 'cat /etc/os-release' 'pacemakerd --features' 'corosync -v'"
          " 'heartbeat -V' 'grep \"Build version\" /usr/lib/ocf/lib/heartbeat/ocf-shellfuncs' uptime", LOGS_CALL),
     Item("versions.txt", "if have dpkg-query; then debian_packages; elif have rpm; then rpm -qa; else apk info -v; fi", PACKAGES, 20),
-    # df waits for a network file system whose server is down.
-    Item("disks.txt", """run_installed 'df -h' 'df -i' 'cat /proc/mounts' lsblk 'cat /proc/swaps' 'cat /proc/mdstat'
+    Item("disks.txt", """free_space
+run_installed 'cat /proc/mounts' lsblk 'cat /proc/swaps' 'cat /proc/mdstat'
 loaded dm_multipath && run_installed 'multipath -ll'
 lvm_reports
 loop_devices""", "multipath: reads a block of each path", 6),
@@ -159,8 +179,8 @@ done
     Item("permissions.txt", "ls -ld / /var /var/lib /var/lib/pacemaker /var/lib/pacemaker/* /var/lib/heartbeat /var/lib/heartbeat/*"
          " /var/lib/corosync /var/log/pacemaker /var/log/cluster /etc/corosync /etc/corosync/* /etc/pacemaker /etc/pacemaker/*"
          " /etc/ha.d /etc/ha.d/* /usr/lib/ocf/resource.d/* 2>/dev/null; wrong_owners", NOTHING),
-    Item("services.txt", "run_installed 'systemctl --no-pager --full status corosync pacemaker sbd pcsd heartbeat drbd booth'"
-         " 'systemctl --no-pager cat corosync pacemaker sbd' 'systemctl --no-pager --failed'", NOTHING),
+    Item("services.txt", "cluster_services", NOTHING),
+    Item("unit_files.txt", "unit_files", NOTHING, 30, needs="systemctl"),
     # A configuration test asks name servers for the names in it.
     Item("service_logs.txt", f'service_logs {CIB_ON_DISK}; usual=$?; named_logs "$box/out/service_logs.txt" || exit $usual', LOGS_CALL, 15),
     Item("agents.txt", "agents | titled agents", "runs each agent of the configuration for its meta-data, as nobody if root collects", 30),
@@ -169,7 +189,6 @@ done
 )  # fmt: skip
 
 CONFIGURATION = (
-    _copied("corosync.conf", "/etc/corosync/corosync.conf"),
     _copied("openais.conf", "/etc/ais/openais.conf"),
     _copied("cluster.conf", "/etc/cluster/cluster.conf"),
     _copied("ha.cf", "/etc/ha.d/ha.cf /etc/ha.cf"),
@@ -183,7 +202,7 @@ CONFIGURATION = (
     Item("sbd.txt", """watchdogs
 as_root
 sbd_devices /etc/sysconfig/sbd /etc/default/sbd | while read -r device; do
-    echo "==> $device"; sbd -d "$device" dump; sbd -d "$device" list
+    echo "==> $device"; step sbd -d "$device" dump; [ $? = 124 ] || step sbd -d "$device" list
 done""", "sbd opens its disk for writing, and only reads (src/sbd-md.c); udev then probes the disk", 15, needs="sbd"),
     _copied("booth.conf", "/etc/booth/*.conf", "copy_all"),
     Item("booth.txt", "booth list", NOTHING, needs="booth"),
@@ -210,20 +229,6 @@ NEEDS = (
 # Added to that file in a second session, once all nodes have named their paths.
 PATHS_OF_OTHERS = Item(PATHS, """printf '%s\\n' "$paths_of_others" | statuses""", NOTHING, 15)
 
-SLOW = (
-    # The core names the program that wrote it.
-    Item("backtraces.txt", """for core in /var/lib/pacemaker/cores/* /var/lib/heartbeat/cores/* /var/lib/heartbeat/cores/*/* /var/lib/corosync/core*; do
-    [ -f "$core" ] || continue
-    program=$(read_file "$core" gdb -nx -batch -c /proc/self/fd/0 2>/dev/null | while read -r line; do
-        case $line in *"generated by"*) line=${line#*generated by ?}; line=${line%%[\\'\\" ]*}; command -v "$line" ;; esac
-    done)
-    show_file "$core" gdb -nx -batch -ex 'thread apply all bt full' ${program:+"$program"} -c /proc/self/fd/0 2>&1
-done""", NOTHING, 60, slow=True, needs="gdb"),
-    Item("blackbox.txt", """for file in /var/lib/corosync/fdata /var/lib/pacemaker/blackbox/*; do
-    [ ! -f "$file" ] || show_file "$file" qb-blackbox /proc/self/fd/0
-done""", "qb-blackbox: two files /dev/shm/qb-create_from_file-* while it runs", 30, slow=True, needs="qb-blackbox"),
-)  # fmt: skip
-
 FOLDERS = (
     Folder("pengine", "/var/lib/pacemaker/pengine", 500),
     Folder("pengine", "/var/lib/heartbeat/pengine", 500),
@@ -236,7 +241,7 @@ FOLDERS = (
 # Items that list the nodes of the cluster, most certain first.
 DISCOVERY = (
     Item("crm_node.txt", "crm_node -l", NOTHING),
-    Item("cib.xml", f"cibadmin -Q -l || copy {CIB_ON_DISK}", LOGS_CALL),
+    Item("cib.xml", f"step cibadmin -Q -l || copy {CIB_ON_DISK}", LOGS_CALL),
     _copied("corosync.conf", "/etc/corosync/corosync.conf"),
     _copied("cluster.conf", "/etc/cluster/cluster.conf"),
     _copied("ha.cf", "/etc/ha.d/ha.cf"),
@@ -245,12 +250,13 @@ DISCOVERY = (
 
 # In the order in which they are sent: what shows a failure comes first, as a node may fail at any time.
 PHASES = {
+    "status": STATUS,
+    "journal": JOURNAL,  # its newest entries
+    "logs": (),  # the newest lines of each
     "cluster": CLUSTER,
-    "logs": (),
-    "node": (*NETWORK, *CONFIGURATION, *SYSTEM),
-    "folders": (),
+    "node": (*SYSTEM, *NETWORK, *CONFIGURATION),
     "needs": NEEDS,
-    "long": LONG,
-    "journal": JOURNAL,
-    "slow": SLOW,
+    "folders": (),
+    "older": (),  # the rest of the journal and of the logs
+    "extras": EXTRAS,
 }

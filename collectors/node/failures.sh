@@ -48,17 +48,28 @@ troubles_of_services() {
 
 latest_paths() {
     paths_among '' | tac | {
+        note_mounts
         latest_seen=' '
         while IFS= read -r latest_path; do
             case $latest_seen in *" $latest_path "*) continue ;; esac
-            latest_seen="$latest_seen$latest_path " latest_top=${latest_path#/}
-            [ ! -d "/${latest_top%%/*}" ] || printf '%s\n' "$latest_path"
+            latest_seen="$latest_seen$latest_path " latest_top=${latest_path#*/}
+            [ ! -d "/${latest_top%%/*}" ] || is_cut "$latest_path" || printf '%s\n' "$latest_path"
         done
     } | head -n 40
 }
 
-# Prints the end of the file on standard input if it lies below the folder $1 and is no log of logins, audits or the
-# installation, no general log and none of $3...; $2 is its name.  The file that is open is checked, not its name.
+# Succeeds if the path $1 does not exist, and is the start of one that goes on with a character at which words end.
+is_cut() {
+    ! is_remote "$1" && [ ! -e "$1" ] || return 1
+    for cut_whole in "$1"[\ ,:=\(\'[]*; do
+        [ ! -e "$cut_whole" ] || return 0
+    done
+    return 1
+}
+
+# Prints the end of the file on standard input if it lies below the folder $1 and is named like a log, but is no log
+# of logins, audits or the installation, no general log and none of $3...; $2 is its name.  The file that is open is
+# checked, not the name that led to it.
 # shellcheck disable=SC2016  # for another shell
 end_of_named_log='real=$(readlink /proc/self/fd/0) folder=$1 name=$2
 shift 2
@@ -66,6 +77,10 @@ case $real in "$folder"/*) ;; *) exit 1 ;; esac
 case ${real#"$folder"/} in
 auth* | secure* | audit* | sudo* | [bwu]tmp* | lastlog* | faillog* | faillock* | tallylog* | sulog* | sssd/* | account/* | journal/*) exit 1 ;;
 private/* | installer/* | anaconda* | cloud-init* | messages* | syslog* | *.gz | *.xz | *.bz2 | *.zst) exit 1 ;;
+esac
+case ${real##*/} in
+*.log | *[_-]log | log | *.log[.-][0-9]*[0-9] | *.log.[0-9] | *.err | *.out | *.trc | log.*d | errors | current) ;;
+*) exit 1 ;;
 esac
 for other; do case $real in "$other" | "$other"[.-]*) exit 1 ;; esac; done
 printf "==> %s\n" "$name"
@@ -81,7 +96,7 @@ named_logs() {
             case "$named_shown
 " in *"==> $named_path
 "*) continue ;; esac
-            case $named_path in */log/* | */logs/* | *.log | *.err | *.out) ;; *) continue ;; esac
+            case $named_path in \?*) continue ;; */log/* | */logs/* | *.log | *.err | *.out) ;; *) continue ;; esac
             [ -f "$named_path" ] || continue
             # shellcheck disable=SC2046  # paths without blanks
             (work='' && read_file "$named_path" /bin/sh -c "$end_of_named_log" sh "$(readlink -f /var/log)" "$named_path" \

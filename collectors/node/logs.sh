@@ -1,11 +1,11 @@
 #!/bin/sh
-# Finds the logs of a cluster node, and sends them, each cut to the window and not copied to the disk for it.
+# Finds the logs of a cluster node, and sends them, each cut to the window and from its end backwards.
 # A part of the program that runs on a cluster node; see node.sh, and window.sh for how a log is cut.
 #
 # Given are ha_logs and extra_logs (the files that the user named, one a line), from, to and cap; of node.sh: box, work, copy, have, limited,
 # stamp; of rights.sh: reach, opened, leave_out.
 
-: "${from:=0}" "${to:=0}" "${cap:=0}" "${ha_logs=}" "${extra_logs=}" "${work=}" "${box=}" "${stamp=}"
+: "${from:=0}" "${to:=0}" "${cap:=0}" "${ha_logs=}" "${extra_logs=}" "${work=}" "${box=}" "${stamp=}" "${piece_bytes:=0}"
 
 longest_name=95  # with "out/", what fits into one block of a tar header
 
@@ -84,13 +84,16 @@ log_facts() {
     [ $# = 0 ] || stat -L -c '%s %Y %d:%i %n' -- "$@"
 } 2>/dev/null
 
-# Sends the logs, each cut to the window.
-logs() {
+find_logs() { log_paths | log_facts; }
+
+# Sends the newest piece of each log, and notes in $work/older what remains.
+logs() (
     begin_lane logs
     make_box logs
-    log_paths | log_facts >"$work/logs-found"
-    stamp
-    began=$stamp seen=' ' names=' '
+    : >"$work/older"
+    limited logs 30 find_logs
+    logs_rc=$rc began=$stamp seen=' ' names=' logs '
+    mv "$box/out/logs" "$work/logs-found"
     while read -r log_size log_changed log_id log_path; do
         case $seen in *" $log_id "*) continue ;; esac
         if [ "$log_changed" -ge "$from" ] && reach "$log_path" && opened true 2>/dev/null; then
@@ -99,11 +102,56 @@ logs() {
         fi
     done <"$work/logs-found"
     cd / || return
-    asked_but_missing >>"$box/status/logs"
-    unreadable_logs >"$box/err/logs"
-    [ ! -s "$box/err/logs" ] || echo "logs 13 $began $began" >>"$box/status/logs"  # 13: EACCES
-    (cd "$box" && tar -cf - err/logs status)
-    rm -rf "$box" "$work/logs-found"
+    if [ "$logs_rc" = timed-out ]; then
+        echo "logs timed-out $began $stamp" >"$box/status/logs"
+    else
+        asked_but_missing >"$box/status/logs"
+        unreadable_logs >"$box/err/logs"
+        [ ! -s "$box/err/logs" ] || echo "logs 13 $began $began" >>"$box/status/logs"  # 13: EACCES
+    fi
+    [ -s "$work/older" ] || send_from_box err/logs status/logs
+)
+
+# Sends what remains of the logs.  One that was rotated meanwhile is found by its inode.
+older_logs() (
+    [ -s "$work/older" ] || exit 0
+    box=$work/logs
+    begin_lane logs
+    limited found 30 find_logs
+    while read -r name log_kind log_start log_end log_changed log_id began log_path; do
+        last_changed "$log_changed"
+        if ! reach_again; then
+            rc=truncated
+            echo 'its older lines were removed while it was gathered' >"$box/err/$name"
+        elif [ "$log_kind" = whole ] || [ "$log_kind" = truncated ]; then
+            rc=0
+            [ "$log_kind" = whole ] || rc=truncated
+            older_pieces
+        else
+            packed "$log_kind" || continue
+        fi
+        log_done
+    done <"$work/older"
+    cd / && send_from_box err/logs status/logs
+)
+
+# Reaches the file log_id, if it still has log_end bytes.
+reach_again() {
+    while read -r again_size _ again_id again_path; do
+        [ "$again_id" = "$log_id" ] || continue
+        [ "$again_size" -ge "$log_end" ] && reach "$again_path" && opened true 2>/dev/null
+        return
+    done <"$box/out/found"
+    return 1
+}
+
+older_pieces() {
+    while [ "$log_end" -gt "$log_start" ]; do
+        older_begin=$((log_end - 8 * piece_bytes))
+        [ $older_begin -gt "$log_start" ] || older_begin=$log_start
+        send "$name" "$log_changed" $older_begin $((log_end - older_begin)) old | compress
+        log_end=$older_begin
+    done
 }
 
 asked_but_missing() {
@@ -124,38 +172,64 @@ unreadable_logs() {
     done
 }
 
-# Sends the log log_path, which was reached, of log_size bytes, that was last written to at log_changed.
+# Sends the newest piece of the log log_path, which was reached, of log_size bytes, that was last written to at log_changed.
 log() {
     stamp
     began=$stamp
     last_changed "$log_changed"
     log_name "$log_path"
     case $log_path in
-    *.gz) packed gzip; return ;; *.bz2) packed bzip2; return ;;
-    *.xz) packed xz; return ;; *.zst) packed zstd; return ;;
+    *.gz) for_later gzip 0 "$log_size"; return ;; *.bz2) for_later bzip2 0 "$log_size"; return ;;
+    *.xz) for_later xz 0 "$log_size"; return ;; *.zst) for_later zstd 0 "$log_size"; return ;;
     esac
-    limited "$name" 30 cut_log
-    if [ "$rc" = 0 ] && read -r log_start log_length log_cut <"$box/out/$name"; then
-        [ "$log_cut" = 0 ] || rc=truncated
-        [ "$log_length" = 0 ] || send "$name" "$log_changed" "$log_start" "$log_length"
+    limited "$name" 30 newest_piece
+    if [ ! -s "$box/out/$name" ]; then log_done; return; fi
+    touch -d "@$log_changed" "$box/out/$name"
+    read -r log_kind log_start log_end <"$box/remains"
+    if [ "$rc" = 0 ] && [ "$log_end" -gt "$log_start" ]; then
+        send_from_box "old/$name"
+        for_later "$log_kind" "$log_start" "$log_end"
+    else
+        [ "$rc:$log_kind" != 0:truncated ] || rc=truncated
+        log_done "out/$name"
     fi
-    log_done
+    : >"$box/out/$name"
 }
 
+# Notes that the bytes from $2 to $3 remain; $1 is "whole", "truncated", or the program that unpacks them.
+for_later() { echo "$name $1 $2 $3 $log_changed $log_id $began $log_path" >>"$work/older"; }
+
+# Sends the files $@ and the status of the log.
 log_done() {
     stamp
-    echo "$name $rc $began $stamp $log_path" >>"$box/status/logs"
+    echo "$name $rc $began $stamp $log_path" >"$box/status/log"
+    [ ! -s "$box/err/$name" ] || set -- "$@" "err/$name"
+    send_from_box "$@" status/log
 }
 
-cut_log() { part_of "$log_size"; }
+# Prints the end of the log's part that is in the window, and writes into $box/remains what is before it.
+newest_piece() {
+    part_of "$log_size" >"$box/remains"
+    read -r newest_start newest_length newest_cut <"$box/remains"
+    newest_kind=whole newest_bytes=$((newest_length < piece_bytes ? newest_length : piece_bytes))
+    [ "$newest_cut" = 0 ] || newest_kind=truncated
+    newest_begin=$((newest_start + newest_length - newest_bytes))
+    echo "$newest_kind $newest_start $newest_begin" >"$box/remains"
+    [ $newest_bytes = 0 ] || bytes_of $newest_begin $newest_bytes 2>/dev/null
+}
 
-# A rotated log is sent as it is: to look into it costs as much as to send it.
+# Prints $2 bytes from byte $1 on of the file that was reached.
+bytes_of() {
+    if [ "$1" = 0 ]; then opened head -c "$2"; return; fi
+    opened dd bs=65536 skip=$(($1 / 65536)) | tail -c +$(($1 % 65536 + 1)) | head -c "$2"
+}
+
+# Sends a rotated log as it is: to look into it costs as much as to send it.  Fails if it begins after the window.
 packed() {
     rc=0
     packed_first=$(opened "$1" -dc 2>/dev/null | head -n 20 | first_time)
-    [ "${packed_first:-$from}" -le "$to" ] || return 0
-    if [ "$log_size" -gt "$cap" ]; then rc=skipped; else send "$name" "$log_changed" 0 "$log_size"; fi
-    log_done
+    [ "${packed_first:-$from}" -le "$to" ] || return
+    if [ "$log_end" -gt "$cap" ]; then rc=skipped; else send "$name" "$log_changed" 0 "$log_end" | compress; fi
 }
 
 # Sets name: the file in the bundle; where two logs have one name, the second is named after its path.
@@ -168,15 +242,16 @@ log_name() {
     names="$names$name "
 }
 
-# Sends $4 bytes from byte $3 on of the file that was reached, as out/$1 with the time $2; nothing is copied to the disk for it.
+# Sends $4 bytes from byte $3 on of the file that was reached, as out/$1 or $5/$1 with the time $2; nothing is copied
+# for it.
 send() {
     # A file of that size which occupies nothing: tar makes the header of it.
     rm -f "$box/out/$1"
     dd if=/dev/null of="$box/out/$1" bs=1 count=0 seek="$4" 2>/dev/null
     touch -d "@$2" "$box/out/$1"
-    (cd "$box" && tar -cf - "out/$1" 2>/dev/null) | dd bs=512 count=1 2>/dev/null
+    tar -cf - -C "$box" "${5:-out}/$1" 2>/dev/null | dd bs=512 count=1 2>/dev/null
     {
-        opened dd bs=65536 skip=$(($3 / 65536)) | tail -c +$(($3 % 65536 + 1)) | head -c "$4"
+        bytes_of "$3" "$4"
         cat /dev/zero  # fills the last block, and what a log that was just emptied no longer has
     } </dev/null 2>/dev/null | head -c $((($4 + 511) / 512 * 512))
     rm -f "$box/out/$1"

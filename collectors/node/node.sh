@@ -6,15 +6,20 @@
 # programs (zstd, ionice, those that the items call) are used where they are installed.  It writes
 # only into one private folder, in memory where there is a tmpfs, and always removes it.
 #
-# The stream: one line "ha-report-stream 1 COMPRESSOR TIME NODE UID", then tar, compressed in frames, a
-# frame a phase: out/NAME (an item's output), err/NAME (its standard error) and status/PHASE, a line
+# The stream: one line "ha-report-stream 1 COMPRESSOR TIME NODE UID", then tar, compressed in frames that are
+# sent as soon as they are complete: out/NAME (an item's output), err/NAME (its standard error) and status/PHASE, a line
 # an item: "NAME EXIT_STATUS BEGIN END", in seconds since the node was booted.
-# A file that is sent while it is made comes in parts: part/NAME, and out/NAME as the last.  err/left-out has a
-# line "PATH<tab>WHY" for each file that rights.sh did not read.
+# A long log comes in pieces, the newest first, and is complete with its status: each old/NAME ends where the one
+# before began, and each rev/NAME goes on with entries in reverse order.  err/left-out has a line "PATH<tab>WHY" for
+# each file that rights.sh did not read.  On standard error, lines "ha-report-waits: WHAT" say that the node gets on.
 #
 # Formats: POSIX.1-2017 XCU 2 (shell), pax ustar.
 
 : "${from:=0}" "${to:=0}" "${asked:=0}" "${cap:=0}" "${ha_logs=}" "${extra_logs=}" "${nodes=}" "${lanes:=4}" "${stamp=}"
+: "${login_s:=0}" "${patient=}" "${rc=}" "${lane=}"
+
+piece_bytes=2097152  # of a log, that the private folder holds at a time
+slow_after=30        # seconds that the items of a slow node take; those of a healthy one take 1 to 3
 
 LC_ALL=C PATH=$PATH:/usr/sbin:/sbin:/usr/local/sbin
 export LC_ALL PATH
@@ -22,64 +27,35 @@ umask 077
 
 # ---- items
 
-# Makes this shell the lane $1, which runs one item after the other: `limited` waits in it, `watch` wakes it.
-begin_lane() {
-    lane=$1
-    read -r lane_pid lane_rest </proc/self/stat
-    : "$lane_rest"
-    trap : USR1
-}
-
-# Runs the function $3 for at most $2 seconds; its output becomes the file $1.  Sets rc.
-# A process that hangs in the kernel cannot be killed, so `limited` does not wait for it to end.
-limited() {
-    "$3" </dev/null >"$box/out/$1" 2>"$box/err/$1" 3<&- &
-    limited_pid=$! rc=
-    stamp
-    limited_until=$((${stamp%.*} + $2))
-    echo "$limited_until $lane_pid" >"$work/turn.$lane_pid"
-    while [ -z "$rc" ]; do
-        wait $limited_pid
-        rc=$?
-        kill -0 $limited_pid || break
-        # Woken: for this item, or a moment too late for the one before.
-        stamp
-        if [ "${stamp%.*}" -lt $limited_until ]; then rc=; else rc=timed-out; fi
-    done
-    : >"$work/turn.$lane_pid"
-    [ "$rc" != timed-out ] || kill_family $limited_pid
-} 2>/dev/null
-
-# Wakes each lane whose item has reached its limit.  One process does it for all items.
-watch() {
-    trap '' TERM HUP INT
-    while sleep 1; do
-        stamp
-        for watch_turn in "$work"/turn.*; do
-            { read -r watch_until watch_lane <"$watch_turn"; } || continue
-            [ "${stamp%.*}" -lt "$watch_until" ] || kill -USR1 "$watch_lane"
-        done
-    done
-} 2>/dev/null
-
 # Runs an item of a phase, given as file, limit in seconds, function, and the programs or paths of which it needs one.
-# Each of the $lanes lanes takes every $lanes-th item.
+# All lanes go through the list, and the first to get to an item takes it.
 item() {
-    turn=$((turn + 1))
-    [ $((turn % lanes)) = "$lane" ] || return 0
+    claim "$box/taken.$1" || return 0
     item_file=$1 item_limit=$2 item_function=$3
     shift 3
-    if [ $# != 0 ] && ! any_there "$@"; then
-        echo "$item_file 127 $began $began" >>"$box/status.$lane"
-        return 0
-    fi
-    # After one item has hung, the next ones get 3 s: when a daemon is stuck, all its tools hang.
-    [ "$rc" != timed-out ] || [ "$item_limit" -le 3 ] || item_limit=3
-    limited "$item_file" "$item_limit" "$item_function"
     stamp
-    echo "$item_file $rc $began $stamp" >>"$box/status.$lane"
     began=$stamp
+    if [ $# = 0 ] || any_there "$@"; then
+        # When a daemon of the cluster is stuck, all its tools hang.
+        [ "$box" != "$work/cluster" ] || [ ! -e "$work/stuck" ] || [ "$item_limit" -le 3 ] || item_limit=3
+        limited "$item_file" "$item_limit" "$item_function"
+        case $box:$rc in */status:timed-out | */cluster:timed-out) : >"$work/stuck" ;; esac
+        [ ! -e "$box/skipped.$item_file" ] || rc=skipped
+        stamp
+    else
+        rc=127
+    fi
+    echo "$item_file $rc $began $stamp" >>"$box/finished"
 }
+
+# Creates the file $1; fails if it exists.
+claim() {
+    set -C
+    true >"$1"
+    set -- $?
+    set +C
+    return "$1"
+} 2>/dev/null
 
 # Succeeds if one of the files and programs exists.
 any_there() {
@@ -98,42 +74,64 @@ make_box() {
     mkdir "$box" "$box/out" "$box/err" "$box/status"
 }
 
-# Runs the items of the phase $1, which the function items_$1 lists.
-take() {
-    make_box "$1"
-    lane=0 lane_pids=
-    while [ $lane -lt "$lanes" ]; do
-        ( begin_lane $lane; turn=0; stamp; began=$stamp; "items_$1" ) &
-        lane_pids="$lane_pids $!" lane=$((lane + 1))
-    done
-    # shellcheck disable=SC2086  # a list of numbers
-    wait $lane_pids
-    cat "$box"/status.* >"$box/status/$1"
+# Sends the files $@ of the box as one frame.  The file of old/NAME and rev/NAME is out/NAME.
+send_from_box() {
+    case $1 in old/* | rev/*) [ -h "$box/${1%%/*}" ] || ln -s out "$box/${1%%/*}" ;; esac
+    tar -cf - -C "$box" "$@" | compress
 }
 
-# Sends the files of the phase $1, and keeps those that later items read.
-send_phase() {
-    (cd "$work/$1" && tar -cf - out err status) | compress
-    for kept in cib.xml agents.txt service_logs.txt; do
-        [ ! -s "$work/$1/out/$kept" ] || mv "$work/$1/out/$kept" "$work/"
-    done
-    rm -rf "${work:?}/$1"
-}
-
+# Runs and sends the items of the phase $1, which the function items_$1 lists.  While one takes long, `watch` wakes this
+# shell to send the others.
 phase() {
-    take "$1"
-    send_phase "$1"
+    make_box "$1"
+    : >"$box/finished"
+    stamp
+    phase_began=${stamp%.*} phase_sent=0 phase_lane=0 phase_pids=''
+    while [ $phase_lane -lt "$lanes" ]; do
+        ( begin_lane $phase_lane; "items_$1" ) 9<&- >/dev/null &
+        phase_pids="$phase_pids $!" phase_lane=$((phase_lane + 1))
+    done
+    echo "$1" >"$work/taking"
+    for phase_pid in $phase_pids; do
+        while woken=''; ! wait "$phase_pid" && [ -n "$woken" ]; do send_finished "$1"; done
+    done
+    : >"$work/taking"
+    send_finished "$1"
+    end_phase "$1"
 }
 
-# Begins a phase in the background; `late` waits for its end and sends it.
-early() {
-    take "$1" &
-    early_pid=$!
+# Sends the items of the phase $1 that have finished since the last call.
+send_finished() {
+    sent_status=status/$1 sent_count=0
+    set --
+    while read -r sent_name sent_rest; do
+        [ $((sent_count += 1)) -gt $phase_sent ] || continue
+        echo "$sent_name $sent_rest"
+        [ ! -e "$box/out/$sent_name" ] || set -- "$@" "out/$sent_name"
+        [ ! -s "$box/err/$sent_name" ] || set -- "$@" "err/$sent_name"
+    done <"$box/finished" >"$box/$sent_status"
+    [ $sent_count = $phase_sent ] || send_from_box "$@" "$sent_status"
+    phase_sent=$sent_count
 }
 
-late() {
-    wait "$early_pid"
-    send_phase "$1"
+# Keeps the files of the phase $1 that later items read, and notes whether the node is slow.
+end_phase() {
+    for kept in cib.xml agents.txt service_logs.txt; do
+        [ ! -s "$box/out/$kept" ] || mv "$box/out/$kept" "$work/"
+    done
+    rm -rf "$box"
+    [ "$1" != status ] || note_resources
+    stamp
+    [ "$1" = wait ] || items_took=$((items_took + ${stamp%.*} - phase_began))
+    [ "$items_took" -lt $slow_after ] || lanes=2
+}
+
+# Ends the item on a slow node, for what no report needs.
+unless_slow() {
+    [ -z "$patient" ] && [ "${items_took:-0}" -ge $slow_after ] || return 0
+    echo 'the node is slow, and no report needs it' >&2
+    : >"$box/skipped.$item_file"
+    exit 0
 }
 
 # Prints the files; exit status 127 means that none of them exists, as it does for a command.
@@ -176,13 +174,13 @@ titled() {
 
 have() { command -v "$1" >/dev/null 2>&1; }
 
-# Runs those of the commands that are installed, each below its own name.
+# Runs those of the commands that are installed, each below its own name and with a limit of its own.
 run_installed() {
     installed_rc=127
     for installed_command; do
         have "${installed_command%% *}" || continue
         printf '%s\n' "\$ $installed_command"
-        eval "$installed_command" 2>&1
+        eval "step $installed_command" 2>&1
         installed_last=$?
         echo
         [ $installed_rc = 0 ] || installed_rc=$installed_last
@@ -256,26 +254,32 @@ compress() {
 
 main() {
     exec 3<&0 </dev/null
+    echo 'ha-report-waits: its first files' >&2
     ionice -c 2 -n 7 -p $$ >/dev/null 2>&1
     renice 5 $$ >/dev/null 2>&1
     make_work || exit 73
     # Programs put files into these: pcs (compiled modules), crm_simulate (a copy of the CIB), top and others.
     home=$HOME HOME=$work TMPDIR=$work CIB_shadow_dir=$work PYTHONDONTWRITEBYTECODE=1
-    export TMPDIR CIB_shadow_dir PYTHONDONTWRITEBYTECODE
+    # systemctl would give up on a busy systemd after 25 s, which a pipe after it hides.
+    SYSTEMD_BUS_TIMEOUT=3600
+    export TMPDIR CIB_shadow_dir PYTHONDONTWRITEBYTECODE SYSTEMD_BUS_TIMEOUT
     unset XDG_CONFIG_HOME XDG_CACHE_HOME XDG_DATA_HOME DEBUGINFOD_URLS
     trap 'finish 143' HUP INT TERM PIPE
+    trap 'woken=yes' USR1
     guard >/dev/null 2>&1 &
-    watch >/dev/null 2>&1 3<&- &
+    watch 5>&2 >/dev/null 2>&1 3<&- &
+    begin_lane main
     choose_compressor
     choose_switcher
-    now=$(date +%s) this_node=$(uname -n) rc=0
+    now=$(date +%s) this_node=$(uname -n) own_id=$(id -u) items_took=0
     # The window is given by the clock of the machine that collects.  If this node's clock differs by more than a minute,
-    # the window is shifted.
+    # the window is shifted.  A slow login looks like a clock that is ahead, and must not cost the start of the window.
     skew=$((now - asked))
-    if [ $skew -gt 60 ] || [ $skew -lt -60 ]; then from=$((from + skew)) to=$((to + skew)); fi
+    if [ $skew -gt 60 ]; then from=$((from + (skew > login_s ? skew - login_s : 0))) to=$((to + skew)); fi
+    if [ $skew -lt -60 ]; then from=$((from + skew)) to=$((to + skew)); fi
     local_zone "$to"
     : "$home"
-    printf 'ha-report-stream 1 %s %s %s %s\n' "$compressor" "$(date +%s.%N)" "$this_node" "$(id -u)"
+    printf 'ha-report-stream 1 %s %s %s %s\n' "$compressor" "$(date +%s.%N)" "$this_node" "$own_id"
     phases
     send_left_out
     finish 0

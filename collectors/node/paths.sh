@@ -8,6 +8,7 @@
 # Sources: stat(1); where Debian, Red Hat and SUSE have the configurations of services.
 
 : "${checksum_key=}" "${work=}" "${stamp=}" "${leaf=}" "${link=}" "${strict=}" "${account=}" "${agent_file=}"
+: "${item_timeout:=10}"
 
 most_paths=400
 most_seconds=8
@@ -15,9 +16,15 @@ largest_checked=262144  # bytes of a file that gets a checksum
 smallest_measured=128   # the size of a smaller file could be the length of a password
 
 # Prints the absolute paths among the words of standard input, each after the text $1; $2 has more characters of paths.
+# Of a path with a variable or a pattern, only the folder before that is known.
 paths_among() {
-    tr -cs "A-Za-z0-9._@+~/$2\\200-\\377-" '\n' | while IFS= read -r among_word; do
-        case $among_word in /[!/]*) printf '%s%s\n' "$1" "${among_word%.}" ;; esac
+    tr -cs "A-Za-z0-9._@+~/&#%!\$*?{$2\\200-\\377-" '\n' | while IFS= read -r among_word; do
+        among_word=${among_word%%&&*} among_word=${among_word%%#0[01][0-9]*}
+        case $among_word in
+        /*/*[\$*?{]* | /*/*%[!0-9]*) among_word=${among_word%%[\$*?{%]*}; printf '?%s\n' "${among_word%/*}" ;;
+        /*[\$*?{]*) ;;
+        /[!/]*) printf '%s%s\n' "$1" "${among_word%[.\&!]}" ;;
+        esac
     done
 }
 
@@ -63,8 +70,8 @@ program_paths() {
         case $program_class:$program_provider in
         stonith:*) continue ;;
         systemd:* | service:*)
-            unit_properties "$program_type" ExecStart | cut -d ';' -f 1 | paths_among ''
-            unit_properties "$program_type" FragmentPath DropInPaths ExecStartPre ExecStart EnvironmentFiles | paths_among '?' ;;
+            unit_needs "$program_type" ExecStart | cut -d ';' -f 1 | paths_among ''
+            unit_needs "$program_type" FragmentPath DropInPaths ExecStartPre ExecStart EnvironmentFiles | paths_among '?' ;;
         esac
         command -v "$program_type" | paths_among '?'
         # A site's own script has its paths in its text.
@@ -162,7 +169,7 @@ service_paths() {
 statuses() {
     note_mounts
     stamp
-    status_until=$((${stamp%.*} + most_seconds)) status_seen='
+    status_began=${stamp%.*} pace=1 status_seen='
 ' status_count=0 status_later='' key_name=''
     [ -z "$checksum_key" ] || key_name=$(printf 'name %s' "$checksum_key" | sha256sum 2>/dev/null | cut -c 1-6)
     while IFS= read -r status_path; do
@@ -173,6 +180,16 @@ statuses() {
         # shellcheck disable=SC2086  # a list of folders
         is_below "${status_path#\?}" $automatic_folders || with_parents "$status_path" || break
     done
+}
+
+# Succeeds once the paths have had their time, which is longer on a slow node.
+out_of_time() {
+    stamp
+    status_tenths=$(((${stamp%.*} - status_began) * 10))
+    [ $status_tenths -ge $((most_seconds * item_timeout * pace)) ] || return 1
+    measure_pace
+    [ $status_tenths -ge $((most_seconds * item_timeout * pace)) ] || return 1
+    note_timeout 'not all paths were looked at'
 }
 
 # Fails once the limits are reached.
@@ -186,8 +203,7 @@ with_parents() {
         case $status_seen in *"
 $parent
 "*) break ;; esac
-        stamp
-        if [ $((status_count += 1)) -gt $most_paths ] || [ "${stamp%.*}" -ge "$status_until" ]; then
+        if [ $((status_count += 1)) -gt $most_paths ] || out_of_time; then
             echo '# there are more paths than are looked at'
             return 1
         fi

@@ -50,6 +50,40 @@ family_by_parents() {
     done
 }
 
+# Sets effort: the clock ticks that process $1 and all below it, but for $2, have used, and the pages that they had to read.
+# Sets running if one of them runs, or waits for a processor.
+effort_of() {
+    family_of "$1"
+    effort=0 running='' effort_without=${2-}
+    for effort_pid in $family; do
+        [ "$effort_pid" != "$effort_without" ] && read -r effort_line <"/proc/$effort_pid/stat" || continue
+        # shellcheck disable=SC2086  # the fields from the third on
+        set -- ${effort_line##*) }
+        [ "$1" != R ] || running=yes
+        effort=$((effort + ${10} + ${11} + ${12} + ${13} + ${14} + ${15}))
+    done
+} 2>/dev/null
+
+# Notes that processes with HA_REPORT_STRAY=$work in their environment may be started from now on.
+expect_strays() {
+    read -r _ _ _ _ strays_from </proc/loadavg
+    echo "$strays_from" >"$work/strays"
+}
+
+# Ends those processes: a daemon leaves the family that started it.  Only processes that are new are looked at.
+end_strays() {
+    read -r strays_from <"$work/strays" || return 0
+    read -r _ _ _ _ strays_to </proc/loadavg
+    for stray in /proc/[0-9]*; do
+        stray=${stray#/proc/}
+        # The numbers may have begun anew.
+        [ $(((stray > strays_from) + (stray <= strays_to) + (strays_to < strays_from))) -ge 2 ] || continue
+        [ -e "/proc/$stray/exe" ] || continue
+        case $(tr '\0' ' ' <"/proc/$stray/environ") in *"HA_REPORT_STRAY=$work "*) kill_family "$stray" ;; esac
+    done
+    : >"$work/strays"
+} 2>/dev/null
+
 # Ends process $1 and all below it, but for $2.  They are stopped first: what is born while
 # one looks at /proc would get away.
 kill_family() {
@@ -84,6 +118,7 @@ end_all() {
     read -r end_self end_rest </proc/self/stat
     : "$end_rest"
     kill_family $$ "$end_self"
+    end_strays
     rm -rf "$work"
 } 2>/dev/null
 

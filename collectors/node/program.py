@@ -26,11 +26,11 @@ SCRIPTS = (
     "failures.sh",
     "changes.sh",
     "processes.sh",
+    "limits.sh",
     "node.sh",
 )
-# Phases that begin before all others: the line that begins them, and the one that sends them.
-EARLY = {"long": ("early long", "late long"), "journal": ("early_journal", "late_journal")}
 CAP_BYTES = 200 << 20
+ITEM_TIMEOUT_S = 10  # the limits of the items are written for this
 
 
 @dataclass(frozen=True)
@@ -46,19 +46,24 @@ class Window:
     nodes: tuple[str, ...] = ()  # all nodes that are collected from; output that is the same on all comes from the DC
     wait_s: int = 0  # wait at most so long for a running transition to finish
     cap_bytes: int = CAP_BYTES  # of one log
+    item_timeout_s: int = ITEM_TIMEOUT_S  # all limits grow with it
+    login_s: int = 0  # the program may begin so long after `asked_s`
 
 
 def program(window: Window, only: Collection[str] | None = None, key: str = "") -> str:
     """Return the program for a node; `only` names the items to collect, None means all.
 
-    "logs" stands for all logs, and "NAME/" for a folder.  Files get checksums only with a `key`.
+    "logs" and the name of any log stand for all logs, and "NAME/" for a folder.  What is named is collected even from a slow
+    node.  Files get checksums only with a `key`.
     """
     phases = {name: _chosen(rows, window.quick, only) for name, rows in collected_items.PHASES.items()}
     if window.wait_s:
         phases = {"wait": (waiting(window.wait_s),), **phases}
     folders = [folder for folder in collected_items.FOLDERS if only is None or f"{folder.name}/" in only]
-    logs = only is None or "logs" in only
-    return assembled(window, phases, _flow(phases, folders, logs=logs), key)
+    items = {row.file for rows in collected_items.PHASES.values() for row in rows} | {"wait.txt"}
+    logs = only is None or any(name not in items and "/" not in name for name in only)
+    flow = _flow(phases, folders, logs=logs)
+    return assembled(window, phases, flow if only is None else ["patient=yes", *flow], key)
 
 
 def for_paths(window: Window, paths: Collection[str], key: str) -> str:
@@ -89,16 +94,15 @@ def _chosen(rows: tuple[Item, ...], quick: bool, only: Collection[str] | None) -
 
 
 def _flow(phases: dict[str, tuple[Item, ...]], folders: list[Folder], *, logs: bool) -> list[str]:
-    """Return the lines that run the phases in their order; what takes long begins first, and is sent in its place."""
-    lines = [EARLY[name][0] for name in EARLY if phases.get(name)]
-    for name, rows in phases.items():
-        if name == "logs" and logs:
-            lines.append("logs | compress")
-        elif name == "folders" and folders:
-            lines.append(_folders(folders))
-        elif rows:
-            lines.append(EARLY[name][1] if name in EARLY else f"phase {name}")
-    return lines
+    """Return the lines that run the phases in their order."""
+    journal = bool(phases["journal"])
+    special = {
+        "journal": ["journal"] * journal,
+        "logs": ["logs"] * logs,
+        "folders": [_folders(folders)] if folders else [],
+        "older": ["older_journal"] * journal + ["older_logs"] * logs,
+    }
+    return [line for name, rows in phases.items() for line in special.get(name, [f"phase {name}"] if rows else [])]
 
 
 def _folders(folders: list[Folder]) -> str:
@@ -115,7 +119,7 @@ def assembled(window: Window, phases: dict[str, tuple[Item, ...]], flow: list[st
     number = 0
     for name, rows in phases.items():
         if name == "journal":
-            parts += [f"journal_entries() {{\nany_there {row.needs} || return 127\n{row.command}\n}}" for row in rows]
+            parts += [f"journal_entries() {{\n{row.command}\n}}" for row in rows]
             continue
         listed = []
         for row in rows:
@@ -133,6 +137,7 @@ def _settings(window: Window, key: str) -> list[str]:
         "\n".join(
             [
                 f"from={window.begin_s} to={window.end_s} asked={window.asked_s} cap={window.cap_bytes}",
+                f"item_timeout={window.item_timeout_s} login_s={window.login_s}",
                 f"nodes={shlex.quote(' '.join(window.nodes))}",
                 f"ha_logs={shlex.quote(chr(10).join(window.ha_logs))}",
                 f"extra_logs={shlex.quote(chr(10).join(window.extra_logs))}",

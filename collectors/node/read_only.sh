@@ -38,12 +38,23 @@ lvm_reports() {
 
 # Runs the command $1 of LVM without locks that it could wait for, and without anything that it writes by the way:
 # repaired metadata, backups of it, caches of devices.  All versions of LVM 2 have these options, and pass over settings
-# that they do not have; 3 is the exit status for options that are wrong.
+# that they do not have; 3 is the exit status for options that are wrong.  Any command corrects the devices file when a
+# disk has a new name, even without its lock; only --test prevents that (device_ids_write in lib/device/device_id.c).
 lvm_report() {
-    "$1" --nolocking --driverloaded "$lvm_driver" --config "global{$lvm_settings"
+    set -- "$1" --config
+    for lvm_devices_file in "${LVM_SYSTEM_DIR:-/etc/lvm}"/devices/*; do
+        [ ! -e "$lvm_devices_file" ] || set -- "$1" --test --config
+    done
+    step "$@" "global{$lvm_settings" --nolocking --driverloaded "$lvm_driver"
     lvm_rc=$?
     [ $lvm_rc = 3 ] || return $lvm_rc
-    "$1" --config "global{locking_type=0 $lvm_settings"
+    step "$@" "global{locking_type=0 $lvm_settings"
+}
+
+# Prints how full the file systems are.  df waits for one whose server is down, and then prints nothing at all.
+free_space() {
+    run_installed 'df -h'
+    if [ $? = 124 ]; then run_installed 'df -h -l' 'df -i -l'; else run_installed 'df -i'; fi
 }
 
 # Prints what the kernel knows of the watchdog devices.  To open one arms it, and some cannot be disarmed.
@@ -69,12 +80,18 @@ sbd_devices() {
 }
 
 # Prints the packages of Debian that are installed; dpkg also lists removed ones whose configuration files are left.
-debian_packages() {
+debian_packages() (
     # shellcheck disable=SC2016  # fields of dpkg-query(1); before 1.16.2 binary:Package is empty, and Package is taken
-    dpkg-query -W -f '${Status} ${binary:Package} ${Package} ${Version}\n' | while read -r _ _ dpkg_state dpkg_name dpkg_rest; do
-        case $dpkg_state in not-installed | config-files) ;; *) printf '%s\t%s\n' "$dpkg_name" "${dpkg_rest##* }" ;; esac
+    dpkg_packages=$(dpkg-query -W -f '${Status} ${binary:Package} ${Package} ${Version}\n') || return
+    set -f
+    IFS='
+'
+    for dpkg_line in $dpkg_packages; do
+        dpkg_line=${dpkg_line#* * }
+        dpkg_name=${dpkg_line#* } dpkg_name=${dpkg_name# }
+        case $dpkg_line in 'not-installed '* | 'config-files '*) ;; *) printf '%s\t%s\n' "${dpkg_name%% *}" "${dpkg_line##* }" ;; esac
     done
-}
+)
 
 # Lists the files $@, but none behind a link of another account: even names may be secret.
 list_files() {
@@ -85,7 +102,7 @@ list_files() {
 
 # Ends the item unless root asks, for programs that send others to a service.
 as_root() {
-    [ "$(id -u)" != 0 ] || return 0
+    [ "${own_id:-$(id -u)}" != 0 ] || return 0
     echo 'only root may ask for it' >&2
     exit 127
 }
@@ -93,6 +110,7 @@ as_root() {
 # Ends the item unless corosync answers this user: root, or who is listed as uidgid { uid: NAME } in its configuration.
 # Others it refuses, and writes an error to the cluster's log each time.
 corosync_answers() {
+    [ "${own_id-}" != 0 ] || return 0
     corosync_user=$(id)
     case $corosync_user in "uid=0("* | *" gid=0("*) return 0 ;; esac
     copy /etc/corosync/corosync.conf /etc/corosync/uidgid.d/* 2>/dev/null | uidgid_has "$corosync_user" && return 0
@@ -163,3 +181,34 @@ sysctls() (
         esac
     done
 )
+
+# Prints the state of the cluster's own units.  Their lines are in the journal, which systemctl would search again.
+cluster_services() {
+    have systemctl || return 127
+    own_units=''
+    for own_unit in corosync pacemaker pacemaker_remote corosync-qdevice sbd pcsd heartbeat drbd; do
+        ! any_there "/usr/lib/systemd/system/$own_unit.service" "/lib/systemd/system/$own_unit.service" \
+            "/etc/systemd/system/$own_unit.service" "/etc/init.d/$own_unit" || own_units="$own_units $own_unit"
+    done
+    set -- 'systemctl --no-pager --failed'
+    [ -z "$own_units" ] || set -- "systemctl --no-pager --full --lines=0 status$own_units" "systemctl --no-pager cat$own_units" "$@"
+    run_installed "$@"
+}
+
+# Prints which units start at boot: those of the cluster and of its resources, and those that get in their way.  For all
+# units, systemd needs a second, and answers nobody else meanwhile.
+unit_files() (
+    set -f
+    # shellcheck disable=SC2046,SC2086  # lists of patterns
+    set -- $units_that_matter $(agents_in_use | while read -r unit_class _ unit_type; do
+        case $unit_class in
+        systemd | service | lsb) echo "${unit_type%%@*}*" ;;
+        ocf) echo "$unit_type.service" ;;
+        esac
+    done)
+    systemctl --no-pager --no-legend --full list-unit-files -- "$@" | titled unit-files
+)
+
+units_that_matter='corosync* pacemaker* pcsd* sbd* booth* heartbeat* dlm* drbd* lvmlockd* multipathd* iscsid* watchdog*
+firewalld* nftables* iptables* ufw* chrony* ntp* systemd-timesyncd* apache2* httpd* nginx* haproxy* mysql* mariadb*
+postgresql* redis* nfs-server* rabbitmq* squid* named* bind9* smb* tomcat*'

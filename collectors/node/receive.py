@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from collectors.node import collected_items, stream
+from collectors.node.pieces import Pieces
 from collectors.redaction import compressed_files
-from collectors.redaction.hold_until_masked import BlockStore
+from collectors.redaction.hold_until_masked import BlockStore, reader
 from collectors.redaction.mask_file import Redactor
 from ha_report.files import bundle
 from ha_report.files.bundle import ItemRecord, NodeRecord
@@ -21,6 +23,8 @@ COMMANDS = {item.file: item.command for rows in collected_items.PHASES.values() 
 # Always collected: it names passwords that may also be in other files.
 TELLS_SECRETS = "cib.xml"
 LEFT_OUT = "left-out"  # rights.sh sends it like the errors of an item
+# A program that gave up waiting by itself, as systemctl does after 25 s.
+_GAVE_UP = re.compile(r"Connection timed out|[Mm]ethod call timed out")
 
 
 @dataclass
@@ -31,25 +35,43 @@ class NodeReceiver:
     folder: Path
     redactor: Redactor | None
     store: BlockStore
-    report_progress: Callable[[str], None]
     files: dict[str, compressed_files.ReceivedFile] = field(default_factory=dict)
     errors: dict[str, str] = field(default_factory=dict)
     status: dict[str, tuple[str, float | None, str]] = field(default_factory=dict)  # exit status or word, seconds, path
+    pieces: dict[str, Pieces] = field(default_factory=dict)  # of the logs that are not complete yet
     logs_received: bool = False
 
     def receive(self, arrival: stream.Arrival) -> None:
         """Keep a file, an error text or status lines; a second file of the same name is ignored."""
         if arrival.kind == "out":
             if not self.conflicts(arrival.name):
-                file = compressed_files.receive(self.redactor, self.store, arrival.name, arrival.read, arrival.mtime)
-                self.files[arrival.name] = file
-                self.report_progress(arrival.name)
+                self.hold(arrival.name, arrival.read, arrival.mtime)
+        elif arrival.kind in (stream.OLDER, stream.REVERSED):
+            self.pieces.setdefault(arrival.name, Pieces(self.store, arrival.kind, arrival.mtime)).add(arrival.read)
         elif arrival.kind == "err":
             self.errors[arrival.name] = arrival.text()
         else:
             self.logs_received |= arrival.name == "logs"
             for line in arrival.text().splitlines():
                 self.read_status(line)
+            for name in self.pieces.keys() & self.status.keys():
+                self.join_pieces(name)
+
+    def hold(self, name: str, read: Callable[[int], bytes], mtime: float) -> None:
+        """Keep a file until all secrets are known."""
+        self.files[name] = compressed_files.receive(self.redactor, self.store, name, read, mtime)
+
+    def join_pieces(self, name: str) -> None:
+        """Make a file of the pieces of a log that have come."""
+        pieces = self.pieces.pop(name)
+        contents = pieces.contents(is_whole=self.status.get(name, ("",))[0] == "0")
+        if not self.conflicts(name):
+            self.hold(name, reader(contents), pieces.mtime)
+
+    def end(self) -> None:
+        """Keep the newest lines of the logs whose older lines never came."""
+        for name in list(self.pieces):
+            self.join_pieces(name)
 
     def conflicts(self, name: str) -> bool:
         """Return whether `name` is taken: by a file, or by a folder where a file is to be."""
@@ -102,7 +124,7 @@ class NodeReceiver:
 
     def cut_off_record(self, name: str, *, settled: bool) -> ItemRecord:
         """Return the record of a file whose status was never received."""
-        record = ItemRecord(name, bundle.FAILED, problem="the connection was lost during the transfer")
+        record = ItemRecord(name, bundle.FAILED, command=COMMANDS.get(name), problem=bundle.CUT_OFF)
         self.measure(record, [name], settled=settled)
         return record
 
@@ -120,6 +142,8 @@ class NodeReceiver:
         record.status = _status_word(status, record.bytes)
         problems = [self.files[file_name].problem for file_name in inside]
         errors = harmless(self.errors.get(name, "").strip())
+        if not record.bytes and _GAVE_UP.search(errors):
+            record.status = bundle.TIMED_OUT
         record.problem = "; ".join(filter(None, [*problems, errors]))[:ERROR_CHARACTERS] or None
         if settled and not record.bytes:
             for file_name in inside:

@@ -16,11 +16,29 @@ the_cib() {
 # Sets value: the attribute $1 of the element $2.
 attribute() {
     case $2 in *" $1=\""*) value=${2#*" $1=\""} value=${value%%\"*} ;; *) value= ;; esac
+    case $value in *'&'*) unescape ;; esac
+}
+
+# Replaces the entities of XML in value.  A line break or a tab becomes a blank.
+unescape() {
+    unescape_rest=$value value=''
+    while :; do
+        case $unescape_rest in *'&'*';'*) ;; *) break ;; esac
+        value=$value${unescape_rest%%&*} unescape_rest=${unescape_rest#*&}
+        case $unescape_rest in
+        'amp;'*) value="$value&" ;; 'quot;'*) value="$value\"" ;; 'apos;'*) value="$value'" ;;
+        'lt;'*) value="$value<" ;; 'gt;'*) value="$value>" ;; '#10;'* | '#13;'* | '#9;'*) value="$value " ;;
+        *) value="$value&"; continue ;;
+        esac
+        unescape_rest=${unescape_rest#*;}
+    done
+    value=$value$unescape_rest
 }
 
 # Prints "agent CLASS PROVIDER TYPE" of each resource, and below it "CLASS NAME VALUE" of each of its parameters.  Those
 # in containers have their agents and files there.
 resources() {
+    if [ -n "${noted_resources+noted}" ]; then printf %s "$noted_resources"; return; fi
     the_cib | matching '<primitive \|<template \|<nvpair \|</primitive>\|</template>\|bundle\|<status' | {
         resource_class='' resource_is_inside=''
         while IFS= read -r resource_line; do
@@ -53,8 +71,16 @@ resource_begins() {
     case $1 in *'/>'*) resource_class= ;; esac
 }
 
+# Reads the CIB that was collected once, for all items.
+note_resources() {
+    [ -s "$work/cib.xml" ] || return 0
+    noted_resources=$(resources; echo .) && noted_resources=${noted_resources%.}
+    noted_agents=$(agents_in_use; echo .) && noted_agents=${noted_agents%.}
+}
+
 # Prints "CLASS PROVIDER TYPE" of each agent once.
 agents_in_use() {
+    if [ -n "${noted_agents+noted}" ]; then printf %s "$noted_agents"; return; fi
     resources | while read -r used_kind used_agent; do
         [ "$used_kind" != agent ] || echo "$used_agent"
     done | sort -u | head -n 60
@@ -85,40 +111,61 @@ unit_properties() {
     systemctl --no-pager "$@" show -- "$property_unit" </dev/null 2>/dev/null
 }
 
+# Prints the properties $2... of the unit $1, of those that agents, accounts and paths need.  systemd is asked once.
+unit_needs() {
+    needs_file=$work/unit.${1##*/}
+    [ -s "$needs_file" ] ||
+        unit_properties "$1" LoadState User FragmentPath DropInPaths ExecStartPre ExecStart EnvironmentFiles >>"$needs_file"
+    shift
+    while IFS= read -r needs_line; do
+        case " $* " in *" ${needs_line%%=*} "*) printf '%s\n' "$needs_line" ;; esac
+    done <"$needs_file"
+}
+
 # Prints whether each agent is installed, and below it the elements of its meta-data without their descriptions.
 agents() {
+    expect_strays
     agents_in_use | while read -r agent_class agent_provider agent_type; do
         agent_name=$agent_class:$agent_type agent_state=installed
         [ "$agent_class" != ocf ] || agent_name=ocf:$agent_provider:$agent_type
         find_agent "$agent_class" "$agent_provider" "$agent_type"
         case $agent_class:$agent_file in
         systemd: | service:)
-            case $(unit_properties "$agent_type" LoadState) in '') continue ;; *=not-found) agent_state=missing ;; esac ;;
+            case $(unit_needs "$agent_type" LoadState) in '') continue ;; *=not-found) agent_state=missing ;; esac ;;
         *:) continue ;;
         *) [ -f "$agent_file" ] || agent_state=missing ;;
         esac
         echo "$agent_name $agent_state"
         case $agent_state:$agent_name in
-        installed:ocf:*) meta_data "$agent_file" meta-data </dev/null ;;
-        installed:stonith:fence_*) echo action=metadata | meta_data "$agent_file" ;;
+        installed:ocf:*) meta_data "$agent_file" meta-data ;;
+        installed:stonith:fence_*) meta_data "$agent_file" ;;
         esac
     done
+    end_strays
 }
 
-# Runs an agent as nobody, where root collects: many do more than print when they are asked for their meta-data.
+# Prints the meta-data of the agent $@.  They go through a file: a process that the agent leaves would keep a pipe open.
 meta_data() (
     cd / || exit
-    account=''
-    # shellcheck disable=SC2034  # for as_account
-    [ "$(id -u)" != 0 ] || account=65534 account_groups=65534
-    ! have timeout || set -- timeout -s KILL 5 "$@"
-    as_account env OCF_ROOT=/usr/lib/ocf HA_LOGFACILITY=none PYTHONDONTWRITEBYTECODE=1 "$@" 2>/dev/null |
-        head -c 500000 | tr '\n\t<' '  \n' | matching '^parameter \|^content \|^action \|^/resource-agent' |
+    limited_seconds=5 step_name=${1##*/}
+    step ask_agent "$@" >"$work/meta-data" 2>/dev/null
+    tr '\n\t<' '  \n' <"$work/meta-data" | matching '^parameter \|^content \|^action \|^/resource-agent' |
         while IFS= read -r meta_line; do
             case $meta_line in
             'parameter '* | 'content '* | 'action '* | /resource-agent*) printf '  <%s>\n' "${meta_line%>*}" ;;
             esac
         done
+    rm -f "$work/meta-data"
+)
+
+# Runs an agent as nobody, where root collects: many do more than print when they are asked for their meta-data.
+ask_agent() (
+    account=''
+    # shellcheck disable=SC2034  # for as_account
+    [ "${own_id:-$(id -u)}" != 0 ] || account=65534 account_groups=65534
+    ulimit -f 1000
+    echo action=metadata |
+        as_account env OCF_ROOT=/usr/lib/ocf HA_LOGFACILITY=none PYTHONDONTWRITEBYTECODE=1 HA_REPORT_STRAY="$work" "$@"
 )
 
 # Prints "default NAME VALUE" of the parameters in the meta-data that were collected.
@@ -140,7 +187,7 @@ account_names() {
     echo hacluster
     { resources; defaults; } | while read -r account_class account_key account_value; do
         case $account_class:$account_key in
-        agent:systemd | agent:service) unit_properties "${account_value#- }" User | cut -d = -f 2 ;;
+        agent:systemd | agent:service) account_value=$(unit_needs "${account_value#- }" User); echo "${account_value#User=}" ;;
         agent:* | stonith:* | *:rep*user | *:test*user | *:mon*user | *:check*user | *:db*user) ;;
         *:user | *[_-]user | *:owner | *:pgdba | *:run_as | *:runas) printf '%s\n' "$account_value" ;;
         *:SID) printf '%sadm\n' "$account_value" | tr '[:upper:]' '[:lower:]' ;;

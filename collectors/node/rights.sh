@@ -25,7 +25,7 @@ send_left_out() {
     [ -s "$work/left-out" ] || return 0
     make_box notes
     sort -u "$work/left-out" >"$box/err/left-out"
-    (cd "$box" && tar -cf - err) | compress
+    send_from_box err
 }
 
 # Sets switcher: the program by which this user can take the rights of another, or "none".
@@ -50,7 +50,7 @@ as_account() {
     chroot) set -- chroot --skip-chdir --userspec="$account:${account_groups%%,*}" --groups="$account_groups" / "$@" ;;
     *) return 1 ;;
     esac
-    env -i PATH="$PATH" LC_ALL=C ${TZ:+"TZ=$TZ"} "$@" 3<&-
+    env -i PATH="$PATH" LC_ALL=C ${TZ:+"TZ=$TZ"} "$@" 3<&- 9<&-
 }
 
 # Sets account to the user $1, of the name $2, unless that is root or this user.

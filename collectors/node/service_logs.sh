@@ -10,11 +10,13 @@
 # management.txt of HAProxy, named-checkconf(8), dhcpd(8), httpd(8); src/core/ngx_cycle.c of nginx.
 # resource-agents has no agent for HAProxy; those of others name its file `conffile` or `config`.
 
-: "${account=}" "${account_groups=}" "${strict=}"
+: "${work=}" "${value=}" "${account=}" "${account_groups=}" "${strict=}"
 
-# Prints the resources of the CIB $@, and those of their parameters that hold a path, one a line.
+# Prints the resources of the CIB that was collected, or else of the CIB $@, and those of their parameters that hold
+# a path, one a line.
 managed_services() {
-    lines_with '<primitive \|<nvpair .*value="/' "$@" | grep . || cibadmin -Q -l 2>/dev/null
+    [ ! -s "$work/cib.xml" ] || set -- "$work/cib.xml"
+    lines_with '<primitive \|<nvpair .*value="/' "$@"
 }
 
 # Prints where a service of the type $1 writes its log.
@@ -66,7 +68,8 @@ test_file() (
         shift
         set -- /proc/self/fd/7 "$@"
     fi
-    as_account "$@" </dev/null 2>&1
+    step_name=${test_program##*/}
+    step as_account "$@" 2>&1
     echo
 )
 
@@ -83,6 +86,13 @@ replaceable() {
 
 # Prints the last lines of the newest of the logs $@, each below its name.
 last_lines() {
+    [ $# != 0 ] || return 0
+    step_name=$1
+    step newest_logs "$@"
+    step_name=''
+}
+
+newest_logs() {
     # shellcheck disable=SC2012  # names of logs
     ls -dt -- "$@" 2>/dev/null | head -n 3 | while IFS= read -r last_path; do
         if [ -f "$last_path" ] && [ -r "$last_path" ]; then show_file "$last_path" tail -n 200; fi
@@ -114,7 +124,8 @@ service_logs() {
                 # shellcheck disable=SC2046  # patterns of names
                 last_lines $(usual_logs "$service_type") ;;
             *'<nvpair '*'value="/'*)
-                service_path=${service_line#*value=\"} service_path=${service_path%%\"*}
+                attribute value "$service_line"
+                service_path=$value
                 case $service_line in
                 *' name="conffile"'* | *' name="config"'* | *' name="configfile"'* | *' name="named_config"'*)
                     service_file=$service_path ;;
@@ -125,5 +136,14 @@ service_logs() {
         done
         end_of_resource
         [ -z "$service_units" ] || run_installed "systemctl --no-pager --full --lines=100 status$service_units"
-    } | grep . || return 127
+    } | without_empty_lines
+}
+
+# Passes on each line as it comes, which grep would not; exit status 127 means that there was none.
+without_empty_lines() {
+    passed_rc=127
+    while IFS= read -r passed_line || [ -n "$passed_line" ]; do
+        [ -z "$passed_line" ] || { printf '%s\n' "$passed_line"; passed_rc=0; }
+    done
+    return $passed_rc
 }

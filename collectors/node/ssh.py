@@ -26,6 +26,8 @@ NODE_NAME = when_used(r"[A-Za-z0-9_][A-Za-z0-9_.:%-]{0,252}")
 # Prints the password that the user gave, and answers nothing else: a host key is the user's to accept.
 ASKPASS = '#!/bin/sh\ncase $1 in *[Pp]assword*) printf "%s\\n" "$HA_REPORT_PASSWORD" ;; *) exit 1 ;; esac\n'
 SHELL = "/bin/sh -s"
+PATIENCE = 15  # times the timeout to connect, for a node that has accepted the connection
+WAITS = when_used(r"^ha-report-waits: (.{1,200})\n", re.MULTILINE)  # on standard error; see node.sh
 
 
 @dataclass(frozen=True)
@@ -42,8 +44,8 @@ class Access:
 
     @property
     def patience_s(self) -> int:
-        """How long to wait for the first line, the login included."""
-        return self.timeout_s + 4
+        """How long a node that has accepted the connection may show no progress, at the login or later."""
+        return self.timeout_s * PATIENCE
 
     @property
     def chosen_options(self) -> list[str]:
@@ -63,6 +65,7 @@ class Session:
 
     def __init__(self, argv: list[str], environment: Mapping[str, str], error_output: IO[bytes]) -> None:
         self.error_output = error_output  # standard error, which is read at the end
+        self.errors_seen = 0  # bytes of it, by `waits_for`
         self.process = subprocess.Popen(  # noqa: S603 - argv is made below, of names that were looked at
             argv,
             stdin=subprocess.PIPE,
@@ -88,6 +91,15 @@ class Session:
             pipe = os.dup(self.process.stdin.fileno())
             text = program.encode(errors="surrogateescape")
             threading.Thread(target=_write, args=(pipe, text), daemon=True).start()
+
+    def waits_for(self) -> str | None:
+        """Return what the node is working on, if it has said so since the last call."""
+        size = os.fstat(self.error_output.fileno()).st_size
+        begin, self.errors_seen = max(self.errors_seen, size - 4096), size
+        said: list[str] = WAITS.findall(
+            os.pread(self.error_output.fileno(), size - begin, begin).decode(errors="replace")
+        )
+        return said[-1] if said else None
 
     def stop(self) -> None:
         """Ask the session to end.  That of sudo belongs to root, and ends with its input."""
@@ -120,7 +132,7 @@ class Session:
         self.process.stdout.close()
         self.error_output.seek(0)
         with self.error_output as file:
-            return status, file.read(100_000).decode("utf-8", "replace")
+            return status, WAITS.sub("", file.read(1_000_000).decode("utf-8", "replace"))
 
 
 def _write(pipe: int, text: bytes) -> None:
@@ -137,9 +149,9 @@ def check_name(node: str) -> str:
     return node
 
 
-def start(access: Access, node: str) -> Session:
-    """Return the session with a remote node; raises UserError if there is no ssh here."""
-    argv = remote(access, check_name(node))
+def start(access: Access, node: str, *, is_slow: bool = False) -> Session:
+    """Return the session with a remote node, which may be known to be slow; raises UserError if there is no ssh here."""
+    argv = remote(access, check_name(node), is_slow=is_slow)
     error_output = _room_for_words()
     try:
         return Session(argv, access.environment, error_output)
@@ -169,12 +181,13 @@ def _room_for_words() -> IO[bytes]:
         raise NoScratch(error) from error
 
 
-def remote(access: Access, node: str) -> list[str]:
+def remote(access: Access, node: str, *, is_slow: bool = False) -> list[str]:
     """Return the command line for `node`; the user's options come first, as ssh takes the first of two."""
     argv = [*shlex.split(access.command), *access.chosen_options]
     argv += ["-T", "-a", "-x", "-o", f"BatchMode={'no' if access.asks_password else 'yes'}"]
-    argv += ["-o", f"ConnectTimeout={access.timeout_s}", "-o", "ServerAliveCountMax=2"]
-    argv += ["-o", f"ServerAliveInterval={max(2, access.timeout_s // 2)}"]
+    # It covers the exchange of keys, too.  sshd answers no keepalive while PAM opens the session.
+    argv += ["-o", f"ConnectTimeout={access.patience_s if is_slow else access.timeout_s}"]
+    argv += ["-o", f"ServerAliveInterval={access.timeout_s}", "-o", f"ServerAliveCountMax={PATIENCE}"]
     if access.asks_password:
         argv += ["-o", "NumberOfPasswordPrompts=1"]
     return [*argv, "--", node, f"exec sudo -n -- {SHELL}" if access.sudo else f"exec {SHELL}"]
@@ -205,7 +218,8 @@ MEANINGS = (
      "set up a key with ssh-copy-id {options}, or give the password with --ask-password"),
     (r"Could not resolve hostname|Name or service not known", "cannot resolve the host name", "add it to /etc/hosts or ~/.ssh/config"),
     (r"Connection refused", "sshd is not listening (connection refused)", "start sshd there, or name its port in ~/.ssh/config"),
-    (r"timed out|No route to host|Network is unreachable|not responding", "it does not answer", "is it up? try: {ssh}"),
+    (r"No route to host|Network is unreachable", "it does not answer", "is it up? try: {ssh}"),
+    (r"timed out|not responding", "it does not answer", "if it is only slow, raise --ssh-timeout; is it up? try: {ssh}"),
     (r"Bad configuration option|unknown option|Bad owner or permissions", "ssh does not accept its options", "see -X and -F"),
     (r"no room for a temporary folder", "it has no disk space left", "free some space there"),
     (r"Connection (?:closed|reset)|Broken pipe|lost connection|kex_exchange_identification", "the connection was lost", "is it rebooting?"),
@@ -215,6 +229,12 @@ MEANINGS = (
 def by_hand(access: Access, node: str) -> str:
     """Return the command line by which the user can log in to a node."""
     return shlex.join([*shlex.split(access.command), *access.chosen_options, node])
+
+
+def no_answer(access: Access, node: str | None) -> str:
+    """Return what to say of a node, or of this machine, where the program did not begin in time."""
+    said = f"it did not answer within {access.patience_s} s; if it is only slow, raise --ssh-timeout"
+    return f"{said}; is it up? try: {by_hand(access, node)}" if node else said
 
 
 def meaning(errors: str, status: int, node: str, access: Access | None = None) -> str:

@@ -17,7 +17,8 @@ import time
 import zlib
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
-from typing import Any, NamedTuple, Protocol, cast
+from functools import partial
+from typing import IO, Any, Protocol, cast
 
 from ha_report.files.safe_regex import when_used
 
@@ -33,8 +34,8 @@ GREETING_BYTES = 1 << 20  # that a login may print first
 CHUNK_BYTES = 1 << 17
 PLAIN_BYTES = 1 << 20  # that one read gives: a small piece of a bomb would be gigabytes
 HEADER_BYTES = 1 << 20  # a member's headers, long names and attributes included; tarfile keeps them in memory
-KINDS = ("out", "err", "status")
-PART = "part"  # a part of a file, but for its last, which is of the kind "out"
+OLDER, REVERSED = "old", "rev"  # pieces of a log; see node.sh
+KINDS = ("out", "err", "status", OLDER, REVERSED)
 PLAIN_NAME = when_used(r"[A-Za-z0-9._@+=:,~-]+")
 DAMAGE = (
     tarfile.TarError,
@@ -127,9 +128,9 @@ class Greeting:
 
 @dataclass(frozen=True)
 class Arrival:
-    """A member of the stream: a file, status lines, or the standard error of a command."""
+    """A member of the stream: a file or a piece of one, status lines, or the standard error of a command."""
 
-    kind: str  # "out", "err", "status"
+    kind: str  # one of KINDS
     name: str
     read: Callable[[int], bytes]  # reads the contents, until the next arrival is asked for
     mtime: float
@@ -140,9 +141,15 @@ class Arrival:
 
 
 class Wire:
-    """Reads from a pipe what has arrived, and counts the bytes."""
+    """Reads from a pipe what has arrived, and counts the bytes.
 
-    def __init__(self, descriptor: int, limits: Limits = LIMITS) -> None:
+    While nothing arrives, `gets_on` is called once a second with the time of the last data, and may renew the patience.
+    """
+
+    def __init__(
+        self, descriptor: int, limits: Limits = LIMITS, gets_on: Callable[[float], bool] = lambda _: False
+    ) -> None:
+        self.gets_on = gets_on
         self.descriptor = descriptor
         self.limits = limits
         self.received_bytes = 0
@@ -150,11 +157,19 @@ class Wire:
         self.begin = time.monotonic()
 
     def read(self, patience_s: float) -> bytes:
-        """Return the bytes that have arrived, b"" at the end; raises Stalled after `patience_s` without any."""
-        ready, _, _ = select.select([self.descriptor], [], [], patience_s)
-        late_s = time.monotonic() - self.begin - self.limits.grace_s
-        if not ready or late_s * self.limits.slowest_bytes_s > self.received_bytes:
-            raise Stalled
+        """Return the bytes that have arrived, b"" at the end; raises Stalled after `patience_s` without progress."""
+        last_data = last_progress = time.monotonic()
+        while True:
+            ready, _, _ = select.select([self.descriptor], [], [], min(1.0, patience_s))
+            now = time.monotonic()
+            if (now - self.begin - self.limits.grace_s) * self.limits.slowest_bytes_s > self.received_bytes:
+                raise Stalled
+            if ready:
+                break
+            if self.gets_on(last_data):
+                last_progress = now
+            elif now - last_progress >= patience_s:
+                raise Stalled
         data = os.read(self.descriptor, CHUNK_BYTES)
         self.received_bytes += len(data)
         self.ended = not data
@@ -209,9 +224,8 @@ class Frames(io.RawIOBase):
 def greeting(wire: Wire, patience_s: float) -> tuple[Greeting, bytes]:
     """Return the first line, and the bytes received after it; raises Garbled if there is no such line."""
     data = b""
-    end = time.monotonic() + patience_s
     while not (found := FIRST_LINE.search(data)):
-        more = wire.read(max(0.0, end - time.monotonic()))
+        more = wire.read(patience_s)
         if not more or len(data) > GREETING_BYTES:
             raise Garbled(data[:200].decode("utf-8", "replace").strip())
         data += more
@@ -224,48 +238,15 @@ def greeting(wire: Wire, patience_s: float) -> tuple[Greeting, bytes]:
     ), data[found.end() :]
 
 
-class _Member(NamedTuple):
-    """A file of the tar."""
-
-    kind: str
-    name: str
-    read: Callable[[int], bytes]
-    mtime: float
-
-
-class _InParts:
-    """Reads a file that comes in parts, as nobody knew its length when it began."""
-
-    def __init__(self, part: _Member, members: Iterator[_Member]) -> None:
-        self.part = part
-        self.members = members
-
-    def read(self, size: int) -> bytes:
-        """Return `size` bytes, fewer only at the end of the last part."""
-        data = self.part.read(size)
-        while len(data) < size and self.part.kind == PART:
-            following = next(self.members, None)
-            if following is None or following.name != self.part.name or following.kind not in ("out", PART):
-                raise ValueError(f"{self.part.name} has no last part")
-            self.part = following
-            data += self.part.read(size - len(data))
-        return data
-
-
 def arrivals(frames: Frames) -> Iterator[Arrival]:
     """Yield the files of the stream.  Read each before asking for the next."""
     try:
-        members = _members(frames)
-        for member in members:
-            if member.kind == PART:
-                yield Arrival("out", member.name, _InParts(member, members).read, member.mtime)
-            else:
-                yield Arrival(*member)
+        yield from _members(frames)
     except DAMAGE as error:
         raise Garbled(str(error)) from error
 
 
-def _members(frames: Frames) -> Iterator[_Member]:
+def _members(frames: Frames) -> Iterator[Arrival]:
     """Yield the ordinary files of the tar that have plain names."""
     count = 0
     with tarfile.open(fileobj=frames, mode="r|", ignore_zeros=True) as tar:
@@ -277,8 +258,16 @@ def _members(frames: Frames) -> Iterator[_Member]:
                 raise TooMuch(f"it sent more than {frames.wire.limits.members} files")
             kind, _, name = member.name.partition("/")
             content = tar.extractfile(member) if member.isreg() and not member.issparse() else None
-            if content is not None and kind in (*KINDS, PART) and is_plain(name):
-                yield _Member(kind, name, content.read, member.mtime)
+            if content is not None and kind in KINDS and is_plain(name):
+                yield Arrival(kind, name, partial(_read, content), member.mtime)
+
+
+def _read(content: IO[bytes], size: int) -> bytes:
+    """Return the next bytes of a file of the tar; raises Garbled if the stream ends or is damaged inside it."""
+    try:
+        return content.read(size)
+    except DAMAGE as error:
+        raise Garbled(str(error)) from error
 
 
 def is_plain(name: str) -> bool:

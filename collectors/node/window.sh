@@ -120,8 +120,11 @@ first_time() {
 # Lines without a time are kept: $3 is the end of the window that is searched for, "from" or "to".
 seek() {
     seek_low=0 seek_high=$((($1 + block - 1) / block))
+    # Most windows end now, so their end is in the last blocks.
+    seek_first=0
+    [ "$3" = from ] || seek_first=$((seek_high - 2))
     while [ $((seek_high - seek_low)) -gt 1 ]; do
-        seek_middle=$(((seek_low + seek_high) / 2))
+        seek_middle=$((seek_first > 0 ? seek_first : (seek_low + seek_high) / 2)) seek_first=0
         if time_at $seek_middle; then
             if [ "$at" -lt "$2" ]; then seek_low=$seek_middle; else seek_high=$seek_middle; fi
         elif [ "$3" = from ]; then seek_high=$seek_middle

@@ -74,7 +74,7 @@ def _collect(options: Options) -> None:
             _print_plan(job)
             return
         manifest = _gather(options, job, access)
-    for line in manifest.missing():
+    for line in (*manifest.missing(), *manifest.spared()):
         click.echo(f"ha-report: {line}", err=True)
     if manifest.missing():
         _print_next_step(options, job.dest, manifest)
@@ -87,6 +87,9 @@ def _print_next_step(options: Options, dest: Path, manifest: Manifest) -> None:
         click.echo(f"To gather it as root, run: {_retry_command(options._replace(sudo=True), dest)}", err=True)
     elif any(node.state != bundle.COMPLETE for node in manifest.nodes):
         click.echo(f"When the missing nodes are back, run: {_retry_command(options, dest)}", err=True)
+    elif any(item.status == bundle.TIMED_OUT for node in manifest.nodes for item in node.items):
+        longer = f"{_retry_command(options, dest)} --item-timeout {min(options.item_timeout * 6, 3600)}"
+        click.echo(f"To try again with more time, run: {longer}", err=True)
 
 
 def _retry_command(options: Options, dest: Path) -> str:
@@ -96,6 +99,7 @@ def _retry_command(options: Options, dest: Path) -> str:
     words += [word for name, value in given.items() if value for word in (name, value)]
     words += [word for option in options.ssh_options for word in ("-X", option)]
     words += ["--ssh-command", options.ssh_command] if options.ssh_command != "ssh" else []
+    words += ["--ssh-timeout", str(options.ssh_timeout)] if options.ssh_timeout != Access.timeout_s else []
     words += ["--sudo"] if options.sudo else []
     words += ["--ask-password"] if options.ask_password else []
     return shlex.join(words)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timezone
@@ -12,12 +13,13 @@ import click
 
 from collectors import nodes
 from collectors.archives import destination
-from collectors.collect import this_node
+from collectors.collect import Progress, this_node
 from collectors.node import ssh
-from collectors.node.program import Window
+from collectors.node.program import ITEM_TIMEOUT_S, Window
 from collectors.node.ssh import Access
 from ha_report import __version__
 from ha_report.commands.collect_options import Options
+from ha_report.commands.collect_progress import Board
 from ha_report.commands.redact import map_of
 from ha_report.errors import DestinationInTheWay, NotANode, UserError
 from ha_report.files import bundle
@@ -36,6 +38,8 @@ class Job:
     here: str | None
     asked: dict[str, Any]
     wait_s: int = 0
+    item_timeout_s: int = ITEM_TIMEOUT_S
+    login_s: int = 0
 
     @property
     def window(self) -> Any:
@@ -50,6 +54,8 @@ class Job:
             nodes=tuple(self.wanted),
             wait_s=self.wait_s,
             cap_bytes=self.asked["log_limit"] << 20,
+            item_timeout_s=self.item_timeout_s,
+            login_s=self.login_s,
         )
 
 
@@ -74,7 +80,16 @@ def fresh_job(options: Options, access: Access) -> Job:
         "log_limit": options.log_limit, "secrets": list(options.secrets), "sanitize": options.sanitize,
     }  # fmt: skip
     manifest = Manifest(__version__, options.cluster or cluster, begin, end, now, asked)
-    return Job(dest, manifest, dict.fromkeys(nodes), here, asked, options.wait or 0)
+    return Job(
+        dest,
+        manifest,
+        dict.fromkeys(nodes),
+        here,
+        asked,
+        options.wait or 0,
+        options.item_timeout,
+        _longest_login_s(options),
+    )
 
 
 def retry_job(options: Options) -> Job:
@@ -93,7 +108,20 @@ def retry_job(options: Options) -> Job:
     if not wanted:
         raise UserError(f"Nothing is missing in {dest}.")
     here = next((node.name for node in manifest.nodes if node.over == "local"), None) or this_node()
-    return Job(dest, manifest, wanted, here if here in wanted else None, manifest.asked)
+    return Job(
+        dest,
+        manifest,
+        wanted,
+        here if here in wanted else None,
+        manifest.asked,
+        0,
+        options.item_timeout,
+        _longest_login_s(options),
+    )
+
+
+def _longest_login_s(options: Options) -> int:
+    return options.ssh_timeout * (ssh.PATIENCE + 1)  # a first attempt, and one with patience
 
 
 def _window(options: Options, now: datetime) -> tuple[datetime, datetime]:
@@ -121,7 +149,13 @@ def _nodes(options: Options, access: Access) -> tuple[tuple[str, ...], str | Non
     named = nodes.unique(ssh.check_name(name) for names in options.nodes for name in names.replace(",", " ").split())
     if named:
         return named, here if here in named else None, None
-    found = nodes.discover(access, options.from_node)
+    asked, begin = options.from_node or here, time.monotonic()
+    board = Board([asked], terminal=False, quiet=options.quiet, verbose=0)
+    found = nodes.discover(
+        access,
+        options.from_node,
+        lambda what: board.tell(Progress(asked, "", 0, time.monotonic() - begin, waits_for=what)),
+    )
     if not found.is_member:
         raise NotANode(
             f"No cluster runs on {options.from_node or 'this machine'}, and it is not configured as a cluster node.\n"

@@ -9,6 +9,8 @@ from typing import NamedTuple
 import click
 
 from collectors.node import collected_items
+from collectors.node.program import ITEM_TIMEOUT_S
+from collectors.node.ssh import PATIENCE
 from ha_report.commands.options import language, quiet, timezone, together
 
 WAIT_S = 60
@@ -30,6 +32,7 @@ class Options(NamedTuple):
     ssh_config: str | None
     ssh_command: str
     ssh_timeout: int
+    item_timeout: int
     sudo: bool
     ask_password: bool
     ha_logs: tuple[str, ...]
@@ -65,7 +68,7 @@ def list_items(context: click.Context, _: click.Parameter, wanted: bool) -> None
     for phase, rows in collected_items.PHASES.items():
         for row in rows:
             slow = ", not with -Q" if row.slow else ""
-            click.echo(f"{row.file}  ({phase}, at most {row.limit_s} s{slow})\n    {row.command}")
+            click.echo(f"{row.file}  ({phase}, limit {row.limit_s} s{slow})\n    {row.command}")
             click.echo(f"    touches: {row.touches}")
         if phase == "logs":
             click.echo(
@@ -95,7 +98,9 @@ options = together(
     click.option("-F", "--ssh-config", metavar="FILE", help="Configuration file for ssh, instead of ~/.ssh/config."),
     click.option("--ssh-command", default="ssh", show_default=True, metavar="COMMAND", help="Run this command instead of ssh."),
     click.option("--ssh-timeout", default=6, show_default=True, type=click.IntRange(1, 600), metavar="SECONDS",
-                 help="Give up on a node that does not answer in this time."),
+                 help=f"Give up on a node that accepts no connection in this time, or then makes no progress for {PATIENCE} times as long."),
+    click.option("--item-timeout", default=ITEM_TIMEOUT_S, show_default=True, type=click.IntRange(1, 3600), metavar="SECONDS",
+                 help="Stop a command on a node that hangs for this long; the limits in --list-items change in proportion."),
     click.option("--sudo", is_flag=True, help="Become root on the nodes with sudo, which must not need a password."),
     click.option("--ask-password", is_flag=True, help="Ask once for the nodes' ssh password."),
     click.option("-l", "--ha-log", "ha_logs", multiple=True, metavar="FILE", help="The cluster's log file, if it is not found automatically."),

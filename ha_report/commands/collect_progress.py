@@ -10,6 +10,7 @@ from collectors.collect import Progress
 from ha_report.files.bundle import COMPLETE, TRUNCATED, UNREACHABLE
 
 _UP, _CLEAR = "\x1b[{}A", "\x1b[2K"
+WAIT_TOLD_EVERY_S = 15  # where lines are not written anew
 
 
 class Board:
@@ -21,6 +22,8 @@ class Board:
         self.quiet = quiet
         self.verbose = verbose
         self.drawn = False
+        self.wait_told_s: dict[str, float] = {}  # by node: when it was last said what it waits for
+        self.finished: set[str] = set()
         self.lock = threading.Lock()
 
     def tell(self, progress: Progress) -> None:
@@ -29,8 +32,21 @@ class Board:
             self.lines[progress.node] = line = _line(progress)
             if self.terminal:
                 self.draw()
-            elif not self.quiet and (self.verbose or progress.done or not progress.item):
+            elif not self.quiet and self.is_news(progress):
                 click.echo(line, err=True)
+
+    def is_news(self, progress: Progress) -> bool:
+        """Return whether a step deserves a line of its own, and note that it got one."""
+        if progress.done:
+            is_first = progress.node not in self.finished
+            self.finished.add(progress.node)
+            return is_first
+        if not progress.waits_for:
+            return bool(self.verbose) or not progress.item
+        if progress.seconds < self.wait_told_s.get(progress.node, -WAIT_TOLD_EVERY_S) + WAIT_TOLD_EVERY_S:
+            return False
+        self.wait_told_s[progress.node] = progress.seconds
+        return True
 
     def draw(self) -> None:
         """Write all lines over those that stand there."""
@@ -46,6 +62,8 @@ class Board:
 def _line(progress: Progress) -> str:
     amount = f"{_size(progress.received_bytes)}, {progress.seconds:.1f} s"
     done = progress.done
+    if progress.waits_for:
+        return f"{progress.node}: waiting for {progress.waits_for}, {amount}"
     if done is None:
         return f"{progress.node}: {progress.item or 'connecting'}, {amount}"
     if done.state == UNREACHABLE:

@@ -29,6 +29,9 @@ TIMED_OUT, TRUNCATED, SKIPPED = "timed-out", "truncated", "skipped"
 REFUSED = re.compile("Permission denied|Insufficient privileges|only root may|answers root")
 # What Pacemaker's tools write then, too, and also where no cluster runs.
 REFUSED_OR_STOPPED = re.compile(f"{REFUSED.pattern}|Transport endpoint is not connected")
+# Problems of an item that are told apart.
+CUT_OFF = "the connection was lost during the transfer"
+SPARED = "the node is slow, and no report needs it"  # node.sh writes it
 MOST_NAMED = 6  # files in a sentence
 
 # State of a node.
@@ -57,6 +60,16 @@ class ItemRecord:
     def came(self) -> bool:
         """Whether there is no use in asking for it again."""
         return self.status not in (TIMED_OUT, SKIPPED) and not (self.status == FAILED and self.exit_status is None)
+
+    @property
+    def is_spared(self) -> bool:
+        """Whether it was skipped to spare a slow node."""
+        return self.status == SKIPPED and self.problem == SPARED
+
+    @property
+    def is_cut_off(self) -> bool:
+        """Whether a part of it came before the connection was lost; the files of a folder come whole or not at all."""
+        return self.problem == CUT_OFF and self.bytes > 0 and "/" not in self.name
 
 
 @dataclass
@@ -119,6 +132,15 @@ class Manifest:
         """Return a sentence for each node and item that is not, or not wholly, in the bundle."""
         return [*(sentence for node in self.nodes for sentence in _missing_of(node)), *self._logs_nowhere()]
 
+    def spared(self) -> list[str]:
+        """Return a sentence for each slow node on which items were skipped that no report needs."""
+        names = {node.name: [item.name for item in node.items if item.is_spared] for node in self.nodes}
+        return [
+            f"{node}: skipped {_listed(names[node])}, as the node is slow; no report needs that, and --retry adds it"
+            for node in names
+            if names[node]
+        ]
+
     def absent(self, present: Collection[str]) -> list[str]:
         """Return the files and folders that were gathered and are not among `present`, also not compressed since."""
         known = {*present, *(re.sub(r"\.(?:gz|bz2|xz|zst)$", "", path) for path in present)}
@@ -129,9 +151,14 @@ class Manifest:
         return [path for path in gathered if path not in known]
 
     def cut_files(self) -> list[str]:
-        """Return the files that reached their limit of size or time."""
+        """Return the files that reached their limit of size or time, or of which only a part came."""
         cut = (TRUNCATED, TIMED_OUT)
-        return [f"{node.name}/{item.name}" for node in self.nodes for item in node.items if item.status in cut]
+        return [
+            f"{node.name}/{item.name}"
+            for node in self.nodes
+            for item in node.items
+            if item.status in cut or item.is_cut_off
+        ]
 
     def _logs_nowhere(self) -> Iterator[str]:
         """Yield a sentence for each log that the user named, and no node has."""
@@ -144,21 +171,24 @@ class Manifest:
 def _missing_of(node: NodeRecord) -> list[str]:
     if node.state == UNREACHABLE:
         return [f"{node.name}: not gathered: {node.problem}"]
-    lost = [item.name for item in node.items if item.status == FAILED and not item.came]
+    lost = [item.name for item in node.items if item.status == FAILED and not item.came and not item.bytes]
+    cut_off = [item.name for item in node.items if item.is_cut_off]
     words = (
         [f"{node.name}: not all came: {node.problem}" + (f"; missing: {_listed(lost)}" if lost else "")]
         if node.problem
         else []
     )
+    if cut_off:
+        words.append(f"{node.name}: only the newest lines came of {_listed(cut_off)}")
     if refused := [item.name for item in node.refused()]:
         first = sorted(refused, key=lambda name: (name not in ("logs", "cib.xml", "crm_mon.txt"), name))
         words.append(f"{node.name}: only root may read {_listed(first)}")
     for status, what in (
-        (TIMED_OUT, "took too long"),
+        (TIMED_OUT, "took too long (see --item-timeout)"),
         (TRUNCATED, "is cut at its size limit"),
         (SKIPPED, "is too big"),
     ):
-        names = [item.name for item in node.items if item.status == status]
+        names = [item.name for item in node.items if item.status == status and not item.is_spared]
         if names:
             words.append(f"{node.name}: {', '.join(names)} {what}")
     paths: dict[str, list[str]] = {}

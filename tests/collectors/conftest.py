@@ -12,7 +12,9 @@ from click.testing import CliRunner
 
 from collectors.archives.limits import Limits
 from collectors.archives.unpack import unpack
-from collectors.node import stream
+from collectors.node import ssh, stream
+from collectors.node.pieces import Pieces
+from collectors.redaction.hold_until_masked import BlockStore
 from ha_report.commands.collect import collect as collect_command
 from tests.archives import member
 from tests.long_cases import first_is_quick
@@ -156,13 +158,21 @@ def take(shell, text, env, times):
     with start(shell, text, env) as process:
         wire = stream.Wire(process.stdout.fileno())
         greeting, begun = stream.greeting(wire, 120)
-        came = {}
+        came, logs = {}, {}
         for arrival in stream.arrivals(stream.Frames(wire, greeting.compressor, begun, 120)):
-            came[arrival.kind, arrival.name] = arrival.read(1 << 30) if arrival.kind == "out" else arrival.text()
+            key = arrival.kind, arrival.name
+            if arrival.kind in (stream.OLDER, stream.REVERSED):
+                logs.setdefault(arrival.name, Pieces(BlockStore(Path()), arrival.kind, 0)).add(arrival.read)
+            elif arrival.kind == "out":
+                came[key] = arrival.read(1 << 30)
+            else:
+                came[key] = came.get(key, "") + arrival.text()
             times[arrival.name] = arrival.mtime
         assert process.wait(120) == 0
-        assert process.stderr.read() == b""
+        assert ssh.WAITS.sub("", process.stderr.read().decode()) == ""
     assert nothing_is_left(env)
+    for name, pieces in logs.items():
+        came["out", name] = b"".join(pieces.contents(is_whole=statuses(came)[name] == "0"))
     return came, time.monotonic() - begin
 
 

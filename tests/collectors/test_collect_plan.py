@@ -47,25 +47,26 @@ def flow(text):
     return [line.strip() for line in text.rpartition("phases() {\n")[2].partition("\n}\n")[0].splitlines()]
 
 
-def test_a_program_runs_all_phases_and_begins_with_what_takes_long():
+def test_a_program_sends_the_most_valuable_first():
     steps = flow(program(Window(0, 0, 0)))
-    assert steps[:5] == ["early long", "early_journal", "phase cluster", "logs | compress", "phase node"]
-    assert steps[5].startswith("{ folder pengine ")
-    assert steps[6:] == ["phase needs", "late long", "late_journal", "phase slow"]
+    assert steps[:6] == ["phase status", "journal", "logs", "phase cluster", "phase node", "phase needs"]
+    assert steps[-4].startswith("{ folder pengine ")
+    assert steps[-3:] == ["older_journal", "older_logs", "phase extras"]
 
 
 @pytest.mark.parametrize(
     ("only", "quick", "steps"),
     [
         ({"dmesg.txt"}, False, ["phase node"]),
-        ({"logs"}, False, ["logs | compress"]),
-        ({"dmesg.txt", "backtraces.txt"}, False, ["phase node", "phase slow"]),
+        ({"logs"}, False, ["logs", "older_logs"]),
+        ({"pacemaker.log"}, False, ["logs", "older_logs"]),
+        ({"dmesg.txt", "backtraces.txt"}, False, ["phase node", "phase extras"]),
         ({"dmesg.txt", "backtraces.txt"}, True, ["phase node"]),
         ({"blackbox/"}, False, ["{ folder blackbox /var/lib/pacemaker/blackbox 20; send_folder_status; } | compress"]),
     ],
 )
 def test_a_program_runs_only_what_is_asked_for(only, quick, steps):
-    assert flow(program(Window(0, 0, 0, quick=quick), only)) == steps
+    assert flow(program(Window(0, 0, 0, quick=quick), only)) == ["patient=yes", *steps]
 
 
 def test_the_journal_is_a_function_and_no_ordinary_item():

@@ -215,5 +215,5 @@ def test_a_removed_package_is_not_among_the_versions(node, tmp_path):
 
 def test_qb_blackbox_is_listed_with_the_files_that_it_creates():
     """qb_rb_create_from_file in libqb's lib/ringbuffer.c."""
-    [item] = [item for item in collected_items.SLOW if "qb-blackbox" in item.command]
+    [item] = [item for item in collected_items.EXTRAS if "qb-blackbox" in item.command]
     assert "qb-create_from_file" in item.touches

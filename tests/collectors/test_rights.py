@@ -72,7 +72,7 @@ def gather(run, node):
     def gathered(shell, folder, *paths, before=""):
         now, named = int(time.time()), " ".join(map(str, paths))
         rows = tuple(Item(f"{how}.txt", f"{how} {named}") for how in ("copy", "copy_all", "last_lines", "list_files"))
-        flow = ["phase test", "logs | compress", f"{{ folder below {folder} 9; send_folder_status; }} | compress"]
+        flow = ["phase test", "logs", f"{{ folder below {folder} 9; send_folder_status; }} | compress"]
         text = assembled(Window(now - 600, now + 600, now, extra_logs=tuple(map(str, paths))), {"test": rows}, flow)
         text = text.replace("in setpriv chroot none", f"in {node.switcher} none")
         text = text.replace("\nmain\n", f'\nlog_paths() {{ echo "$extra_logs"; }}\n{before}\nmain\n')
@@ -125,7 +125,7 @@ def test_a_swap_between_the_check_and_the_read_gives_nothing_away(way, swap, run
     for path in (service / "sub/a.log", private / "a.log"):
         path.write_bytes(SECRET if path.parent == private else b"-" * len(SECRET))
     now, log = int(time.time()), service / "sub/a.log"
-    flow = {"copy": "phase test", "log": "logs | compress", "folder": f"folder below {service} 9 | compress"}[way]
+    flow = {"copy": "phase test", "log": "logs", "folder": f"folder below {service} 9 | compress"}[way]
     text = assembled(Window(now - 600, now + 600, now), {"test": (Item("a.txt", f"copy {log}"),)}, [flow])
     swapping = f"""
 log_paths() {{ echo {log}; }}

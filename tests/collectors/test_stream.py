@@ -84,15 +84,17 @@ def test_each_compressed_frame_brings_its_files(wire, name, compress):
     assert files_on(wire(sent)) == {"hosts": HOSTS[1], "time.txt": b"now"}
 
 
-def test_the_parts_of_a_file_are_read_as_one(wire):
-    sent = tar_of(member("part/journal.log", b"first\n"), member("out/journal.log", b"last\n"), HOSTS)
-    assert files_on(wire(FIRST_LINE + sent)) == {"journal.log": b"first\nlast\n", "hosts": HOSTS[1]}
+def test_a_stream_that_ends_inside_a_file_is_garbled(wire):
+    with pytest.raises(stream.Garbled):
+        files_on(wire(FIRST_LINE + tar_of(member("out/hosts", b"x" * 9000))[:5000]))
 
 
-def test_a_whole_part_is_given_without_waiting_for_the_next(wire):
-    arrived = wire(tar_of(member("part/journal.log", b"first\n")))
-    arrivals = stream.arrivals(stream.Frames(arrived, "none", b"", 60))
-    assert next(arrivals).read(6) == b"first\n"
+def test_a_node_is_waited_for_as_long_as_it_gets_on():
+    news = [True] * 20
+    read_end, write_end = os.pipe()
+    with os.fdopen(read_end), os.fdopen(write_end, "w"), pytest.raises(stream.Stalled):
+        stream.Wire(read_end, gets_on=lambda _: bool(news and news.pop())).read(0.01)
+    assert not news
 
 
 @pytest.mark.parametrize(("sent", "seconds"), [("1795399295.25", 1795399295.25), ("1795399295.N", 1795399295)])

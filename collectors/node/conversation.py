@@ -1,0 +1,100 @@
+"""Runs a program on one node and passes on what it sends, for as long as the node gets on.
+
+A machine that is off accepts no connection, which shows within seconds.  One that is overloaded accepts it, and may then
+take a minute for the login, so it gets much more time.
+"""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from datetime import datetime
+
+from collectors.node import ssh, stream
+from collectors.node.receive import harmless
+
+LOGIN = "the login"
+# What ssh says when the node has accepted the connection, and sshd was too slow for ConnectTimeout.
+_SLOW_SSHD = re.compile(r"timed out during banner exchange|Connection to \S+ port \d+ timed out")
+_QUIET_S = 3  # a wait that is worth telling
+
+
+@dataclass
+class Conversation:
+    """One program on one node."""
+
+    access: ssh.Access
+    node: str | None  # None: this machine
+    receive: Callable[[stream.Arrival], None]
+    tell_wait: Callable[[str], None] = lambda _: None  # gets what is waited for, about once a second
+    note_session: Callable[[ssh.Session], None] = lambda _: None  # for whoever may want to stop it
+    limits: stream.Limits = stream.LIMITS
+    greeting: stream.Greeting | None = None  # None: the node has not answered
+    _wire: stream.Wire | None = field(default=None, repr=False)
+    _waits_for: str = LOGIN
+
+    @property
+    def received_bytes(self) -> int:
+        """How much has come over the wire."""
+        return self._wire.received_bytes if self._wire else 0
+
+    def run(self, program: str) -> str | None:
+        """Return what went wrong and what to do about it, None if nothing did; raises UserError if there is no ssh."""
+        problem, status, errors = self._attempt(program, is_slow=False)
+        if self.greeting is None and _SLOW_SSHD.search(errors):
+            problem, status, errors = self._attempt(program, is_slow=True)
+        if problem is None and status == 0:
+            return None
+        if not problem and self.greeting:
+            is_silent = "not responding" in errors  # ssh has noticed it first
+            problem = self._silence() if is_silent else f"the connection was lost at {_now()}"
+        return harmless(problem or ssh.meaning(errors, status, self.node or "", self.access if self.node else None))
+
+    def _attempt(self, program: str, *, is_slow: bool) -> tuple[str | None, int, str]:
+        session = ssh.start(self.access, self.node, is_slow=is_slow) if self.node else ssh.start_here(self.access)
+        self.note_session(session)
+        session.feed(program)
+        problem = self._listen(session)
+        return problem, *session.end(grace_s=0.0 if problem else self.access.patience_s)
+
+    def _listen(self, session: ssh.Session) -> str | None:
+        """Return what went wrong; "" if only the end of the session can tell, None if nothing did."""
+        self._wire = wire = stream.Wire(session.output, self.limits, lambda since: self._gets_on(session, since))
+        try:
+            self.greeting, begun = stream.greeting(wire, self.access.patience_s)
+            for arrival in stream.arrivals(
+                stream.Frames(wire, self.greeting.compressor, begun, self.access.patience_s)
+            ):
+                self.receive(arrival)
+        except stream.Stalled:
+            return self._silence()
+        except stream.TooMuch as error:
+            return str(error)
+        except stream.Garbled as error:
+            if wire.ended and self.greeting:
+                return ""  # it came as far as the connection lasted
+            return f"what it sent cannot be read ({error})" if str(error) else ""
+        except OSError as error:
+            return f"what it sent could not be written here: {error.strerror}"
+        return None
+
+    def _gets_on(self, session: ssh.Session, last_data: float) -> bool:
+        """Return whether the node has said since the last call that it is working."""
+        news = session.waits_for()
+        self._waits_for = harmless(news) if news else self._waits_for
+        if time.monotonic() - last_data >= _QUIET_S:
+            self.tell_wait(self._waits_for)
+        return bool(news)
+
+    def _silence(self) -> str:
+        if self.greeting is None:
+            return ssh.no_answer(self.access, self.node)
+        return (
+            f"it stopped responding, and was given up after {self.access.patience_s} s (see --ssh-timeout) at {_now()}"
+        )
+
+
+def _now() -> str:
+    return f"{datetime.now().astimezone():%H:%M:%S}"

@@ -1,0 +1,134 @@
+#!/bin/sh
+# Tells a command that hangs from one that is slow, ends the first and waits for the second.  A part of the program that
+# runs on a cluster node; see node.sh.  It uses processes.sh.
+#
+# Given is item_timeout: the limits are written for 10, and grow with it.  A command that has reached its limit goes on
+# while it uses the processor or reads from a disk, and while the node is slow at starting processes; at most for 11 times
+# its limit.
+
+: "${work=}" "${box=}" "${stamp=}" "${item_timeout:=10}" "${turn_file=}" "${effort=}" "${running=}"
+
+slowest_pace=6
+extensions=5  # limits that a command gets on top, while it works
+
+# Makes this shell the lane $1, which runs one command after the other: `bounded` waits in it, `watch` wakes it.
+begin_lane() {
+    lane=$1 turn_file=$work/turn.$1
+    read -r lane_pid _ </proc/self/stat
+}
+
+# Runs the command $3... with a limit of $1 seconds; $2 is its name for the user.  Sets rc.
+bounded() {
+    read -r bounded_waiter _ </proc/self/stat
+    stamp
+    bounded_began=${stamp%.*} bounded_limit=$((($1 * item_timeout + 9) / 10)) bounded_name=$2 bounded_effort=0
+    shift 2
+    trap 'woken=yes' USR1
+    wake_later
+    "$@" </dev/null 3<&- &
+    wait_or_end $!
+}
+
+# Asks `watch` to wake this shell after half of its limit.
+wake_later() {
+    stamp
+    bounded_due=$((${stamp%.*} + (bounded_limit + 1) / 2))
+    echo "$bounded_due $bounded_waiter $bounded_name" >"$turn_file"
+}
+
+# Waits for process $1, unless it hangs.  One that hangs in the kernel cannot be killed, so its end is not waited for.
+wait_or_end() {
+    while woken=''; wait "$1"; rc=$?; [ $rc -gt 128 ] && [ -n "$woken" ]; do
+        stamp
+        # It may have been woken a moment too late for the command before.
+        [ "${stamp%.*}" -ge "$bounded_due" ] && kill -0 "$1" || continue
+        if hangs "$1"; then rc=timed-out; break; fi
+        wake_later
+    done
+    : >"$turn_file"
+    [ "$rc" != timed-out ] || kill_family "$1"
+} 2>/dev/null
+
+# Succeeds if process $1 has had its time.
+hangs() {
+    hangs_for=$((${stamp%.*} - bounded_began)) hangs_effort=$bounded_effort
+    effort_of "$1"
+    bounded_effort=$effort
+    [ $hangs_for -ge "$bounded_limit" ] || return 1
+    measure_pace
+    # A loop that polls uses the processor, too, but less than 4 % of the time.
+    if [ -n "$running" ] || [ $((effort - hangs_effort)) -gt $((bounded_limit * 2)) ]; then pace=$((pace + extensions)); fi
+    [ $hangs_for -ge $((bounded_limit * pace)) ]
+}
+
+# Sets pace: 1 on a node that starts a process within 10 ms, and 1 more for each further 10 ms.
+measure_pace() {
+    stamp
+    pace=$((${stamp%.*} * 100 + 1${stamp#*.}))
+    for _ in 1 2 3 4 5; do cat </dev/null; done
+    stamp
+    pace=$((1 + (${stamp%.*} * 100 + 1${stamp#*.} - pace) / 5))
+    [ $pace -le $slowest_pace ] || pace=$slowest_pace
+}
+
+# Runs the function $3 with a limit of $2 seconds; its output becomes the file $1.  Sets rc.
+limited() {
+    limited_name=$1 limited_seconds=$2
+    bounded "$2" "$1" "$3" >"$box/out/$1" 2>>"$box/err/$1" 9<&-
+    [ ! -e "$box/stopped.$1" ] || rc=timed-out
+}
+
+# Runs one command of an item with a limit of its own: if it hangs, the item goes on, and is timed out in the end.
+# The exit status is then 124.  The command has no standard input, and no two steps of an item run at the same time.
+# step_name, if it is set, names the command for the user.
+step() {
+    [ -n "$turn_file" ] || { "$@" </dev/null; return; }
+    bounded "$limited_seconds" "$limited_name (${step_name:-$1})" "$@"
+    step_rc=$rc
+    if [ "$rc" = timed-out ]; then
+        note_timeout "${step_name:-$1} was stopped after $((${stamp%.*} - bounded_began)) s"
+        step_rc=124
+    fi
+    bounded_waiter=$lane_pid bounded_name=$limited_name bounded_limit=$((bounded_limit * 2))
+    wake_later
+    return $step_rc
+}
+
+# Makes the current item one that has timed out, for the reason $1.
+note_timeout() {
+    [ -n "$turn_file" ] || return 0
+    echo "$1" >>"$box/err/$limited_name"
+    : >"$box/stopped.$limited_name"
+}
+
+# Wakes each lane that is due, and every other second tells on descriptor 5 what is waited for.
+watch() {
+    trap '' TERM HUP INT PIPE
+    read -r watch_pid _ </proc/self/stat
+    watch_round=0 watch_effort=0
+    while sleep 1; do
+        wake_lanes
+        [ $(((watch_round += 1) % 2)) = 0 ] || continue
+        [ ! -s "$work/taking" ] || kill -USR1 $$
+        [ -n "$watch_names" ] || name_other_work
+        [ -z "$watch_names" ] || echo "ha-report-waits: $watch_names" >&5
+    done
+} 2>/dev/null
+
+# Sets watch_names: what runs in the lanes.  A lane that cannot be woken is no reason to wait.
+wake_lanes() {
+    stamp
+    watch_names=''
+    for watch_turn in "$work"/turn.*; do
+        { read -r watch_due watch_lane watch_name <"$watch_turn"; } || continue
+        [ "${stamp%.*}" -lt "$watch_due" ] || kill -USR1 "$watch_lane" || continue
+        [ "${stamp%.*}" -gt $((watch_due + 60)) ] || watch_names="${watch_names:+$watch_names, }$watch_name"
+    done
+}
+
+# Sets watch_names if what has no limit, such as sending a log, gets on.
+name_other_work() {
+    effort_of $$ "$watch_pid"
+    [ -z "$running" ] && [ "$effort" = "$watch_effort" ] || watch_names='its files'
+    watch_effort=$effort
+}
