@@ -62,7 +62,7 @@ send_piece() {
         return 0
     else
         [ "$rc" != 0 ] || rc=truncated
-        kill_family "$journal_pid"
+        kill_job "$journal_pid"
     fi
     end_journal
     return 1

@@ -46,7 +46,7 @@ wait_or_end() {
         wake_later
     done
     : >"$turn_file"
-    [ "$rc" != timed-out ] || kill_family "$1"
+    [ "$rc" != timed-out ] || kill_job "$1"
 } 2>/dev/null
 
 # Succeeds if process $1 has had its time.

@@ -21,8 +21,8 @@ paths_among() {
     tr -cs "A-Za-z0-9._@+~/&#%!\$*?{$2\\200-\\377-" '\n' | while IFS= read -r among_word; do
         among_word=${among_word%%&&*} among_word=${among_word%%#0[01][0-9]*}
         case $among_word in
-        /*/*[\$*?{]* | /*/*%[!0-9]*) among_word=${among_word%%[\$*?{%]*}; printf '?%s\n' "${among_word%/*}" ;;
-        /*[\$*?{]*) ;;
+        /*/*[\$*?\{]* | /*/*%[!0-9]*) among_word=${among_word%%[\$*?\{%]*}; printf '?%s\n' "${among_word%/*}" ;;
+        /*[\$*?\{]*) ;;
         /[!/]*) printf '%s%s\n' "$1" "${among_word%[.\&!]}" ;;
         esac
     done

@@ -102,6 +102,13 @@ kill_family() {
     kill -KILL $kill_all
 } 2>/dev/null
 
+# Ends process $1, which this shell began in the background, and all below it.  bash would report its end.
+kill_job() {
+    # shellcheck disable=SC3044  # only where the shell has it
+    ! have disown || disown "$1"
+    kill_family "$1"
+} 2>/dev/null
+
 # Lets rpm end by itself.  If it is killed, locks stay in its database, which then is unusable (Berkeley DB, up to Red Hat
 # 8).
 end_rpm() {

@@ -140,7 +140,7 @@ def test_a_dry_retry_shows_the_program_for_what_is_lacking_and_no_other(tmp_path
     done = run("--retry", "incident", "--dry-run")
     assert done.exit_code == 0
     assert done.stdout.startswith("# web2: over ssh, only dmesg.txt\n#!/bin/sh\n")
-    assert flow(done.stdout) == ["phase node"]
+    assert flow(done.stdout) == ["patient=yes", "phase node"]
 
 
 def test_a_node_that_is_down_at_the_retry_keeps_what_it_sent_before(tmp_path):

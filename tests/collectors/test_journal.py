@@ -61,7 +61,7 @@ def test_of_a_journal_that_is_too_long_its_end_comes(shell, journal):
     lines, status = journal(shell, 9000, cap_bytes=3 << 20)
     came = entries(lines)
     assert came == list(range(came[0], BEGIN + 9000))
-    assert 3 << 20 <= sum(len(line) + 1 for line in lines) < (3 << 20) + 2000
+    assert (3 << 20) - 2000 < sum(len(line) + 1 for line in lines) <= 3 << 20
     assert status == "truncated"
 
 
