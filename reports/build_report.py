@@ -22,12 +22,12 @@ from ha_report.times import instant, utc
 from reports.answer import Clock, answer_of
 from reports.chapter_tabs import chapter_tabs, older_failures
 from reports.configuration_table import settings_of
+from reports.context_lines import line_contexts
 from reports.event_rows import change_rows, event_table, quoted_rows
 from reports.excerpts import excerpt_of
 from reports.no_failure import has_logs
 from reports.node_cards import node_cards
 from reports.postmortem.build_postmortem import postmortem_of
-from reports.proof_context import line_contexts
 from reports.proof_lines import proofs_of
 from reports.repeated_failures import group_failures
 from reports.report_data import AnswerPart, Downtime, FailureGroup, InputRow, Placement, Report, StoryStep

@@ -1,4 +1,6 @@
-"""Reads the lines around a proof, and what other nodes logged at the same time.
+"""The context of each quoted line: its neighbours, and what other nodes logged at that moment, in one order of time.
+
+It is made while the inputs are still open, as a page that is sent by mail has to contain it.
 
 Only lines that a pattern knows have a time of their own.  The time of any other line is that of the nearest known line of
 its file, plus the difference of the clock times with which both lines begin.  So zone and clock offset of the node are
@@ -10,13 +12,15 @@ from __future__ import annotations
 import re
 from bisect import bisect_left
 from collections import defaultdict
+from heapq import merge
 from itertools import groupby, islice
 from operator import attrgetter
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.lines.quotes import CONTEXT_LINES
 from ha_report.incident.model import Evidence, Source
-from reports.report_data import ContextLine
+from ha_report.times import instant
+from reports.report_data import ContextLine, LineContext
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
@@ -31,6 +35,9 @@ MOST_SCANNED = 2 << 30  # bytes of logs that are read again for all proofs of a 
 DAY_US = 86_400_000_000
 CLOCK = re.compile(r"(?<!\d)(\d\d):(\d\d):(\d\d)(?:[.,](\d{1,6}))?(?!\d)")
 LINE_HEAD = 80  # characters in which a line has its time
+# What a page has room for.
+MOST_LINES = 80
+MOST_OTHER_NODES = 2
 
 
 class Stretch(NamedTuple):
@@ -236,3 +243,32 @@ def clock_time(text: str) -> int | None:
 def clock_difference(clock: int, other: int) -> int:
     """Return how long a clock time is after another, which may be on the other side of midnight."""
     return (clock - other + DAY_US // 2) % DAY_US - DAY_US // 2
+
+
+def line_contexts(incident: Incident, quoted: Iterable[Evidence]) -> dict[Evidence, LineContext]:
+    """Return the context of each of the first quoted lines."""
+    sources = {line: Source(line.file, line.line) for line in islice(dict.fromkeys(quoted), MOST_LINES)}
+    reader = ContextReader(incident)
+    reader.read_ahead(stretch for source in sources.values() for stretch in reader.log_stretches({source}))
+    near = {line: list(reader.log_lines_near({source})) for line, source in sources.items()}
+    elsewhere = {line: list(islice(reader.other_stretches(lines), MOST_OTHER_NODES)) for line, lines in near.items()}
+    reader.read_ahead(stretch for stretches in elsewhere.values() for stretch in stretches)
+    contexts = {
+        line: _in_log(reader, near[line], elsewhere[line])
+        if near[line]
+        else LineContext(None, None, reader.lines_in_document(source))
+        for line, source in sources.items()
+    }
+    return {line: context for line, context in contexts.items() if context.lines}
+
+
+def _in_log(reader: ContextReader, near: list[TimedLine], elsewhere: Iterable[Stretch]) -> LineContext:
+    """Return the lines `near` a quoted one in their order, with those of other nodes between them."""
+    others = sorted((line for stretch in elsewhere for line in reader.timed_lines(stretch)), key=_time)
+    quoted = next((line for line in near if line.context.quoted), near[0])
+    lines = tuple(line.context._replace(node=line.node) for line in merge(near, others, key=_time))
+    return LineContext(instant(quoted.time_us), quoted.node, lines)
+
+
+def _time(line: TimedLine) -> int:
+    return line.time_us

@@ -6,7 +6,6 @@ import re
 from typing import TYPE_CHECKING
 
 from ha_report.translation import Phrase
-from reports import terminal_wrapping
 from reports.excerpts import shortened_story
 from reports.formatting import (
     clock_text,
@@ -22,7 +21,7 @@ from reports.language import language_of
 from reports.local_times import in_local_time
 from reports.node_cards import fail_count_texts, resource_with_role
 from reports.terminal_finding import answer, explanation, verdict
-from reports.terminal_style import WIDTH, Terminal
+from reports.terminal_style import WIDTH, Terminal, padded
 from reports.timeline import terminal_plot
 
 if TYPE_CHECKING:
@@ -77,7 +76,7 @@ def timeline(report: Report, terminal: Terminal, encoding: str) -> Iterator[str]
     yield from terminal.heading(say("Timeline ({zone})", zone=report.zone_name))
     yield f"{begin} {end:>{max(columns - len(begin) - 1, 0)}}".rjust(2 + names + columns)
     for row in rows:
-        name = terminal_wrapping.padded(terminal_plot.short(row.name), names)
+        name = padded(terminal_plot.short(row.name), names)
         yield f"  {name}{with_red_signs(row.cells, terminal)}".rstrip()
     legend = terminal_plot.legend(rows, report.timeline, encoding, say)
     yield from terminal.wrapped(legend, "  ", style="soft")

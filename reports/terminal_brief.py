@@ -15,7 +15,7 @@ from reports.finding_parts import labelled_parts, short_title
 from reports.local_times import in_local_time
 from reports.remedy_steps import all_steps
 from reports.terminal_finding import answer, confidence_of, quotation, quoted_line, step_lines
-from reports.terminal_wrapping import columns
+from reports.terminal_style import columns
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator, Sequence

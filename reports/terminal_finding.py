@@ -9,7 +9,7 @@ from ha_report.translation import Phrase
 from reports.control_characters import one_line
 from reports.finding_parts import labelled_parts
 from reports.remedy_steps import all_steps
-from reports.terminal_wrapping import columns, padded
+from reports.terminal_style import columns, padded
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence

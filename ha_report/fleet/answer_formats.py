@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any
 from ha_report.fleet.query import plain
 from reports.control_characters import one_line
 from reports.csv_report import guarded
-from reports.terminal_wrapping import columns, padded, wrapped
+from reports.terminal_style import columns, padded, wrapped
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence

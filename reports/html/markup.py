@@ -1,4 +1,7 @@
-"""Small pieces of HTML for texts of logs and rules: escaped, with control characters made visible."""
+"""Small pieces of HTML for texts of logs and rules: escaped, with control characters made visible.
+
+Times are <time> elements, which hold the instant for the scripts of the page.
+"""
 
 from __future__ import annotations
 
@@ -8,15 +11,19 @@ from typing import TYPE_CHECKING
 
 from markupsafe import Markup, escape
 
-from ha_report.translation import gap_behind
+from ha_report.files.safe_regex import when_used
+from ha_report.times import TimeWord, instant
+from ha_report.translation import gap_behind, with_words
 from reports.control_characters import visible
 from reports.formatting import clock_text, iso_time, message_text
-from reports.html.time_elements import with_time_elements
 from reports.language import ENGLISH, Language
 
 if TYPE_CHECKING:
     from collections.abc import Callable
     from datetime import date, datetime
+
+# A place for a time while the sentence is translated and escaped; no log has these private characters (Unicode, 23.5).
+_PLACE = when_used("\ue000(\\d{1,6})\ue001")
 
 
 def number(value: int) -> Markup:
@@ -94,3 +101,24 @@ def marked(text: str, words: tuple[str, ...]) -> Markup:
 def _any_of(words: tuple[str, ...]) -> re.Pattern[str]:
     """Return an expression for each of `words`, up to the end of the word in which it ends."""
     return re.compile("(" + "|".join(rf"{re.escape(word)}\w*" for word in words) + ")")
+
+
+def with_time_elements(text: str, markup: Callable[[str], Markup]) -> Markup:
+    """Return what `markup` makes of a text, with each of its times in an element."""
+    times: list[TimeWord] = []
+
+    def place(word: str) -> str:
+        if not isinstance(word, TimeWord):
+            return word
+        times.append(word)
+        return f"\ue000{len(times) - 1}\ue001"
+
+    marked = markup(with_words(text, place))
+    return Markup(_PLACE.sub(lambda found: _element(found, times), marked)) if times else marked  # noqa: S704 -- escaped by `markup`
+
+
+def _element(found: re.Match[str], times: list[TimeWord]) -> str:
+    number = int(found[1])
+    if number >= len(times):
+        return found[0]
+    return f'<time datetime="{iso_time(instant(times[number].time_us))}">{times[number]}</time>'

@@ -7,8 +7,7 @@ import pytest
 from ha_report.incident.lines.quotes import Places, Quotes
 from ha_report.incident.model import Evidence, InputFile
 from reports import context_lines
-from reports.context_lines import LONGEST_NEIGHBOUR
-from reports.proof_context import MOST_LINES, line_contexts
+from reports.context_lines import LONGEST_NEIGHBOUR, MOST_LINES, line_contexts
 from tests.reports.incidents import BEGIN_US, event, incident
 
 LOGS = {

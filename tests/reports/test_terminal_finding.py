@@ -11,8 +11,7 @@ from ha_report.incident.model import Evidence
 from reports import terminal, terminal_brief
 from reports.build_report import build_report
 from reports.language import language_of
-from reports.terminal_style import Terminal
-from reports.terminal_wrapping import columns
+from reports.terminal_style import Terminal, columns
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none
 
 WORDS = 'could not translate host name "db.example.org"'

@@ -14,7 +14,7 @@ from reports.markdown_details import Fold
 from reports.markdown_finding import new_sentences
 from reports.markdown_text import fenced, shortened
 from reports.remedy_steps import all_steps, remedy_steps
-from reports.terminal_wrapping import wrapped
+from reports.terminal_style import wrapped
 from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, event, incident, log, nic_none, of_rule
 
 
