@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from ha_report.knowledge.base import patterns
-from ha_report.knowledge.event_pattern import Pattern
+from ha_report.knowledge.model import Pattern
 
 DOCS = runpy.run_path(str(Path(__file__).resolve().parent.parent / "tools/messages_page.py"))
 PATTERNS = patterns()

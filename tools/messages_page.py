@@ -8,8 +8,8 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from ha_report.knowledge.event_pattern import Pattern
 from ha_report.knowledge.index import event_files, events_in
+from ha_report.knowledge.model import Pattern
 from ha_report.knowledge.toml_files import built_in
 
 PAGE = Path(__file__).resolve().parents[1] / "docs/messages.md"

@@ -26,8 +26,7 @@ from ha_report.incident.phrases import listed
 from ha_report.placement.cib.elements import children
 from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.options import is_on
-from ha_report.placement.cib.parameters import parameters_on
-from ha_report.placement.cib.resources import target_role
+from ha_report.placement.cib.resources import parameters_on, target_role
 from ha_report.placement.cib.values import INFINITY, line_of, total
 from ha_report.placement.model import Node, Resource, Role
 from ha_report.placement.reasons.limits import locations_of

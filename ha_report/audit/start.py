@@ -12,7 +12,7 @@ from ha_report.audit.move import ADDRESS_AGENTS, Move
 from ha_report.incident.cache import per_incident
 from ha_report.incident.nodes.node_network import NodeNetwork, network_at
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.placement.cib.parameters import parameters_on
+from ha_report.placement.cib.resources import parameters_on
 from ha_report.placement.model import Kind, Node, Resource
 from ha_report.placement.reasons.reason import holders, shown_name
 

@@ -15,9 +15,8 @@ from dataclasses import dataclass
 from functools import cache, lru_cache, wraps
 from typing import Any, TypeVar, cast
 
-from ha_report.knowledge.event_pattern import Pattern
 from ha_report.knowledge.index import INDEX
-from ha_report.knowledge.model import Affected, KnownIssue, Link, Shell, Symptom, symptom_from
+from ha_report.knowledge.model import Affected, KnownIssue, Link, Pattern, Shell, Symptom, symptom_from
 
 Function = TypeVar("Function", bound=Callable[..., Any])
 

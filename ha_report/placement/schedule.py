@@ -1,7 +1,7 @@
 """Evaluates a CIB: where the cluster would run each resource, and how each node scores for it.
 
 Source of the order of steps: Pacemaker's lib/pacemaker/pcmk_scheduler.c (pcmk__schedule_actions) and
-lib/pengine/status.c (cluster_status).
+lib/pengine/status.c (cluster_status); of the order of resources: lib/pacemaker/pcmk_sched_resource.c (pcmk__sort_resources).
 """
 
 from __future__ import annotations
@@ -12,7 +12,8 @@ from ha_report.incident.cib_tree import Element
 from ha_report.placement.assignment.assign import Assigner, reaches_threshold
 from ha_report.placement.assignment.blocked import find_blocks
 from ha_report.placement.assignment.capacity import strategy
-from ha_report.placement.assignment.sort_resources import sort_resources
+from ha_report.placement.assignment.colocated_scores import Selection, add_scores
+from ha_report.placement.assignment.settle import sorted_places
 from ha_report.placement.cib.bundles import read_bundle
 from ha_report.placement.cib.colocations import add_implied_colocations, read_colocation
 from ha_report.placement.cib.constraints import add_location, read_location, read_tags, read_ticket
@@ -54,7 +55,7 @@ def assign_all(moment: Moment, *, with_all_scores: bool = True) -> Assigner:
     for resource in moment.resources:
         add_implied_colocations(moment, resource)
     if strategy(moment) != "default":
-        sort_resources(moment)
+        _sort_resources(moment)
     for resource in moment.resources:
         if resource.is_connection:
             assigner.assign(resource, resource.migration_target)
@@ -245,3 +246,21 @@ def _apply_exclusive_discovery(resource: Resource, node: Node) -> None:
     place = resource.places.get(node.id)
     if place is not None and place.probes != Probes.EXCLUSIVE:
         place.score = -INFINITY
+
+
+def _sort_resources(moment: Moment) -> None:
+    """Sort resources for the strategies that use capacity: those that matter most are assigned first.
+
+    That is by priority, then by the score of the node where a resource runs, then by those of the best nodes.
+    """
+    all_places = {node.id: Place(node, node.score) for node in moment.nodes}
+    nodes = [place.node.id for place in sorted_places(all_places, None, strategy(moment))]
+
+    def key(resource: Resource) -> tuple[int, ...]:
+        places = add_scores(resource, None, None, None, 1, Selection(upwards=True))
+        scores = {name: place.score for name, place in places.items()}
+        current = resource.current_node if resource.active_on else None
+        first = scores.get(current.id, -INFINITY) if current is not None else -INFINITY
+        return tuple(-score for score in (resource.priority, first, *(scores.get(name, -INFINITY) for name in nodes)))
+
+    moment.resources.sort(key=key)

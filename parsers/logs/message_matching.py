@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ha_report.incident.model import OperationRecord, Source
 from ha_report.knowledge.base import cached_by_site, patterns, site
-from ha_report.knowledge.event_pattern import Pattern
+from ha_report.knowledge.model import Pattern
 from parsers.logs import statements
 from parsers.logs.operation_records import REPORTED_BY, operation_of, plausible, rc_of, record_of
 from parsers.logs.scan import Scanner

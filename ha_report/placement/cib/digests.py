@@ -13,7 +13,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.cib_tree import Element
 from ha_report.placement.cib.elements import add_settings
 from ha_report.placement.cib.operations import configured_operation, interval_of
-from ha_report.placement.cib.parameters import parameters_on
+from ha_report.placement.cib.resources import parameters_on
 from ha_report.placement.cib.rules import Circumstances
 from ha_report.placement.cib.values import milliseconds
 from ha_report.placement.cluster_model import Moment

@@ -265,3 +265,14 @@ def _allow(resource: Resource, node: Node) -> None:
         _allow(inner, node)
     if node.id not in resource.places:
         resource.places[node.id] = Place(node, node.score, node.probes)
+
+
+def parameters_on(moment: Moment, resource: Resource, node: Node) -> dict[str, str]:
+    """Return the parameters of a resource, with those of its group and clone; rules may choose other ones for each node."""
+    circumstances = Circumstances(moment.now, node_attributes=node.attributes)
+    found: dict[str, str] = {}
+    holder: Resource | None = resource
+    while holder is not None:
+        add_settings(found, holder.element, "instance_attributes", moment.document, circumstances)
+        holder = holder.parent
+    return found

@@ -1,4 +1,4 @@
-"""Removes what a tool writes before each line: grep's file names, a terminal's time stamps, the ">" of a mail."""
+"""Removes what stands before each line: grep's file names, a terminal's time stamps, the ">" of a mail, an indentation."""
 
 from __future__ import annotations
 
@@ -6,9 +6,10 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from functools import lru_cache
 from itertools import chain, islice, takewhile
+from textwrap import dedent
 
 from ha_report.files.safe_regex import when_used
-from parsers.text.forms.form import Form, Lines, NumberedLine
+from parsers.text.forms.form import Form, Lines, NumberedLine, joined
 from parsers.text.forms.known_text import is_known
 
 _LINES = 200  # that show whether a text has a prefix
@@ -36,6 +37,7 @@ _TOKEN = when_used(r"[ \t]*\d+|\D", re.DOTALL)
 _LONGEST = 200  # characters of a prefix
 
 _Cut = Callable[[str], str]  # returns a line without its prefix
+_INDENTS = ("    ", "\t")  # of a code block in Markdown
 
 
 @lru_cache(maxsize=16)
@@ -96,3 +98,17 @@ def _without_prefix(lines: Lines) -> Iterator[NumberedLine]:
 
 
 PREFIXED = Form("lines with a prefix", lambda head: _cut_of(head) is not None, _without_prefix, of_any_size=True)
+
+
+def _is_indented(head: str) -> bool:
+    return head.lstrip("\n").startswith(_INDENTS) and all(
+        line.startswith(_INDENTS) for line in head.split("\n") if line.strip()
+    )
+
+
+def _without_indent(lines: Lines) -> Iterator[NumberedLine]:
+    kept = [(number, part) for number, text in lines for part in text.split("\n")]
+    return zip((number for number, _ in kept), dedent(joined(kept)).split("\n"), strict=False)
+
+
+INDENTED = Form("indented text", _is_indented, _without_indent)
