@@ -9,6 +9,7 @@ import base64
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache
+from itertools import groupby, islice
 from typing import NamedTuple
 
 from collectors.redaction import value_syntax
@@ -19,6 +20,8 @@ from ha_report.files.safe_regex import when_used
 from ha_report.literal_search import Match, literal_finder
 
 AT_ONCE = 48  # literals that are searched together: so many are fastest
+FINGERPRINT = 4  # bytes: a search compares so many of each literal at once, or as many as its shortest one has
+OF_OPERATIONS = (b"transition-", b"transition_", b"operation_", b" op_")  # keys on many lines of Pacemaker
 NAME_BYTES = bytes(range(0x30, 0x3A)) + bytes(range(0x41, 0x5B)) + bytes(range(0x61, 0x7B)) + b"_.-"
 LONGEST_NAME = 64
 NEAR = 1024  # bytes after a program that are searched for its arguments
@@ -26,7 +29,7 @@ REST_OF_NAME = when_used(rb"[\w.-]{0,64}")
 # Parts of secret names; each is looked for in lower case, in capitals and with a capital in front.
 PARTS = (
     "passw passp passc _pass _pw pwd secret token ommunit credential psk bindpw rootpw connectionstring authtok"
-    " requirepass storepass keypass masterauth sst_auth cli_auth regcode erlang_cookie key-data"
+    " requirepass storepass keypass masterauth sst_auth cli_auth regcode _cookie key-data"
     " hexadecimal_kg hexadecimal-kg"
 ).split()
 # Words that are in every log count only with a sign after them.
@@ -34,14 +37,19 @@ BEFORE_VALUES = {
     "pass": ("=", ":", '"', "'", "<", " =", "]"),
     "pw": ("=", ":", '"'),
     "key": ("=", ":", '"', "'", "<", " =", " ("),
+    "pin": ("=", '"', " ="),
 }
-ARGUMENTS = (b"-key ", b"-Key ", b"-pass ")
+ARGUMENTS = (b"-key ", b"-Key ", b"-pass ", b"-pin ", b"pin-value", b"pincode", b"pin_code")
 LINE_END = when_used(rb"[\n|;]")
 KEY_BREAKS = when_used(rb"(?:\\[nr]|&#x?[0-9aAdD]{1,4};|\s)+")
 BASE64 = when_used(rb"(?:[A-Za-z0-9+/]{4}){2,}(?:[A-Za-z0-9+/]{2,3}={0,2})?")
 PRINTABLE = when_used(rb"[ -~]{6,}\s?")
 LONGEST_CODED = 8192
 BESIDE_USER = when_used(rb"(?:static:)?[\w.@%-]{1,60}:(?=[^\d\n]*\d)([^\s:]{6,200})")  # user:password
+PLAIN_WORD = when_used(
+    rb"[A-Za-z]+[.,:;]?|[A-Z]?[a-z]+(?:[-/'][a-z]+)+[.,:;]?"
+)  # in a sentence, it may be no value at all
+NEXT_OPTION = when_used(rb"(.{8,200}?)(?:,[a-z_]{2,20})+")  # password=x,ro
 NO_WORD = 8  # bytes; a shorter field is probably a word
 PHRASE = when_used(rb"(?i)\b(?:private|api|access|pre-?shared|shared|secret|auth|encryption)[ ]$")
 
@@ -73,7 +81,7 @@ class Finder:
             passed: dict[SecretPattern, int] = {}
             looked = 0  # a name may hold several of its parts
             for number, begin, end in find(text):
-                shapes, named = self._rows[start + number][1:]
+                _, shapes, named = self._rows[start + number]
                 if shapes:
                     found += _by_shape(text, begin, shapes, passed)
                 if named and begin >= looked and not _is_bare(text, begin):
@@ -99,26 +107,30 @@ class Finder:
 
 
 def _is_bare(text: bytes, begin: int) -> bool:
-    """Return whether this is "key=" alone, as on many lines of Pacemaker; this quick test comes first."""
-    return (
-        text[begin : begin + 4] == b"key="
-        and text[begin - 1 : begin] in b" ("
-        and not text[begin - 2 : begin - 1].isalpha()
+    """Return whether this is "key=" alone, or the key of an operation; this quick test comes first."""
+    return text.startswith(b"key=", begin) and (
+        (text[begin - 1 : begin] in b" (" and not text[begin - 2 : begin - 1].isalpha())
+        or text.endswith(OF_OPERATIONS, 0, begin)
     )
 
 
 @cache
 def _finders() -> list[tuple[int, Callable[[bytes], Iterable[Match]]]]:
     """Return the searches for the literals of `_rows`, each with the number of its first row."""
-    literals = [literal for literal, _, _ in _rows()]
-    return [(start, literal_finder(literals[start : start + AT_ONCE])) for start in range(0, len(literals), AT_ONCE)]
+    finders: list[tuple[int, Callable[[bytes], Iterable[Match]]]] = []
+    start = 0
+    for _, alike in groupby((literal for literal, _, _ in _rows()), _fingerprint):
+        while literals := list(islice(alike, AT_ONCE)):
+            finders.append((start, literal_finder(literals)))
+            start += len(literals)
+    return finders
 
 
 @cache
 def _rows() -> list[tuple[bytes, tuple[SecretPattern, ...], bool]]:
     """Return the literals to search for, each with the patterns that it begins, and whether it is part of a name.
 
-    Sorted, as the scan is fast with those that begin alike in one search.
+    The scan is fast with those that begin alike in one search, and up to ten times slower with a short one among them.
     """
     names = set(ARGUMENTS)
     for part in (*PARTS, *(word + sign for word, signs in BEFORE_VALUES.items() for sign in signs)):
@@ -133,7 +145,11 @@ def _rows() -> list[tuple[bytes, tuple[SecretPattern, ...], bool]]:
         (literal, shapes.get(literal, ()), literal in names or any(map(literal.__contains__, names)))
         for literal in names | shapes.keys()
     ]
-    return sorted(rows)
+    return sorted(rows, key=lambda row: (_fingerprint(row[0]), row[0]))
+
+
+def _fingerprint(literal: bytes) -> int:
+    return min(len(literal), FINGERPRINT)
 
 
 def name_at(text: bytes, begin: int, end: int) -> tuple[int, int]:
@@ -155,7 +171,7 @@ def _named(text: bytes, begin: int, end: int, *, by_user: bool = False) -> tuple
     for value in value_syntax.of_name(text, begin, end):
         content = text[value.begin : value.end]
         if (content and content.strip(b"*")) if by_user else is_secret_value(name, content):
-            sure = value.sure or not content.isalpha()
+            sure = value.sure or not PLAIN_WORD.fullmatch(content)
             found.append(Secret(value.begin, value.end, name.decode("ascii", "replace"), sure, begin))
         end = max(end, value.end)
     return found, end
@@ -168,7 +184,7 @@ def _by_shape(
     for row in shapes:
         if begin < passed.get(row, 0):
             continue
-        if row.needs and not any(text.find(needed, begin, begin + NEAR) >= 0 for needed in row.needs):
+        if row.needs and not row.needed.search(text, begin, begin + NEAR):
             continue
         match = row.pattern.match(text, begin)
         # What a command's arguments do not hold, those behind the same word a little further do not either.
@@ -176,9 +192,10 @@ def _by_shape(
         stop = LINE_END.search(text, begin, end)
         passed[row] = stop.start() if stop and not match else end if match or row.needs else begin + 1
         for group in row.pattern.groupindex if match else ():
-            first, last = match.span(group)  # type: ignore[union-attr]
-            if last > first and text[first:last].strip(b"*"):
-                yield Secret(first, last, row.name, row.elsewhere, begin)
+            span = match.span(group)  # type: ignore[union-attr]
+            for first, last in row.narrow(text, *span) if row.narrow else (span,):
+                if last > first and text[first:last].strip(b"*"):
+                    yield Secret(first, last, row.name, row.elsewhere, begin)
 
 
 def inside(name: str, value: bytes) -> Iterator[bytes]:
@@ -191,6 +208,10 @@ def inside(name: str, value: bytes) -> Iterator[bytes]:
         yield from (part for part in parts if len(part) >= NO_WORD and not is_harmless_word(part))
     elif credentials := BESIDE_USER.fullmatch(value):
         yield credentials[1]
+    elif b"\n " in value:
+        yield value.replace(b"\n ", b"")  # a folded line of LDIF
+    elif listed := NEXT_OPTION.fullmatch(value):
+        yield listed[1]
     if name in ("webhook", "token"):
         yield from (part for part in re.split(rb"[/:@]", value) if len(part) >= 16 and part != value)  # noqa: PLR2004 - shorter ones are numbers of teams
     elif name.lower().endswith("auth"):

@@ -1,4 +1,4 @@
-"""Finds the names of hosts that are no nodes: in parameters of agents, URLs, mail addresses, certificates and logs.
+"""Finds the names of hosts that are no nodes: in parameters, commands, settings, URLs, certificates and logs.
 
 Sources: the parameters of resource-agents and fence-agents, RFC 3986 3.2.2, and what openssl-x509(1) prints.
 """
@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from collectors.redaction.common_words import is_common
 from collectors.redaction.pseudonymous_addresses import IPV6
 from ha_report.files.safe_regex import when_used
 
@@ -20,14 +21,42 @@ HOST_PARAMETER = when_used(rb"(?i)(?:.*[_.-])?" + PARAMETER + rb"|port")  # a fe
 NVPAIR = when_used(rb"<nvpair\b[^<>]{0,4000}")
 ATTRIBUTE = when_used(rb"""\b(name|value)=(?:"([^"]*)"|'([^']*)')""")
 ASSIGNED = when_used(rb"""(?<![A-Za-z0-9])""" + PARAMETER + rb"""=(?:"([^"\n]{1,1000})"|([^\s"',;]{1,1000}))""")
+# Settings of services whose value is a host; HAProxy's `server` has a label first.
+SETTING = (
+    rb"\n[ \t]{0,16}(?:(?:[\w.-]{0,30}(?:host|hostname|hosts)|password server|netbios name|workgroup)[ \t]*=[ \t]*[\"'\[]?"
+    rb"|(?:Server(?:Name|Alias)|server_name|replicaof|slaveof|cache_peer|visible_hostname|sentinel monitor \S{1,80}"
+    rb"|server(?: [\w.-]{1,80}(?= \S{1,253}:\d))?|pool|peer)[ \t]+)"
+)
+END = rb"(?![\w/-])"
+# Where a name with a digit, a dot or a hyphen is that of a host.  Each begins with a literal, which `re` finds fast.
 IN_TEXT = tuple(
-    re.compile(before + rb"(" + NAME + rb")" + behind)
+    when_used(before + rb"(" + NAME + rb")" + behind)
     for before, behind in (
         (rb"://(?:[^\s/@]{0,200}@)?", rb"(?![\w@-])(?!:[^\s/@]{0,200}@)"),
         (rb"CN ?= ?(?:\*\.)?", rb"(?![\w-])"),
         (rb"DNS:(?:\*\.)?", rb""),
+        (rb"//(?<![^\s\"'=]//)", rb"/\w"),  # a share of CIFS
+        (rb"--(?:[a-z]{1,20}-){0,2}(?:host|hostname|server|node|portal|ip|address)[ =]", END),
+        (rb"to host ", END),
+        (SETTING, rb"(?=[\s:;,\]\"']|$)"),
     )
 )
+# Where any name is.
+SURELY_IN_TEXT = tuple(
+    when_used(before + rb"(" + NAME + rb")" + behind)
+    for before, behind in (
+        (rb"--(?:[a-z]{1,20}-){0,2}(?:host=|hostname[ =])", END),
+        (rb"host(?:(?<=rhost)=|(?<= host)(?: ?name)? \"|(?<=resolve host)(?:name|:) )", END),
+        (rb"server(?:(?<=nfs: server) |(?<=ldapserver)=| (?:on|at) [\"'])", END),
+        (rb"'@'", rb"'"),  # an account of MySQL
+    )
+)
+EXPORT = when_used(rb":/(?!/)")  # of NFS, scp and rsync
+BEFORE_EXPORT = when_used(rb"[\s\"'=@](?!ocf-exit-reason|(?:ipv|nfs|ext|sqlite|pkcs)\d+\Z)(" + NAME + rb")\Z")
+MOUNTS = when_used(rb"\b(?:mount|mounting|nfs4?|scp|rsync) ")
+NUMBERED = when_used(rb"[^._]*\d[^._]*")
+NEAR = 120  # bytes on each side of an export that tell what it is
+DOMAIN_COMPONENTS = when_used(rb"=(?:(?<=dc=)|(?<=DC=))([\w-]{1,63})(?=, ?(?:dc|DC)=)")  # of LDAP, without com or org
 SHARE = when_used(rb"//(" + NAME + rb")/.*|(" + NAME + rb"):/(?!/).*")  # of CIFS and NFS
 LISTED = re.compile(rb"(?:\w+://)?([\w.:%@*,; \t-]+)")  # "node01:vm1;node02:vm2", "gcomm://db1,db2"
 NO_WORD = re.compile(rb"[\d.-]")
@@ -56,21 +85,33 @@ def hosts_in(text: bytes) -> Iterator[bytes]:
         yield from hosts_in_setting(pair.get(b"name", b""), pair.get(b"value", b""))
     names = [name for found in ASSIGNED.finditer(text) for name in _listed(found[1] or found[2])]
     names += [found[1] for pattern in IN_TEXT for found in pattern.finditer(text)]
-    yield from (name for name in (*names, *_by_ending(text)) if NO_WORD.search(name) and _is_private(name))
+    yield from (name for name in (*names, *_by_ending(text)) if NO_WORD.search(name) and is_private(name))
+    sure = [found[1] for pattern in (*SURELY_IN_TEXT, DOMAIN_COMPONENTS) for found in pattern.finditer(text)]
+    yield from (name for name in (*sure, *_exporting(text)) if not is_common(name) and is_private(name))
 
 
 def hosts_in_setting(name: bytes, value: bytes) -> Iterator[bytes]:
     """Yield the hosts that the value of a parameter or attribute names."""
     if share := SHARE.fullmatch(value):
-        yield from filter(_is_private, [share[1] or share[2]])
+        yield from filter(is_private, [share[1] or share[2]])
     elif HOST_PARAMETER.fullmatch(name):
-        yield from filter(_is_private, _listed(value))
+        yield from filter(is_private, _listed(value))
 
 
 def _listed(value: bytes) -> list[bytes]:
     listed = LISTED.fullmatch(value)
     without_addresses = IPV6.sub(b"", re.sub(rb"%\w+|[\w.-]{1,64}@", b"", listed[1])) if listed else b""
     return re.findall(NAME, without_addresses)
+
+
+def _exporting(text: bytes) -> Iterator[bytes]:
+    """Yield the host of each host:/path; a word before a path is one only in a line about mounting or copying."""
+    for found in EXPORT.finditer(text):
+        before = b" " + text[max(0, found.start() - NEAR) : found.start()].rpartition(b"\n")[2]
+        behind = text[found.end() : found.end() + NEAR].partition(b"\n")[0]
+        host = BEFORE_EXPORT.search(before)
+        if host and (NUMBERED.fullmatch(host[1]) or MOUNTS.search(before) or MOUNTS.search(behind)):
+            yield host[1]
 
 
 def _by_ending(text: bytes) -> Iterator[bytes]:
@@ -82,5 +123,6 @@ def _by_ending(text: bytes) -> Iterator[bytes]:
             yield name + found[0]
 
 
-def _is_private(name: bytes) -> bool:
+def is_private(name: bytes) -> bool:
+    """Return whether a name may tell something of a site."""
     return not (PUBLIC.fullmatch(name) or HEXADECIMAL.fullmatch(name))

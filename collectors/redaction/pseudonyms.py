@@ -1,7 +1,7 @@
 """Gives hosts, domains, users and addresses pseudonyms, the same in all files of a bundle.
 
-What the names are is read from what a cluster writes: CIB, corosync.conf, ha.cf, hosts, hostcache, and the lines of
-sshd and sudo; `host_names` finds the hosts that are no nodes.  System accounts stay, as do names that are words of every log.
+The nodes are read from what a cluster writes: CIB, corosync.conf, ha.cf, hosts and hostcache.  `host_names` finds the
+other hosts, and `user_names` the users.  System accounts stay, as do names that are words of every log.
 """
 
 from __future__ import annotations
@@ -13,9 +13,10 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from itertools import count
 
-from collectors.redaction.host_names import NO_WORD, hosts_in, hosts_in_setting
+from collectors.redaction.common_words import ALL_WORDS, COMMON
+from collectors.redaction.host_names import NO_WORD, hosts_in, hosts_in_setting, is_private
 from collectors.redaction.pseudonymous_addresses import Addresses
-from collectors.redaction.secret_names import COMMON
+from collectors.redaction.user_names import accounts_in
 from ha_report.files.safe_regex import when_used
 from ha_report.literal_search import Match, text_finder
 
@@ -40,24 +41,15 @@ HOSTS_ANYWHERE = (
 HOSTS_FILE = (rb"^[ \t]*[0-9a-fA-F.:]{3,39}[ \t]+([^#\n]{1,1000})",)
 DOMAINS = (rb"^(?:search|domain)[ \t]+([^#\n]{1,400})$",)
 USER_PARAMETER = when_used(rb"(?i)(?:.*[_-])?(?:login|user|username|userid)")
-USERS = (
-    rb"^By: ha-report \S+, as ([\w.-]{1,64})@",
-    rb"\bfor (?:invalid user )?([\w-]{1,64}(?:\.[\w-]{1,64}){0,4}) from \S{1,64} port \d",
-    rb"\bsession (?:opened|closed) for user ([\w-]{1,64}(?:\.[\w-]{1,64}){0,4})",
-    rb"\b(?:USER|LOGNAME|user|ruser|username|login)=[\"']?([\w-]{1,64}(?:\.[\w-]{1,64}){0,4})",
-    rb"""\bupdate-user=["']([\w-]{1,64}(?:\.[\w-]{1,64}){0,4})["']""",
-    rb"""name=["'](?:login|user|username|userid)["'][^<>]{0,200}\bvalue=["']([\w-]{1,64}(?:\.[\w-]{1,64}){0,4})["']""",
-    rb"/home/([\w-]{1,64}(?:\.[\w-]{1,64}){0,4})",
-    rb"\bsudo(?:\[\d+\])?:\s+([\w-]{1,64}(?:\.[\w-]{1,64}){0,4}) :",
-    rb"^Requested-By: ([\w-]{1,64}(?:\.[\w-]{1,64}){0,4}) \(",
-    rb"\buid=\d+\(([\w-]{1,64}(?:\.[\w-]{1,64}){0,4})\)",
-    rb"^([\w-]{1,64}(?:\.[\w-]{1,64}){0,4}):[x*!]:\d+:\d+:",
-)
 SYSTEM_USERS = frozenset(
     b"root hacluster haclient daemon bin sys sync games man lp mail news uucp proxy www-data backup list irc gnats nobody systemd-network"
     b" systemd-resolve systemd-timesync messagebus sshd chrony ntp apache mysql postgres oracle nginx named dbus polkitd tss rpc rpcuser"
-    b" adm halt shutdown operator ftp postfix systemd-coredump unbound abrt cockpit-ws setroubleshoot tcpdump qemu libvirt nfsnobody".split()
+    b" adm halt shutdown operator ftp postfix systemd-coredump unbound abrt cockpit-ws setroubleshoot tcpdump qemu libvirt nfsnobody"
+    b" wheel sudo staff nogroup tty utmp kmem dialout cdrom floppy tape audio video render kvm lock crontab ssl-cert postdrop"
+    b" redis rabbitmq memcached memcache mongodb ldap openldap dovecot dovenull wwwrun www coroqnetd statd tftp sssd nagios"
+    b" zabbix prometheus pcp libvirt-qemu plugdev dip netdev maildrop ssh saslauth vmail mariadb etcd ceph gluster sapsys".split()
 )
+SYSTEM_PREFIXES = (b"systemd-", b"Debian-", b"_", b"-")
 KEPT_HOSTS = when_used(
     rb"localhost.*|ip6-.*|broadcasthost|[\d.]+|[0-9a-f]*:[0-9a-f:]*|none|\(none\)|\d+|.*[^\w.-].*", re.IGNORECASE
 )
@@ -93,8 +85,8 @@ class Pseudonyms:
     def learn_anywhere(self, text: bytes) -> None:
         """Note what any part of a file can name: users, other hosts, and how long the prefixes of networks are."""
         self.addresses.learn(text)
-        for name in _all(USERS, text):
-            self._learn_user(name)
+        for name in dict.fromkeys(accounts_in(text)):
+            self.learn_account(name)
         for name in dict.fromkeys(_all(HOSTS_ANYWHERE, text)):
             self.learn_host(name)
         for name in dict.fromkeys(hosts_in(text)):
@@ -102,18 +94,30 @@ class Pseudonyms:
 
     def learn_setting(self, name: bytes, value: bytes) -> None:
         """Note the user or the hosts that a parameter or attribute names."""
-        if USER_PARAMETER.fullmatch(name) and re.fullmatch(rb"[\w.-]{1,64}", value):
-            self._learn_user(value)
+        if USER_PARAMETER.fullmatch(name) and re.fullmatch(rb"[\w.@\\-]{1,128}", value):
+            self.learn_account(value)
         for host in hosts_in_setting(name, value):
             self._learn_other_host(host)
         self.learn_anywhere(b'%b="%b"' % (name, value))
+
+    def learn_account(self, account: bytes) -> None:
+        r"""Note a user or a group, and where it belongs: ann, ann@host, ann@corp.example, CORP\ann."""
+        realm, _, rest = account.rpartition(b"\\")
+        user, _, place = rest.partition(b"@")
+        self._learn_user(user)
+        for name in filter(None, (realm.rstrip(b"\\"), place.rstrip(b"."))):
+            if b"." not in name:
+                self.learn_host(name)
+            elif is_private(name):
+                self._learn_other_host(name)
 
     def _learn_user(self, name: bytes) -> None:
         if (
             len(name) >= SHORTEST_USER
             and name not in SYSTEM_USERS
-            and name.lower() not in COMMON
+            and name.lower() not in ALL_WORDS
             and not name.isdigit()
+            and not name.startswith(SYSTEM_PREFIXES)
         ):
             self.users.setdefault(name, b"user%d" % (len(self.users) + 1))
 

@@ -14,9 +14,9 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 from urllib.parse import quote_from_bytes
 
+from collectors.redaction.common_words import is_common
 from collectors.redaction.detect import Secret
 from collectors.redaction.encodings import base64_of, meanings, spellings
-from collectors.redaction.secret_names import COMMON
 from ha_report.files.safe_regex import when_used
 from ha_report.literal_search import Match, literal_finder
 
@@ -129,7 +129,7 @@ class KnownSecrets:
     def bounded(self, value: bytes) -> bool | None:
         """Return whether a value needs boundaries around it; None: it is not masked elsewhere at all."""
         lower = value.lower()
-        if len(value) < SHORT or lower in COMMON or lower in self.common or not MEANS.search(value):
+        if len(value) < SHORT or is_common(value) or lower in self.common or not MEANS.search(value):
             return None
         if value.isdigit():
             return True if len(value) >= SURE_NUMBER else None

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from functools import lru_cache
 
+from ha_report.files.private_words import looks_generated
 from ha_report.files.safe_regex import when_used
 
 # Letters of a name, without separators and in lower case.
@@ -16,10 +17,10 @@ SECRET = when_used(
     rb"passw(?!ordless)|passphrase|passcode|secret(?!ar)|token(?!iz)|credential|authtok"
     rb"|(?:private|priv|auth|api|apim|access|shared|secret|encrypt|encryption|decryption|signing|master|session|account|storage"
     rb"|client|hmac|symmetric|routing|integration|activation|kg|preshared|license|tsig|rndc|instrumentation|subscription|wpa|aes|pre|crypto|cipher"
-    rb"|vault|unseal|consumer|sas|deploy|app|service|heartbeat|cluster)keys?$|clientkeydata$"
+    rb"|vault|unseal|consumer|sas|deploy|app|service|heartbeat|cluster|file|cookie)keys?$|clientkeydata$"
     rb"|(?:^|user|login|auth|bind|root|admin|db|my|remote|proxy|http|https|smtp|imap|ldap|ipmi|bmc|fence|snmp|vnc|ssh|ftp|mysql|sql"
-    rb"|rep|repl|replication|hac|store|private|priv|chap|amt|ilo|drac|server|client|require|default|test)pass$|(?:key|trust)?storepass$|keypass$|becomepass$|sudopass$|vaultpass$"
-    rb"|pwds?$|psk$|communit(?:y|ies)$|communityname$|communitystring$|cliauth$|(?:^|bind|user|root|admin|db|my|ipmi)pw$|connectionstring$|regcode$|registrationcode$|hexadecimalkg$|^masterauth$|sstauth$|cliauth$|erlangcookie$|setcookie$"
+    rb"|rep|repl|replication|hac|store|private|priv|chap|amt|ilo|drac|server|client|require|default|test|dn|file|sentinel)pass$|(?:key|trust)?storepass$|keypass$|becomepass$|sudopass$|vaultpass$"
+    rb"|pwds?$|psk$|communit(?:y|ies)$|communityname$|communitystring$|cliauth$|(?:^|bind|user|root|admin|db|my|ipmi|default)pw$|connectionstring$|regcode$|registrationcode$|hexadecimalkg$|^masterauth$|sstauth$|cliauth$|(?:erlang|set|distributed)cookie$"
 )
 # A name that ends with one of these describes a secret, and is none.
 HARMLESS_LAST = frozenset(
@@ -29,19 +30,30 @@ HARMLESS_LAST = frozenset(
     b" username attempts attempt retries retry max min interval provider manager agent helper field column attr attribute param"
     b" parameter option ref source env var line lines format version status state issued lifetime ttl period grace error errors"
     b" failed failure failures fails invalid reset update updated name id ids label description desc usage scope class less"
-    b" aging strength fingerprint digest public pub node nodes list index unit service socket mount empty".split()
+    b" aging strength fingerprint digest public pub node nodes list index unit service socket mount empty"
+    b" encryption maps query scheme schemes module backend digits program dialog plugin credentialsttl".split()
+)
+# Settings of Apache and systemd that name no secret, and what Pacemaker derives from a resource that is called like one.
+HARMLESS_NAME = when_used(
+    rb"ServerTokens|AuthFormPassword|(?:Load|Import)Credential\w*|(?:OLD)?PWD|(?:fail-count|last-failure)-.*"
+    rb"|.*_(?:start|stop|monitor|promote|demote|notify|reload|migrate_to|migrate_from|last|last_failure)_\d+"
 )
 WORDS = when_used(rb"[A-Z]+(?![a-z])|[A-Z]?[a-z]+")
 # A value that means "none", or is a placeholder.
 PLACEHOLDER = when_used(
     rb"(?i)[*x.-]+|\W{1,3}|<[^>]*>|\[?\(?(?:redacted|hidden|masked|removed|sanitized|not shown|unset|not set|empty|none|null|nil|undef"
     rb"|undefined|true|false|yes|no|on|off|enabled?|disabled?|required|requisite|sufficient|optional|default|string|text|str|int|ask"
-    rb"|prompt|changed|invalid|incorrect|expired|wrong|failed|failure|error|ok|unknown|missing)\)?\]?"
+    rb"|prompt|changed|invalid|incorrect|expired|wrong|failed|failure|error|ok|unknown|missing|[01]|-?infinity)\)?\]?"
     rb"|(?:files|compat|sss|systemd|ldap|nis|winbind|db)(?:\s+\S+)*|lrm://|\$\{[^}]*\}|\$[A-Z_][A-Z0-9_]*|\$\(.*|%[sd]|%\(\w+\)s|%[A-Z_]+%|\{\{.*|@[A-Z_]+@"
+    rb"|\{?(?:s?sha\d{0,3}|s?md5|crypt|argon2|cleartext)\}?"  # how passwords are hashed
 )
-PATH = when_used(rb"(?:file:)?(?:~|\.{1,2}|/[\w.+@-]+)(?:/[\w.+@%-]*)+")
-SYSTEM_PATH = when_used(rb"/(?:etc|var|usr|root|home|run|tmp|opt|dev|proc|srv|mnt|bin|lib)(?:/[\w.+@%-]+)+")
+PATH = when_used(rb"(?:file:|<)?(?:~|\.{1,2}|/[\w.+@-]+)(?:/[\w.+@%-]*)+")
+SYSTEM_PATH = when_used(rb"(?:file:|<)?/(?:etc|var|usr|root|home|run|tmp|opt|dev|proc|srv|mnt|bin|lib)(?:/[\w.+@%-]+)+")
+SURE_PATH = when_used(rb"^/dev/|\.[a-z]{2,7}$")
+MIXED = when_used(rb"[A-Z][a-z]{1,30}\d|[a-z][A-Z]{1,30}\d")
+URL = when_used(rb"\w{1,10}://")
 NUMBER = when_used(rb"[+-]?\d+(?:\.\d+)?(?:ms|us|s|min|h|d)?")
+PIN = when_used(rb"(?=.*\d)(?!0x|\d+[,-]\d{1,3}\b)[^\s/]{4,64}")  # not the pin of a chip, nor a list of processors
 LONG_NUMBER = 6  # digits
 ADDRESS = when_used(rb"\d{1,3}(?:\.\d{1,3}){3}|[0-9A-Fa-f]{0,4}(?::[0-9A-Fa-f]{0,4}){2,7}")
 OPERATION_KEY = when_used(rb"\S+_[a-z-]+_\d+")
@@ -52,9 +64,15 @@ FINGERPRINT = when_used(rb"(?:SHA\d+|MD5):\S+")
 def is_secret_name(name: bytes) -> bool:
     """Return whether what is called `name` is secret, whatever its value."""
     words = [word.lower() for word in WORDS.findall(name)]
-    if not words or name in (b"PWD", b"OLDPWD") or b"public" in words or not SECRET.search(b"".join(words)):
+    if _is_pin(words):
+        return True
+    if not SECRET.search(b"".join(words)) or b"public" in words or HARMLESS_NAME.fullmatch(name):
         return False
     return words[-1] not in HARMLESS_LAST or words[-2:] in ([b"community", b"name"], [b"secret", b"id"])
+
+
+def _is_pin(words: list[bytes]) -> bool:
+    return words[-1:] in ([b"pin"], [b"pincode"], [b"userpin"]) or words[-2:] in ([b"pin", b"code"], [b"pin", b"value"])
 
 
 def is_secret_value(name: bytes, value: bytes) -> bool:
@@ -63,10 +81,21 @@ def is_secret_value(name: bytes, value: bytes) -> bool:
         return False
     lower = name.lower()
     if b"passw" in lower or b"pwd" in lower or b"psk" in lower:
-        return not SYSTEM_PATH.fullmatch(value)
-    if PATH.fullmatch(value) or (NUMBER.fullmatch(value) and not _is_long_number(lower, value)):
+        return not (SYSTEM_PATH.fullmatch(value) and _is_path(value))
+    if lower.endswith((b"pass", b"pw")) and lower != b"pass":  # a number is one, too; the URL of proxy_pass is none
+        return not (URL.match(value) or _is_path(value))
+    if b"pin" in lower and not SECRET.search(b"".join(WORDS.findall(lower))):
+        return bool(PIN.fullmatch(value))
+    if _is_path(value) or (NUMBER.fullmatch(value) and not _is_long_number(lower, value)):
         return False
     return not (b"key" in lower and (OPERATION_KEY.fullmatch(value) or FINGERPRINT.match(value)))
+
+
+def _is_path(value: bytes) -> bool:
+    """Return whether a value is a path; one key of 64 in base64 begins with a slash, too."""
+    if not PATH.fullmatch(value):
+        return False
+    return bool(SURE_PATH.search(value)) or not (MIXED.search(value) or looks_generated(value.decode("latin-1")))
 
 
 def _is_long_number(name: bytes, value: bytes) -> bool:
@@ -76,39 +105,4 @@ def _is_long_number(name: bytes, value: bytes) -> bool:
 
 def is_harmless_word(word: bytes) -> bool:
     """Return whether a word next to a secret is harmless: an address, a path, a number."""
-    return bool(ADDRESS.fullmatch(word) or PATH.fullmatch(word) or NUMBER.fullmatch(word))
-
-
-# Words that are in every bundle: a secret that is one of them is masked only next to its name.
-COMMON = frozenset(
-    b"about access account action actions active address admin administrator after agent agents alert alerts allow apache"
-    b" attribute attributes attrd auth authkey author auto available backup base before begin bind block blocked boolean booth"
-    b" bridge bundle cached call cancel cancelled centos change changed check class clean cleanup clear clone cluster clustered"
-    b" cluster01 clusterlabs command community complete completed config configuration configure configured confirmed connect"
-    b" connected connection constraint container controld controller corosync count crash crmadmin crmd crmsh critical current daemon daemons data"
-    b" database date debian debug default defaults delay delete demote demoted deny device devices diff directory disable"
-    b" disabled disconnect disk docker domain done down drbd dummy election email enable enabled error errors ethernet eth0 event"
-    b" events exec execute executed exit expected export external fail failcount failed failing failure fatal fedora fence fenced"
-    b" fencer fencing file files filesystem final finished flag force found from function galera gateway generic get global good"
-    b" group groups guest hacluster haclient halvm handle haproxy hash hash2 header heartbeat hello help high history home host hostname hosts"
-    b" http https hypervisor ident idle ignore inactive info information init initialized input install installed instance"
-    b" integer interface internal interval invalid ipaddr ipaddr2 ipmi ipmilan isolated journal kernel key keys kill known language"
-    b" last level libvirt limit link linux list listen load local localhost location lock locked log logfile logger login logs long"
-    b" lost lrmd machine main maintenance manage managed manager mandatory mark master matched may member members membership memory"
-    b" message messages meta method migrate migration mirror mode module monitor monitoring mount mountpoint multicast mysql name"
-    b" names network nfsserver nginx node nodeid node01 node02 node1 node2 nodes none normal notice notify null number offline okay online"
-    b" open operation operations option optional options oracle order orphan output owner package pacemaker pacemakerd parameter"
-    b" parameters parent partition pass passed passive passwd password path peer peers pending pengine permission pgsql ping"
-    b" placement places plugin policy pool port postfix postgres postgresql power priority private probe process processes processed"
-    b" promote promoted property protocol public query queue queued quorum quota ready reason reboot received recover recovery"
-    b" redhat refresh regular release reload remote remove removed repair replica replication reply report request required reset"
-    b" resolve resource resources respond response restart result results retry return ring role root rule run running runs runtime samba"
-    b" schedule scheduler schema score scripts secondary secret section secure security select sender sending server service"
-    b" services session set shadow shared shutdown signal simple single size slave slaves smtp snapshot socket soft source squid"
-    b" standard standby start started starting state status stderr stdin stdout stickiness stonith stonithd stop stopped stopping"
-    b" storage string success successful support suse suspend switch symmetric sync syslog system systemd table target tasks temp"
-    b" template test testing text ticket time timed timeout timer token tomcat tool total trace track transition transport tries true trying"
-    b" type ubuntu udpu unable unclean undef unknown unlock unmanaged unset unused update updated upgrade user username users valid"
-    b" value values var verify version virtual virtualdomain vmware volume wait waiting warn warning watchdog weak welcome with"
-    b" without workers world write xenserver yes".split()
-)
+    return bool(ADDRESS.fullmatch(word) or _is_path(word) or NUMBER.fullmatch(word))

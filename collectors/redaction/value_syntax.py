@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from collectors.redaction.no_values import is_no_value
 from ha_report.files.safe_regex import when_used
 
 MOST = 4096  # bytes of a value; behind them it is none
@@ -28,7 +29,7 @@ class Value(NamedTuple):
 # ---- between a name and its value
 
 SEPARATOR = when_used(
-    rb"""(?P<close>\\{0,3}["']|&quot;)?\]?[ \t]{0,32}(?:\([a-z0-9]{1,8}\)[ \t]{0,8})?"""
+    rb"""(?P<close>\\{0,3}["']|&quot;)?\]?[ \t]{0,32}(?:\([a-z][a-z0-9]{0,7}\)[ \t]{0,8})?"""
     rb"""(?P<sign>=>|:=|==?|::(?=[ \t])|:(?![:/]))(?P<space>[ \t]{0,64})"""
 )
 ARGUMENT = when_used(rb"""["']?,?[ \t]{1,16}(?=[^\s-])""")  # --password x, and "--password", "x" of a list
@@ -44,11 +45,17 @@ LISTED = when_used(
 )  # <arg>--password</arg><arg>x</arg>
 ESCAPED_ELEMENT = when_used(rb"&gt;\s*(?P<value>[^<>\n]{1,4096}?)\s*&lt;/")
 CHANGED = when_used(rb"'\][^\n]{0,400}?@value=(?P<value>[^\n]{1,4096}?)(?=, @|$)", re.MULTILINE)  # Pacemaker's CIB diff
-ELEMENT = when_used(rb"(?:[ \t][^<>]{0,200})?>\s*(?:<!\[CDATA\[)?(?P<value>[^<\]]{1,4096}?)\s*(?:\]\]>)?<")
+ELEMENT = when_used(rb"(?:[ \t][^<>]{0,200})?>\s*(?:<!\[CDATA\[)?(?P<value>[^<\]]{1,4096}?)\s*(?:\]\]>)?</")
 # <property name="password">x</property>, <entry key="password"><value>x</value>, <key>password</key><string>x</string>
 TEXT = when_used(
     rb"""(?:["'][^<>]{0,200}>\s{0,80}(?:<value>|<string>)?|</[\w:-]{1,20}>\s{0,80}<(?:string|[\w:-]{0,12}value)>)(?:<!\[CDATA\[)?(?P<value>[^<>\]]{1,4096}?)(?:\]\]>)?</"""
 )
+# The meta-data of an agent: <parameter name="password"> ... <content type="string" default="x"/>
+DEFAULT = when_used(
+    rb"""["'][^<>]{0,200}(?<!/)>(?:[^<]{0,2000}<(?!/?parameter|content)[^<>]{1,200}>){0,8}\s{0,200}<content\b"""
+    rb"""[^<>]{0,200}?\bdefault=(?P<quote>["'])(?P<value>[^\n]{0,400}?)(?P=quote)"""
+)
+BY_ID = when_used(rb'"[ \t]+value="(?P<value>[^"<]{1,4096})"[ \t]*/?>')  # cibadmin --modify needs no name
 BELOW = when_used(rb"""["']?[ \t]*\r?\n[ \t]+value:[ \t]*["']?(?P<value>[^\s"']{1,4096})""")  # name: PASSWORD, value: x
 SET_TO = when_used(rb"['\]] to ['\[](?P<value>[^\n]{1,400}?)['\]](?=\s|$)")  # Tomcat: property 'keystorePass' to 'x'
 STATEMENT = when_used(
@@ -56,6 +63,12 @@ STATEMENT = when_used(
 )
 DIRECTIVE = when_used(
     rb"""[ \t]{1,64}(?:\d[ \t]|--(?:plaintext|iscrypted)[ \t])?(?:"(?P<dq>[^"\s][^"\n]{0,400})"|'(?P<sq>[^'\s][^'\n]{0,400})'|(?P<bare>[^\s"';=:]{1,400})[ \t]*(?:;|\r?\n|$|[ \t]#))"""
+)
+# Where a line is nothing but a setting, its value may have any sign, or stand in the next line.
+OWN_LINE = when_used(rb"(?:\A|\n)[ \t]*(?:#[ \t]*)?(?:\w{1,30}[ \t]+)?\Z")
+REST_OF_LINE = when_used(
+    rb"""[ \t]{1,64}(?P<value>[^\s"';=:{]\S{0,400}?)[ \t]*(?:;?[ \t]*(?:\r?\n|\Z)|;[ \t}]|[ \t][#!])"""
+    rb"""|[ \t]*\r?\n[ \t]{0,64}"(?P<below>[^"\n]{1,400})";"""
 )
 MEMBER = when_used(rb""":[ \t\r\n]{0,64}"([^"\n]{1,400})\"""")
 
@@ -67,13 +80,16 @@ AFTER_LOGIN = when_used(rb"\b(?:login|user)[ \t]+\S+[ \t]+(?:\w+-)?$")
 PARAMETER = when_used(
     rb"\b(?:param|meta|utilization|attribute)[ \t][^\n]{1,120}[ \t]set[ \t]+$"
 )  # crm resource param R set NAME x
-BEFORE_SECRET = when_used(rb"(?:with|using)[ \t](?:the[ \t])?$")
+BEFORE_SECRET = when_used(
+    rb"(?:(?:with|using)(?:[ \t]the)?|\buser[ \t]+\S+|(?:set|add)-header|Header[ \t]+(?:always )?(?:set|add)|\bhdr)[ \t]+$"
+)
 QUOTED_AFTER = when_used(rb"(?i)(?:\bby|\buser|\bwith|\{|:)[ \t]+(?:\S+[ \t]+)?$")
 
 # ---- values
 
 ESCAPED_QUOTES = when_used(rb"""(?P<quote>\\{1,3}["']|&quot;|&apos;|&#39;|&#34;)(?P<value>[^\n]{0,4096}?)(?P=quote)""")
 DOUBLE = when_used(rb'"((?:[^"\\\n]|\\[^\n]){0,4096})"')
+DOUBLED = when_used(rb"''([^'\s][^'\n]{0,400})''")  # quotes inside a string of PostgreSQL
 SINGLE = when_used(rb"'([^'\n]{0,4096})'")
 # A word as a shell reads it, up to what separates arguments, fields of a URL or members of a list.
 WORD = when_used(
@@ -87,7 +103,7 @@ QUOTED_WORDS = when_used(rb"""=(?P<value>[^\s"'=]{1,200}(?: [^\s"'=]{1,200}){1,2
 BRACES = when_used(rb"\{([^{}\"'\n]{1,400})\}")  # PWD={x;y} of ODBC
 BRACKETS = when_used(rb"\[([^\[\]\"'\s=]{1,400})\]")
 LINE = when_used(rb"[^\r\n\0]{1,4096}")
-COMMENT = when_used(rb"[ \t]+[#\\][^\n]*$|[ \t]+$")
+COMMENT = when_used(rb"[ \t]+(?:#(?![A-Za-z]{0,40}\d)|\\)[^\n]*$|[ \t]+$")
 BLOCK = when_used(rb"[|>][+-]?[ \t]*\r?\n(?P<value>(?:[ \t]+[^\n]*\r?\n?){1,100})")
 PAIRS = {b")": b"(", b"]": b"[", b"}": b"{"}
 
@@ -95,7 +111,7 @@ PAIRS = {b")": b"(", b"]": b"[", b"}": b"{"}
 
 NAMED = when_used(
     rb"""\b(?:[nN]ame|[kK]ey|k|attribute|attr|attr_name|param|parameter|field|property|label|env|var)\\{0,3}(?:["']|&quot;)?[ \t]*[=:][ \t]*"""
-    rb"""(?:\\{0,3}["']|&quot;)[\w.:@-]{0,100}$"""
+    rb"""(?:\\{0,3}["']|&quot;)[\w.:@/-]{0,100}$"""
 )
 VALUE_BEHIND = when_used(
     rb"""[^<>{}]{0,1000}?\b[vV]al(?:ue)?\\{0,3}(?:["']|&quot;)?[ \t]*[=:][ \t\r\n]*(?:(?P<esc>\\{1,3}["']|&quot;)(?P<escaped>.{0,4096}?)(?P=esc)|"(?P<dq>[^"<]{0,4096})"|'(?P<sq>[^'<]{0,4096})')"""
@@ -118,6 +134,8 @@ IN_LISTS = (b"name: ", b'name: "', b"name: '", b"key: ", b'key: "')
 
 def of_name(text: bytes, begin: int, end: int) -> list[Value]:
     """Return the values of the name from `begin` to `end`."""
+    if is_no_value(text, begin, end):
+        return []
     return [_within_quotes(text, value) for value in _of_name(text, begin, end)]
 
 
@@ -165,6 +183,10 @@ def _of_name(text: bytes, begin: int, end: int) -> list[Value]:
 def _of_place(before: bytes) -> Iterator[re.Pattern[bytes]]:
     """Yield the patterns for a value after the name that fit the text before the name."""
     yield CHANGED
+    if b"<parameter " in before:
+        yield DEFAULT
+    if before.endswith(b'<nvpair id="'):
+        yield BY_ID
     if before.endswith(IN_ELEMENTS):
         yield TEXT
     if before.endswith(IN_LISTS):
@@ -181,7 +203,7 @@ def _of_place(before: bytes) -> Iterator[re.Pattern[bytes]]:
 
 def of_word(text: bytes, begin: int) -> list[Value]:
     """Return the value that begins at `begin`: quoted, or one word."""
-    for pattern, group in ((ESCAPED_QUOTES, "value"), (DOUBLE, 1), (SINGLE, 1)):
+    for pattern, group in ((ESCAPED_QUOTES, "value"), (DOUBLED, 1), (DOUBLE, 1), (SINGLE, 1)):
         found = pattern.match(text, begin)
         if found and not _goes_on(text, found.end()):
             return [Value(*found.span(group), sure=True)]
@@ -267,6 +289,9 @@ def _of_directive(text: bytes, before: bytes, name: bytes, end: int) -> list[Val
     statement = STATEMENT.match(text, end)
     if statement and not statement["value"].isalpha():
         return [Value(*statement.span("value"), sure=False)]
+    if OWN_LINE.search(before[-80:] if b"\n" in before[-80:] else before) and (rest := REST_OF_LINE.match(text, end)):
+        group = "value" if rest["value"] else "below"
+        return [Value(*rest.span(group), sure=b";" in text[rest.end(group) : rest.end()])]
     if BEFORE_SECRET.search(before) and (word := _odd_word(text, end)):
         return [word]
     found = DIRECTIVE.match(text, end)

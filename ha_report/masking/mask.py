@@ -15,6 +15,7 @@ from collectors.redaction.mask_texts import is_secret, learn_setting, without_fo
 from ha_report.incident.changes.change import OF_CONFIGURATION, SETTING
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.configuration_lookups import configurations, known_nodes
+from ha_report.incident.system_facts import SystemFacts
 from ha_report.masking.input_paths import short_names, shortener
 from ha_report.masking.names import learn_names, with_pseudonyms
 from ha_report.masking.texts import Place, Texts, Walk, encoded
@@ -94,7 +95,7 @@ def _learn_secrets(redactor: Redactor, incident: Incident, settings: Collection[
 
 
 def _settings_in(incident: Incident) -> Iterator[tuple[str, str]]:
-    """Yield name and value of each parameter, attribute and property, also of earlier configurations and of diffs."""
+    """Yield name and value of each parameter, default, attribute and property, also of earlier configurations and of diffs."""
     tables: list[Mapping[str, str]] = []
     for snapshot in incident.snapshots:
         tables += snapshot.attributes.values()
@@ -104,6 +105,9 @@ def _settings_in(incident: Incident) -> Iterator[tuple[str, str]]:
         for resource in configuration.resources:
             tables += [resource.parameters, resource.meta, *(operation.more for operation in resource.operations)]
             tables += [{name: value} for name, values in resource.by_rule.items() for value in values]
+    for file in incident.facts:
+        for agent in file.facts.agents if isinstance(file.facts, SystemFacts) else ():
+            tables.append({row.name: row.default for row in agent.parameters or () if row.default})
     for change in changes_of(incident):
         name = (change.name or "").rpartition(" ")[2] if change.kind == SETTING else "statement"
         tables += [

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from collectors.redaction.mask_texts import BETWEEN
 from ha_report.incident.configuration import MachineFacts, NetworkFacts, StackFacts
 from ha_report.incident.configuration_lookups import known_nodes
+from ha_report.incident.system_facts import SystemFacts
 from ha_report.masking.texts import Place, Texts, encoded
 
 if TYPE_CHECKING:
@@ -34,6 +35,18 @@ def learn_names(pseudonyms: Pseudonyms, incident: Incident, settings: Iterable[t
         if isinstance(file.facts, NetworkFacts):
             networks = [f"{address.address}/{address.prefix}" for address in file.facts.addresses]
             pseudonyms.addresses.learn(encoded(" ".join(networks)))
+        elif isinstance(file.facts, SystemFacts):
+            for account in dict.fromkeys(filter(None, _accounts(file.facts))):
+                pseudonyms.learn_account(encoded(account))
+
+
+def _accounts(facts: SystemFacts) -> Iterator[str | None]:
+    yield from (command.user for command in facts.sudo_commands)
+    yield from (change.user for change in facts.package_changes)
+    for status in facts.paths:
+        yield from (status.owner, status.group)
+    for account in facts.accounts:
+        yield from (account.name, *account.groups)
 
 
 def _hosts(incident: Incident) -> Iterator[str | None]:

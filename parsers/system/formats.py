@@ -23,7 +23,7 @@ PACKAGE_LOG = "system-package-log"
 SYSTEM_READERS: dict[str, _Reader] = {
     PACKAGE_LOG: package_logs.read,
     "system-sudo-log": sudo_lines.read,
-    "system-sudo": sudo_lines.read_collected,
+    "system-sudo": sudo_lines.read,
     "system-paths": _timeless(paths.read),
     "system-listing": _timeless(paths.read_listing),
     "system-passwd": _timeless(resource_needs.passwd_and_group),

@@ -9,12 +9,9 @@ log_command_execution() of sudo-rs.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from fnmatch import fnmatchcase
-from functools import lru_cache
-from itertools import groupby
 
+from ha_report.files.private_words import without_private_arguments
 from ha_report.files.safe_regex import when_used
-from ha_report.files.sudo_programs import LEFT_OUT, ON_FILES, WITH_ARGUMENTS
 from ha_report.incident.model import Source
 from ha_report.incident.system_facts import SudoCommand, SystemFacts
 from parsers.logs.headers import LineReader
@@ -35,42 +32,16 @@ def thinned(lines: Lines) -> Lines:
 
 
 def read(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
-    """Return the commands in a log of logins."""
+    """Return the commands in a log of logins, or in sudo.txt."""
     found = [(number, line[:LONGEST]) for number, line in enumerate(lines, start=1) if "COMMAND=" in line]
     return SystemFacts(sudo_commands=tuple(command for _, command in commands(thinned(found), file, time)))
 
 
-def read_collected(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
-    """Return the commands in sudo.txt, whose arguments the collector has chosen."""
-    found = ((number, line[:LONGEST]) for number, line in enumerate(lines, start=1))
-    return SystemFacts(sudo_commands=tuple(command for _, command in _whole_commands(found, file, time)))
-
-
 def commands(lines: Iterable[tuple[int, str]], file: str, time: NodeTime) -> Iterator[tuple[str | None, SudoCommand]]:
-    """Yield the command of each line that has one, with the host that wrote it."""
-    for host, row in _whole_commands(lines, file, time):
-        yield host, row._replace(command=_without_private_arguments(row.command))
-
-
-def _whole_commands(
-    lines: Iterable[tuple[int, str]], file: str, time: NodeTime
-) -> Iterator[tuple[str | None, SudoCommand]]:
+    """Yield the command of each line that has one, without its private arguments, and the host that wrote it."""
     reader = LineReader()
     for number, text in lines:
         line = reader.read(plain(text))
         if line.program in ("sudo", "sudo-rs") and (ran := _RAN.match(line.message)):
-            yield line.host, SudoCommand(time.instant(line.stamp), ran["user"], ran["command"], Source(file, number))
-
-
-def _without_private_arguments(command: str) -> str:
-    """Return a command; of one whose program says nothing about a cluster, only the program and the paths."""
-    program, *arguments = command.split()
-    if program.startswith(("/etc/init.d/", "/usr/lib/ocf/")) or _has_arguments(program.rpartition("/")[2]):
-        return command
-    kept = (word if word.startswith("/") else LEFT_OUT for word in arguments)
-    return " ".join((program, *(word for word, _ in groupby(kept))))
-
-
-@lru_cache(maxsize=256)
-def _has_arguments(program: str) -> bool:
-    return program in ON_FILES or any(fnmatchcase(program, pattern) for pattern in WITH_ARGUMENTS)
+            command = without_private_arguments(ran["command"])
+            yield line.host, SudoCommand(time.instant(line.stamp), ran["user"], command, Source(file, number))

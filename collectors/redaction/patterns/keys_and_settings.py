@@ -9,6 +9,8 @@ from collectors.redaction.patterns.cloud_tokens import TOKENS
 from collectors.redaction.patterns.command_arguments import COMMANDS
 from collectors.redaction.patterns.pattern import SecretPattern
 from collectors.redaction.patterns.service_logs import SERVICES
+from collectors.redaction.patterns.service_settings import SETTINGS
+from collectors.redaction.patterns.sudo_commands import SUDO
 from ha_report.files.safe_regex import when_used
 
 BODY = rb"[A-Za-z0-9+/=\s\\:,.-]"
@@ -17,6 +19,8 @@ SECRET_PATTERNS = (
     *TOKENS,
     *COMMANDS,
     *SERVICES,
+    *SETTINGS,
+    *SUDO,
     SecretPattern(
         "private key", (b"-----BEGIN ", b"---- BEGIN SSH2 "),
         rb"-----?-? ?BEGIN [A-Z0-9 ]{0,40}(?:PRIVATE KEY|Static key V1)(?: BLOCK)? ?-----?(?!-)(?:(?P<a>(?:[^-]|-(?!-{3,4} ?BEGIN )){1,16384}?)(?=-{4,5} ?END )|(?P<b>" + BODY + rb"{1,65536}))",
@@ -32,17 +36,18 @@ SECRET_PATTERNS = (
         "Private-Lines: 1«\nAAAAIQCGsxrVzVqkVfBVZ3nTgEXjoA»\nPrivate-MAC: 00",
     ),
     SecretPattern(
-        "password in a URL", (b"://",), rb"""://[^\s/:@"'<>\\,]{0,200}:(?P<a>[^\s/"'<>@]{1,200}(?:@[^\s/"'<>@.:]{1,60}(?=@))?|(?!\d{1,5}/)[^\s/"'<>@]{1,60}/[^\s"'<>@]{1,60})@""",
+        "password in a URL", (b"://",), rb"""://[^\s/:@"'<>\\,]{0,200}:(?P<a>[^\s/"'<>@]{1,200}(?:@[^\s/"'<>@.:]{1,60}(?=@))?|(?!\d{1,5}/)[^\s/"'<>@]{0,60}/[^\s"'<>@]{1,60})@""",
         "postgresql://app:«Kx7.pQ2»@db01:5432/app",
     ),
     SecretPattern("token in a URL", (b"://",), rb"://(?P<a>[A-Za-z0-9_-]{20,200})@", "https://«x0Jq7dPZk2Lw9sBv4TnE»@git.example.com/r.git"),
+    SecretPattern("token in a URL", (b"://",), rb"""://[^\s?"'<>]{1,400}\?(?=[\w-]{0,400}\d)(?P<a>[\w-]{20,400})(?![\w=.%-])""", "https://updates.example.com/repo?«x0Jq7dPZk2Lw9sBv4TnE»"),
     SecretPattern(
         "authorization", (b"uthorization",),
         rb"""uthorization\\?["']?(?:[ \t]*[:=][ \t]*|[ \t]+(?=["']))\[?b?\\?["']?(?:(?i:basic|bearer|digest|token|negotiate|ntlm|apikey|key|splunk|geniekey|aws4-hmac-sha256)[ \t]+(?P<a>[^\r\n"'\\]{4,4096})|(?P<b>[A-Za-z0-9+/=_.-]{16,4096}))""",
         "Authorization: Basic «aGFjbHVzdGVyOkt4Ny5wUTI=»",
     ),
     SecretPattern("bearer token", (b"earer ",), rb"earer (?P<a>[A-Za-z0-9._~+/=-]{16,4096})", "curl -H 'Bearer «c2lsZW50LXdhdGVyLTc»'"),
-    SecretPattern("basic authorization", (b"asic ",), rb"asic (?P<a>[A-Za-z0-9+/]{12,400}={0,2})(?![\w ])", 'auth: "Basic «cm9vdDpLeDcucFEy»"'),
+    SecretPattern("basic authorization", (b"asic ",), rb"asic (?![a-z]+\b)(?P<a>[A-Za-z0-9+/]{12,400}={0,2})(?![\w ])", 'auth: "Basic «cm9vdDpLeDcucFEy»"'),
     SecretPattern("cookie", (b"ookie: ",), rb"""ookie: (?P<a>[\w.-]{1,80}=[^\r\n"']{8,4096})""", "Cookie: «session=q8Wn3ZtY»"),
     SecretPattern("password hash", (b"$6$", b"$5$", b"$1$", b"$apr1$"), rb"(?P<a>\$(?:[651]|apr1)\$(?:rounds=\d+\$)?[./A-Za-z0-9]{1,16}\$[./A-Za-z0-9]{20,100})", "root:«$6$Zk2Lw9sB$v4TnEo0Rg5Yh8Um1x9Jq7dPZ»:19000:"),
     SecretPattern("password hash", (b"$2a$", b"$2b$", b"$2y$", b"$y$", b"$7$", b"$gy$"), rb"(?P<a>\$(?:2[aby]|y|7|gy)\$[./A-Za-z0-9$]{22,200})", "admin:«$2y$05$Zk2Lw9sBv4TnEo0Rg5Yh8Um1x9Jq7dPZ»"),
@@ -62,17 +67,14 @@ SECRET_PATTERNS = (
         "cluster key", (b"totem {", b"totem{"), rb"totem ?\{(?:[^{}]|\{[^{}]{0,2000}\}){0,4000}?\n[ \t]*key:[ \t]*(?P<a>[^\s}][^\n}]{0,4095}?)[ \t]*$",
         "totem {\n\tinterface {\n\t}\n\tkey: «short»\n}", elsewhere=False,
     ),
-    SecretPattern("pgpass", (b":5432:", b":5433:", b":5434:", b":6432:", b":*:*:", b":*:"), rb":(?:\d{4,5}|\*):[^:\s]{1,80}:[^:\s]{1,80}:(?P<a>[^:\s]{1,400})[ \t]*$", "db01:5432:*:replicator:«Kx7.pQ2»\n"),
     SecretPattern("SNMP user", (b"createUser ",), rb"createUser (?:-e \S+ )?\S{1,80} (?:MD5|SHA[\d-]*) \"?(?P<a>[^\s\"]{1,200})\"?(?: (?:DES|AES\d*) \"?(?P<b>[^\s\"]{1,200}))?", 'createUser ha SHA "«auth-Kx7pQ2»" AES «priv-Kx7pQ2»'),
     SecretPattern("SNMP community", (b"com2sec ", b"com2sec6 "), rb"com2sec6? (?:-Cn \S+ )?[^\s]{1,80}[ \t]+[^\s]{1,80}[ \t]+(?P<a>[^\s]{1,200})", "com2sec ro default «n0tpublic»"),
     SecretPattern("SNMP community", (b"trapsink ", b"trap2sink "), rb"trap2?sink [^\s]{1,200} (?P<a>[^\s]{1,200})", "trap2sink 10.0.0.9 «n0tpublic»"),
     SecretPattern("SNMP community", (b"ocommunity", b"wcommunity"), rb"[ow]community6?[ \t]+(?P<a>[^\s#]{1,200})", "rocommunity «n0tpublic» 10.0.0.0/8"),
     SecretPattern("SNMP community", (b"authCommunity ", b"authcommunity "), rb"auth[cC]ommunity[ \t]+[\w,]{1,40}[ \t]+(?P<a>[^\s#]{1,200})", "authCommunity log,execute,net «n0tpublic»"),
     SecretPattern("SNMP user", (b"usmUser ",), rb"usmUser[ ]+\d+[ ]+\d+[ ]+\S+[ ]+\S+[ ]+\S+[ ]+\S+[ ]+\S+[ ]+(?P<a>\S{4,200})[ ]+\S+[ ]+(?P<b>\S{4,200})", 'usmUser 1 3 0x80 "ha" "ha" NULL .1.3.6 «0x0123456789abcdef» .1.3.6 «0x9876543210fedcba» ""'),
-    SecretPattern("CHAP password", (b"cominguser ", b"tgoinguser "), rb"(?:com|tgo)inguser[ \t]+\S{1,80}[ \t]+(?P<a>\S{1,200})", "incominguser ha «Kx7.pQ2»"),
     SecretPattern("password", (b";PWD=",), rb";PWD=\{?(?!/)(?P<a>[^;}\s\"']{1,200})", "Driver=x;UID=ha;PWD={«Kx7.pQ2»};"),
     SecretPattern("password", (b"auth-pass ",), rb"auth-pass \S{1,80} (?P<a>\S{1,200})", "sentinel auth-pass mymaster «Kx7.pQ2»"),
-    SecretPattern("password", (b" on >", b" on ~"), rb" on (?:(?:[~&+-]\S{0,80} ){1,8}>(?P<a>\S{1,200})|>(?P<b>\S{1,200}) (?:[~&+-]|all))", "user ha on >«Kx7.pQ2» ~* +@all"),
     SecretPattern("password hash", (b'"md5', b"'md5"), rb"""["'](?P<a>md5[0-9a-f]{32})["']""", '"app" "«md50f1e2d3c0f1e2d3c0f1e2d3c0f1e2d3c»"'),
     SecretPattern("password hash", (b"SCRAM-SHA-",), rb"(?P<a>SCRAM-SHA-\d{1,3}\$\d+:[^\s\"']{20,300})", '"app" "«SCRAM-SHA-256$4096:abcDEF123456gh==$ijklMNOP7890qrst=:uvwxYZ12=»"'),
     SecretPattern("password hash", (b"grub.pbkdf2.",), rb"(?P<a>grub\.pbkdf2\.sha\d+\.\d+\.[0-9A-Fa-f]{8,}\.[0-9A-Fa-f]{8,})", "password_pbkdf2 root «grub.pbkdf2.sha512.10000.0123456789ABCDEF.FEDCBA9876543210»"),
@@ -87,7 +89,6 @@ SECRET_PATTERNS = (
     SecretPattern("password hash", (b":0:99999:",), rb"(?<=:(?P<a>[./A-Za-z0-9]{13}):\d{5}):0:99999:", "ops:«rqXexS6ZhobKA»:19000:0:99999:7:::"),
     SecretPattern("password hash", (b":[U", b":[W", b":[N", b":[D"), rb"(?<=:(?P<a>[0-9A-FX]{32}:[0-9A-F]{32})):\[[A-Z ]", "ha:1000:«AAD3B435B51404EEAAD3B435B51404EE:31D6CFE0D16AE931B73C59D7E0C089C0»:[U          ]:"),
     SecretPattern("private key", (b"=\t",), rb"(?<=\t(?P<a>[A-Za-z0-9+/]{43}))=\t[A-Za-z0-9+/]{43}=\t\d", "wg0\t«yAnz5TF+lXXJte14tji3zlMNq+hd2rYUIgJBgB3fBmk»=\txTIBA5rboUvnH4htodjb6e697QjLERt1NAB4mZqp8Dg=\t51820"),
-    SecretPattern("password", (b"stats auth ",), rb"stats auth [^\s:]{1,80}:(?P<a>[^\s]{1,200})", "stats auth admin:«Kx7.pQ2»"),
     SecretPattern("password", (b"pass:",), rb"""(?<=[ "'])pass:(?P<a>[^\s"']{4,400})""", "openssl rsa -passin pass:«Kx7.pQ2»"),
 )  # fmt: skip
 

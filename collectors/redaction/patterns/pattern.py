@@ -7,6 +7,7 @@ stands between « and ».
 from __future__ import annotations
 
 import re
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import cached_property
 
@@ -29,11 +30,17 @@ class SecretPattern:
     example: str
     needs: tuple[bytes, ...] = ()  # texts one of which stands a little behind it
     elsewhere: bool = True  # whether the same text is to be masked wherever it stands
+    narrow: Callable[[bytes, int, int], Iterable[tuple[int, int]]] | None = None  # finds the secrets within a group
 
     @cached_property
     def pattern(self) -> re.Pattern[bytes]:
         """The regular expression, compiled when a trigger is first found: a report needs few of them."""
         return re.compile(self.regex, re.MULTILINE)
+
+    @cached_property
+    def needed(self) -> re.Pattern[bytes]:
+        """Finds one of `needs`."""
+        return re.compile(b"|".join(map(re.escape, self.needs)))
 
 
 def option(

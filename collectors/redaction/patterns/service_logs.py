@@ -18,7 +18,7 @@ SERVICES = (
     SecretPattern("secret of QEMU", (b'"qom-type":"secret"',), rb'"qom-type":"secret",[^{}\n]{0,400}?"data":"(?P<a>[^"\n]{1,4096})"', """-object '{"qom-type":"secret","id":"disk0","data":"«S3g3LnBRMg==»"}'"""),
     SecretPattern("password", (b":ommysql:", b":ompgsql:"), rb":om(?:my|pg)sql:(?:[^\s,]{0,253},){3}(?P<a>[^\s;]{1,200})", "mail.* :ommysql:db01,logs,writer,«Kx7.pQ2»;format"),
     SecretPattern("password", (b"LibdbiPassword ",), rb"LibdbiPassword[ \t]+" + WORD, "$ActionLibdbiPassword «Kx7.pQ2»"),
-    SecretPattern("password", (b"cache_peer ",), rb"cache_peer " + LINE + rb"login=[^\s:]{1,80}:(?P<a>\S{1,200})", "Bungled squid.conf line 9: cache_peer up parent 3128 0 login=ha:«Kx7.pQ2» x", (b"login=",)),
+    SecretPattern("password", (b"cache_peer ",), rb"cache_peer " + LINE + rb"login=(?!NEGOTIATE:)[^\s:]{1,80}:(?P<a>\S{1,200})", "Bungled squid.conf line 9: cache_peer up parent 3128 0 login=ha:«Kx7.pQ2» x", (b"login=",)),
     SecretPattern("password", (b"cachemgr_passwd ", b"insecure-password "), rb"(?:cachemgr_passwd|insecure-password)[ \t]+(?!(?:none|disable)\b)" + WORD, "user ha insecure-password «Kx7.pQ2» groups admins"),
     SecretPattern("password", (b"{amqp_params_network,",), rb'\{amqp_params_network,\s{0,80}<<"[^"\n]{0,200}">>,\s{0,80}<<"(?P<a>[^"\n]{1,400})">>', '{amqp_params_network,<<"ha">>,<<"«Kx7.pQ2»">>,<<"/">>}'),
     SecretPattern("password", (b"create user ", b"alter user ", b"CREATE USER ", b"ALTER USER "), rb"(?i:\w+ user \S{1,200} identified by (?!password |values |random ))" + WORD, "alter user monitor identified by «Kx7.pQ2»;"),

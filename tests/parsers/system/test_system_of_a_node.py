@@ -62,7 +62,7 @@ def test_sudo_s_lines_in_logs_are_commands_once_and_no_events(read):
     incident, system = read({"node01/syslog": lines, "node01/messages": lines})
     assert [row[:3] for row in system.sudo_commands] == [
         (AT_US, "alice", "/usr/bin/systemctl stop nginx"),
-        (AT_US, "alice", "/usr/bin/sed ... /etc/hosts"),
+        (AT_US, "alice", "/usr/bin/sed -i ... /etc/hosts"),
     ]
     assert len(incident.event_rows) == 1
     assert not any(entry.undecoded_count for entry in incident.inputs)

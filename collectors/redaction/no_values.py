@@ -1,0 +1,47 @@
+"""Recognises what follows a name like that of a secret, and is not its value: a message, a line number, a version.
+
+    cannot open /etc/shop/secret: Read-only file system        upgrade base-passwd:amd64 3.6.1 3.6.3
+
+Sources: perror(3), dpkg(1) on its log, and the cipher lists of openssl-ciphers(1).
+"""
+
+from __future__ import annotations
+
+from collectors.redaction.common_words import ARCHITECTURES, begins_message
+from ha_report.files.safe_regex import when_used
+
+COLON = when_used(rb"""(?:["'`\]]|\xe2\x80\x99)?: (?:\[Errno \d+\] |\(?\d{1,3}\)? ?(?=[A-Z][a-z]+ ))?""")
+SENTENCE = when_used(rb"[A-Za-z][a-z'/-]{0,30}(?:[:,]? [A-Za-z(]|\.?$)")
+ARCHITECTURE = when_used(rb":(?:" + b"|".join(sorted(ARCHITECTURES)) + rb")(?![^\s,.:)])")
+VERSION = when_used(rb"[ \t]{1,64}\(?(?:\d{1,2}:)?\d{1,8}\.\d{1,8}(?:[.+~-][\w.+~-]{1,60})?(?![^\s,)])")
+NO_PACKAGE = when_used(rb"-.*|.*(?:[A-Z].*|pass|password|pw)")
+LINE_NUMBER = when_used(rb":\d{1,6}(?![^\s:,)\]])")
+COUNT = when_used(rb'": \d+[,\s}]')
+COUNTS, LONGEST_COUNTS = b'"redacted": {', 4096  # of a bundle's manifest, and their bytes
+EMPTY = when_used(rb"= [\w.-]{1,64}=(?!=|\s*$)")  # passwd= login=root
+CIPHER = when_used(rb":[!+@-]?[A-Za-z][A-Z0-9+=-]{2,40}(?![^\s:;\"'])")
+
+
+def is_no_value(text: bytes, begin: int, end: int) -> bool:
+    """Return whether what follows the name from `begin` to `end` is known to be no value of it."""
+    is_file = text[max(0, begin - 1) : begin] == b"/"
+    if colon := COLON.match(text, end):
+        if begins_message(text, colon.end()) or (is_file and SENTENCE.match(text, colon.end())):
+            return True
+    elif (is_file or b"." in text[begin:end]) and LINE_NUMBER.match(text, end):
+        return True
+    if text.endswith(b"PSK", begin, end) and CIPHER.match(text, end):
+        return True
+    return bool(EMPTY.match(text, end)) or _is_package(text, begin, end) or _is_count(text, begin, end)
+
+
+def _is_package(text: bytes, begin: int, end: int) -> bool:
+    return bool(
+        ARCHITECTURE.match(text, end) or (VERSION.match(text, end) and not NO_PACKAGE.fullmatch(text, begin, end))
+    )
+
+
+def _is_count(text: bytes, begin: int, end: int) -> bool:
+    """Return whether a manifest says here how many secrets of this name were masked."""
+    first = max(0, begin - LONGEST_COUNTS)
+    return bool(COUNT.match(text, end)) and text.rfind(COUNTS, first, begin) > text.rfind(b"}", first, begin)

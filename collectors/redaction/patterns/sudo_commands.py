@@ -1,0 +1,47 @@
+"""The arguments in sudo's log lines that a diagnosis does not need, and that may hold a password without a label.
+
+Sources: "Log format" of sudoers(5); audit_log_user_command(3), which writes a command with spaces in hex.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from collectors.redaction.patterns.pattern import SecretPattern
+from ha_report.files.private_words import Span, private_arguments
+from ha_report.files.safe_regex import when_used
+
+NAME = "arguments of sudo"
+FIELDS = 600  # bytes before the command in which its message begins
+IN_STRING = when_used(rb'(?:[^"\\]|\\.)*')
+UNKNOWN = "? "  # stands for the program of a continued command, which is in an earlier line
+
+
+def _of_command(text: bytes, begin: int, end: int) -> Iterator[Span]:
+    return _private(text, begin, end, "")
+
+
+def _of_continuation(text: bytes, begin: int, end: int) -> Iterator[Span]:
+    return _private(text, begin, end, UNKNOWN)
+
+
+def _private(text: bytes, begin: int, end: int, program: str) -> Iterator[Span]:
+    if _is_in_json(text, begin) and (string := IN_STRING.match(text, begin, end)):
+        end = string.end()
+    offset = begin - len(program)
+    for first, last in private_arguments(program + text[begin:end].decode("latin-1")):
+        if text[offset + first : offset + last].strip(b".* "):  # else it was left out before
+            yield offset + first, offset + last
+
+
+def _is_in_json(text: bytes, begin: int) -> bool:
+    """Return whether the message is a string of JSON, as the journal can write it: then it ends before the line."""
+    fields = text[max(0, begin - FIELDS) : begin].rpartition(b"\n")[2].replace(b'\\"', b"")
+    return fields.rpartition(b'"')[0].rstrip().endswith((b'":', b'" :'))
+
+
+SUDO = (
+    SecretPattern(NAME, (b"; COMMAND=",), rb"; COMMAND=(?P<a>[^\n;]*(?:;(?! COMMAND=)[^\n;]*)*)", "USER=root ; COMMAND=/opt/shop/ctl --login «admin Kx7.pQ2»", elsewhere=False, narrow=_of_command),
+    SecretPattern(NAME, (b"(command continued) ",), rb"\(command continued\) (?P<a>[^\n]+)", "alice : (command continued) «admin Kx7.pQ2»", elsewhere=False, narrow=_of_continuation),
+    SecretPattern(NAME, (b'" cmd=',), rb'" cmd=(?P<a>[0-9A-F]{8,})(?= (?:exe|terminal)=)', """msg='cwd="/root" cmd=«63746C204B78372E705132» terminal=pts/0 res=success'""", elsewhere=False),
+)  # fmt: skip

@@ -1,0 +1,65 @@
+"""Finds the names of users and groups: in the lines of sshd, sudo, PAM, cron and databases, in commands, and in lists.
+
+Sources: sudoers(5), pam_unix(8), chown(1), id(1), ls(1), the logs of apt and libzypp, and the audit system's fields.
+Each expression begins with a literal and looks behind it afterwards, as `re` then skips to the places that have it.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from ha_report.files.safe_regex import when_used
+
+USER = rb"[\w-]{1,64}(?:\.[\w-]{1,64}){0,4}"
+# With the domain of a directory: CORP\ann, ann@corp.example.
+ACCOUNT = rb"((?:[\w-]{1,32}\\{1,2})?" + USER + rb"(?:@[\w.-]{1,253})?)"
+OWNERS = rb"(" + USER + rb"(?::" + USER + rb")?)"
+OPTIONS = rb"(?: -[\w-]{1,30}){0,4}"
+IN_TEXT = tuple(
+    when_used(pattern, re.MULTILINE)
+    for pattern in (
+        rb"By: ha-report \S+, as ([\w.-]{1,64})@",
+        rb"for (?:invalid user )?" + ACCOUNT + rb" from \S{1,64} port \d",
+        rb"user (?:(?<=nvalid user )|(?<=ating user )|(?<=ed for user )|(?<= of user )|(?<=ed from user ))[\"']?" + ACCOUNT,
+        rb"user [\"']" + ACCOUNT + rb"[\"']",
+        rb"role \"" + ACCOUNT + rb"\" (?:does not exist|is not permitted)",
+        rb" by " + ACCOUNT + rb"\(uid=\d",
+        rb"USER(?<![A-Za-z]USER)=[\"']?" + ACCOUNT,
+        rb"user(?:(?<![A-Za-z]user)|(?<=\bruser))(?:name)?=[\"']?" + ACCOUNT,
+        rb"=(?:(?<=LOGNAME=)|(?<=logname=)|(?<=\blogin=)|(?<=\bacct=)|(?<=\b[AES]UID=)|(?<=^User=)|(?<=^Group=))[\"']?" + ACCOUNT,
+        rb"""name=["'](?:login|user|username|userid)["'][^<>]{0,200}\bvalue=["']""" + ACCOUNT + rb"""["']""",
+        rb"\n[ \t]{0,16}(?:[\w.]{1,40}[._])?(?i:user|username|masteruser)(?:[ \t]*=[ \t]*[\"']?|[ \t]+)" + ACCOUNT
+        + rb"(?:[\"';]?[ \t]*$| (?:insecure-)?password | o(?:n|ff) )",
+        rb"/home/" + ACCOUNT,
+        rb"sudo(?:-rs)?(?:\[\d+\])?:\s+" + ACCOUNT + rb" :",
+        rb"\]: \((?:to " + USER + rb"\) " + ACCOUNT + rb" on |" + ACCOUNT + rb"\) (?:CMD|RELOAD|LIST|REPLACE|BEGIN EDIT) \()",
+        rb"Requested-By: " + ACCOUNT + rb" \(",
+        rb"id=(?<=\b[ug]id=)\d+\(" + ACCOUNT + rb"\)",
+        rb"\n(" + USER + rb"):[x*!]:\d+:",
+        rb"\n[-dbcspl][-rwxsStT]{9}[.+]? +\d+ +(" + USER + rb" +" + USER + rb") ",
+        rb"\|([\w.-]{1,64}@[\w.-]{1,253})\|",
+        # Commands.
+        rb"ch(?:own|grp)" + OPTIONS + rb" :?" + OWNERS + rb"(?::? (?:/|\.\.\.))",
+        rb" -[uU] (?:(?<=kill -[uU] )|(?<=killall -u )|(?<=pgrep -[uU] )|(?<=sudo -u )|(?<=crontab -u )|(?<=runuser -u ))" + ACCOUNT,
+        rb"kill(?:all)?(?: -\w{1,10}){1,3} -[uU] " + ACCOUNT,
+        rb"--user(?:name)? " + ACCOUNT + rb"(?![\w.-])(?<!start)(?<!stop)(?<!status)",
+        rb"su(?<![\w-]su) (?:-|-l|--login) " + ACCOUNT,
+        rb"setfacl[^\n]{0,40}?[ ,:](?:u|user|g|group):" + ACCOUNT + rb":",
+    )
+)  # fmt: skip
+GROUPS = when_used(rb"\) groups=([^\n]{1,2000})")  # of id(1)
+GROUP = when_used(rb"\d\(([^()]{1,64})\)")
+LOGIN = when_used(
+    rb"(?:ssh|scp|sftp|rsync|ssh-copy-id) [^\n@|;]{0,200}?(?<![\w.-])(" + USER + rb"@[A-Za-z][\w.-]{0,252})"
+)
+
+
+def accounts_in(text: bytes) -> Iterator[bytes]:
+    """Yield the users and groups in any text, each with its domain or host if it has one."""
+    text = b"\n" + text
+    for pattern in (*IN_TEXT, LOGIN):
+        for found in pattern.finditer(text):
+            yield from found[found.lastindex or 0].replace(b":", b" ").split()
+    for found in GROUPS.finditer(text):
+        yield from GROUP.findall(found[1])

@@ -1,0 +1,103 @@
+"""Decides which arguments of a command that sudo logged may be private: all that a diagnosis does not need.
+
+A password among the arguments of an unknown program has no label, so it cannot be found; it can only be left out.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from fnmatch import fnmatchcase
+from functools import lru_cache
+
+from ha_report.files.safe_regex import when_used
+from ha_report.files.sudo_programs import LEFT_OUT, ON_FILES, WITH_ARGUMENTS
+
+Span = tuple[int, int]
+
+_ACTIONS = frozenset(
+    "start stop restart reload force-reload graceful graceful-stop quit shutdown kill destroy status enable disable"
+    " promote demote suspend resume pause monitor validate-all meta-data".split()
+)
+_WORD = when_used(r"[^ \t\r]+")
+_OPTION = when_used(r"-[A-Za-z0-9]?$|--[a-z][a-z-]{0,40}(?:=|$)")
+_NAME = when_used(r"[a-z][a-z0-9_.@-]{0,63}")  # of a container, a guest or a service
+_PATH = when_used(r"/[\w./@+*-]*")
+_PIECE = when_used(r"[A-Za-z0-9+]{4,}")
+_CHANGE_OF_KIND = when_used(r"[a-z](?=[A-Z+])|[0-9+](?=[A-Za-z])")
+# Subcommands of known programs that take keys or an environment.
+_TAKES_KEYS = when_used(r"(?:ip(?: -\S+){0,4} (?:xfrm|macsec|sr|l2tp)|systemctl(?: -\S+){0,4} set-environment) ")
+# In the arguments of known programs: the query of a URL, a value in XML, and a value that may have been generated.
+_VALUE = when_used(
+    r"""://[^\s?]{1,400}\?(?P<query>[^\s"']+)|\bvalue=\\?["'](?P<xml>[^"'\\]+)|=(?P<any>[A-Za-z0-9+/]{8,})(?!\S)"""
+)
+
+
+def looks_generated(word: str) -> bool:
+    """Return whether a word or a path mixes capitals, small letters and digits as passwords and base64 do."""
+    for piece in _PIECE.findall(word):
+        changes = len(_CHANGE_OF_KIND.findall(piece)) if piece not in (piece.lower(), piece.upper()) else 0
+        if changes > (len(piece) / 4 if piece.isalpha() else 1):  # IPaddr2 and SAPHanaTopology are names
+            return True
+    return False
+
+
+def without_private_arguments(command: str) -> str:
+    """Return a command in which "..." stands for the arguments that may be private."""
+    pieces, done = [], 0
+    for begin, end in private_arguments(command):
+        pieces += [command[done:begin], LEFT_OUT]
+        done = end
+    return "".join((*pieces, command[done:]))
+
+
+@lru_cache(maxsize=256)  # a monitor runs the same command all day
+def private_arguments(command: str) -> tuple[Span, ...]:
+    """Return where a command has arguments that may be private; neighbours are one span."""
+    path, _, arguments = command.partition(" ")
+    program, first = path.rpartition("/")[2], len(path) + 1
+    if keyed := _TAKES_KEYS.match(f"{program} {arguments}"):
+        return tuple(_all_but_actions(command, len(path) - len(program) + keyed.end()))
+    if _is_known(program):
+        values = _VALUE.finditer(command, first)
+        return tuple(found.span(found.lastindex or 0) for found in values if _is_private_value(found["any"]))
+    return tuple(_all_but_actions(command, first))
+
+
+def _is_private_value(value: str | None) -> bool:
+    return value is None or looks_generated(value)
+
+
+@lru_cache(maxsize=256)
+def _is_known(program: str) -> bool:
+    return program in ON_FILES or any(fnmatchcase(program, pattern) for pattern in WITH_ARGUMENTS)
+
+
+def _all_but_actions(command: str, first: int) -> Iterator[Span]:
+    """Yield all from `first` on except paths, the names of options, and actions with what they act on."""
+    words = list(_WORD.finditer(command, first))
+    kept = _kept_lengths([word[0] for word in words])
+    begin = end = 0
+    for word, length in zip(words, kept, strict=True):
+        if length and end:
+            yield begin, end
+            end = 0
+        if length < len(word[0]):
+            begin, end = begin if end else word.start() + length, word.end()
+    if end:
+        yield begin, end
+
+
+def _kept_lengths(words: Sequence[str]) -> Iterator[int]:
+    """Yield how many of the first characters of each word are not private."""
+    for before, word in zip(("", *words), words, strict=False):
+        if option := _OPTION.match(word):
+            value = word[option.end() :]
+            yield len(word) if _is_path(value) else option.end()
+        elif word.lower() in _ACTIONS or _is_path(word) or (before in _ACTIONS and _NAME.fullmatch(word)):
+            yield len(word)
+        else:
+            yield 0
+
+
+def _is_path(word: str) -> bool:
+    return bool(_PATH.fullmatch(word)) and not looks_generated(word)

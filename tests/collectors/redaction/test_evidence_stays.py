@@ -1,0 +1,82 @@
+"""Masking takes secrets, and leaves messages, packages and common words.  A secret stands between « and »."""
+
+import re
+
+import pytest
+
+from collectors.redaction.mask_file import Redactor
+
+HEAD = "Nov 23 02:01:35 node01 app[1]: "
+
+
+def masks_exactly(example):
+    assert Redactor().text(re.sub("[«»]", "", example)) == re.sub("«.*?»", "******", example)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"{HEAD}cannot open /etc/shop/secret: Read-only file system",
+        f"{HEAD}cannot open '/etc/shop/api_token': Input/output error",
+        f"{HEAD}/etc/shop/password: Text file busy",
+        f"{HEAD}failed to read the password: Permission denied",
+        f"{HEAD}cannot load credentials: [Errno 2] No such file or directory",
+        f"{HEAD}error in /etc/nginx/token.conf:12",
+        "passwd: password updated successfully",
+        "secret: No such file or directory",
+        "2026-11-23 02:01:35 upgrade base-passwd:amd64 3.6.1 3.6.3",
+        "Upgrade: libsecret-1-0:arm64 (0.20.5-3, 0.21.4-1), passwd:arm64 (1:4.13+dfsg1-1)",
+        "base-passwd\t3.6.1\npasswd 1:4.13+dfsg1-1\n",
+        "debug   Mar 18 20:08:55 message_handler_orf_token(4025):15: token retrans flag is 0",
+        '<nvpair id="s" name="fail-count-r_secret#start_0" value="INFINITY"/>',
+        f"{HEAD}notice: r_token_start_0:4711:stderr [ no route ]",
+        "params passwd= login=root",
+        "Usage: AUTH <password> or AUTH <user> <password>",
+        '"redacted": {\n "password": 2,\n "basic authorization": 1\n}',
+        "ACPI: IRQ pin=2, cpu_pin=0-3,8 and gpio_pin=0x1f00\nPin: version 1.22*",
+        "password_file=/etc/pki/Shop2026.pem secret=/run/secrets/shop token=/dev/ttyUSB0",
+        "GET /list?key=username&sig=none and https://wiki/x?ReadTheManualBeforeYouAsk",
+    ],
+    ids=lambda text: text[-50:],
+)
+def test_what_follows_a_name_and_is_no_secret_stays(text):
+    masks_exactly(text)
+
+
+@pytest.mark.parametrize(
+    "example",
+    [
+        f"{HEAD}/sys/kernel/config/target/iscsi/auth/password: «Kx7.pQ2z» was set",
+        "/sys/kernel/config/target/iscsi/auth/password:«swordfish»",
+        f"{HEAD}password: «admin» was refused",
+        "password: «no way jose»",
+        '{"password": «4711»,\n"user": "ha"}',
+        "requirepass «3.14159»",
+        "api_token=«/k9Zq/Wm3xP0» secret_key=«/wJalrXUtnFEMI/KaMDENG/bPxRfiCY»",
+        "password=«/var/Summer26»",
+        "mysql://ha:«/Kx7/pQ2z»@db01/shop",
+        "unlock --pin=«4711» --so-pin «87654321» pkcs11:id=%01?pin-value=«a1b2c3»",
+        "GET /c?sv=1&sig=«kZ0w-q7_d» and /d?a=1&amp;signature=«0f1e2d3c4b» and /e?key=«Zk2Lw9sB»",
+        '<nvpair id="r_shop-instance_attributes-passwd" value="«Kx7.pQ2z»"/>',
+        '<parameter name="db_password">\n<content type="string" default="«Kx7.pQ2z»"/>',
+        '<parameter unique="0" name="token"><longdesc lang="en">The token.</longdesc>\n<content default=\'«Kx7.pQ2z»\'/>',
+        '<parameter name="password">\n<content type="string"/>\n<parameter name="port">\n<content default="5432"/>',
+        '<parameter name="password_file">\n<content type="string" default="shop.pw"/>',
+    ],
+    ids=lambda example: example[-50:],
+)
+def test_a_secret_that_resembles_them_is_masked(example):
+    masks_exactly(example)
+
+
+@pytest.mark.parametrize("word", ["Read-only", "x86_64", "denied", "OCFMON"])
+def test_a_password_that_is_a_common_word_is_masked_only_next_to_its_name(word):
+    masks_exactly(f"password=«{word}»\n{HEAD}it is {word} here")
+
+
+def test_a_word_of_a_sentence_is_not_masked_in_other_lines():
+    masks_exactly(f"{HEAD}bad token: «half-written» data\n{HEAD}the file is half-written")
+
+
+def test_a_password_before_a_mount_option_is_known_without_it():
+    masks_exactly(f"mount -o password=«Kx7.pQ2z,ro»\n{HEAD}«Kx7.pQ2z» was refused")

@@ -1,0 +1,48 @@
+"""Made-up secrets in the configurations of services reach no output, and all other settings stay readable.
+
+configurations.txt has each file below its path; a secret stands between « and ».
+"""
+
+import io
+import re
+from collections import Counter
+from pathlib import Path
+
+import pytest
+
+from collectors.redaction.mask_file import Redactor
+from tests.masking.test_masked_outputs import CIB, HEAD, files_in, run
+
+PLANTED = re.compile(r"«(.*?)»", re.DOTALL)
+TEXT = Path(__file__).with_name("configurations.txt").read_text(encoding="utf-8")
+FILES = dict(part.split("\n", 1) for part in re.split(r"^== ", TEXT, flags=re.MULTILINE)[1:])
+
+
+def unmarked(text):
+    return PLANTED.sub(r"\1", text)
+
+
+@pytest.mark.parametrize("path", FILES)
+def test_the_secrets_of_a_file_are_masked_and_nothing_else(path):
+    blocks = Redactor().mask_found(path, io.BytesIO(unmarked(FILES[path]).encode()).read, Counter())
+    assert b"".join(blocks).decode() == PLANTED.sub("******", FILES[path])
+
+
+def test_no_output_has_a_secret_although_a_log_repeats_each_without_its_name(tmp_path):
+    secrets = [secret for secret in PLANTED.findall(TEXT) if "\n" not in secret]
+    for path, text in FILES.items():
+        file = tmp_path / "in" / "node01" / path.lstrip("/")
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(unmarked(text))
+    (tmp_path / "in/node01/cib.xml").write_text(CIB)
+    log = "".join(f"{HEAD} Dummy(app)[600]: ERROR: the server refused {secret} again\n" for secret in secrets)
+    (tmp_path / "in/node01/syslog").write_text(log)
+
+    run("redact", tmp_path / "in", tmp_path / "out")
+    run("analyze", tmp_path / "out", "-o", tmp_path / "report")
+    outputs = {path: path.read_text() for path in (tmp_path / "out").rglob("*") if path.is_file()}
+    outputs |= files_in(tmp_path / "report") | {"show": run("show", tmp_path / "out")}
+
+    assert [(secret, name) for secret in secrets for name, text in outputs.items() if secret in text] == []
+    assert outputs[tmp_path / "out/node01/syslog"].count("the server refused ****** again") == len(secrets)
+    assert "the server refused ****** again" in outputs["events.csv"]
