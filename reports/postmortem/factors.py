@@ -15,6 +15,7 @@ from ha_report.incident.configuration_lookups import (
     configurations,
     failure_timeout_of,
     group_of,
+    is_disabled,
     parents_of,
     properties_of,
     resource_of,
@@ -35,6 +36,7 @@ from reports.formatting import interval_text, list_text
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
+    from ha_report.incident.finding import Finding
     from ha_report.incident.incident import Incident
     from ha_report.incident.operations.failure import Failure
     from reports.postmortem.subject import Subject
@@ -177,7 +179,7 @@ def _absent_nodes(subject: Subject) -> Iterator[Factor]:
     first_us = min((failure.time_us or 0 for failure in subject.failures), default=0)
     nodes = [node for node in nodes if since.get(node, 0) < first_us]
     if subject.down and subject.finding and subject.finding.claim.topic is Topic.HELD_BACK:
-        yield from [Factor("", _WATCH_STANDBY)] if "standby" in subject.finding.title else []
+        yield from [Factor("", _WATCH_STANDBY)] if _lacks_node_in_standby(subject, subject.finding) else []
     elif nodes and subject.down:
         is_recent = any(subject.covers(since.get(node)) for node in nodes)
         yield Factor(
@@ -189,6 +191,15 @@ def _absent_nodes(subject: Subject) -> Iterator[Factor]:
             ),
             None if is_recent else _WATCH_STANDBY,
         )
+
+
+def _lacks_node_in_standby(subject: Subject, finding: Finding) -> bool:
+    """Say whether a node is in standby while a resource that is meant to run finds no node."""
+    standby = [node.name for node in subject.report.nodes if (node.state or "").startswith("standby")]
+    if finding.node is not None or finding.resource is None:
+        return finding.node in standby
+    is_wanted = not is_disabled(subject.incident, finding.resource)
+    return bool(standby) and is_wanted and finding.claim.depth is Depth.CAUSE and not finding.claim.includes_quorum
 
 
 def _group(subject: Subject) -> Iterator[Factor]:

@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
@@ -17,6 +18,7 @@ from reports.postmortem.as_markdown import render
 from reports.postmortem.sequence import MOST_LINES, sequence_rows
 from reports.postmortem.subject import Subject
 from tests.reports.incidents import BEGIN_US, NO_ROUTE, VERSION, nic_none, quiet
+from tests.rules.small_cases import folder_of
 
 CONFIGURATION = """\
 node 1: node01
@@ -105,6 +107,30 @@ def test_a_failure_has_the_deciding_words_the_setting_and_the_earlier_warning(se
     assert "web had already failed once, at 2026-11-23 02:01:00." in found["Contributing factors"]
     assert "02:01:00" not in found["Sequence of events"]
     assert "clear the failures" in found["Actions now"]
+
+
+@pytest.mark.parametrize(
+    ("case", "is_advised"),
+    [
+        ("rules/start-refused/positive-ban", True),
+        ("rules/start-refused/positive-clone-min", True),
+        ("various: standby is an error once no other node is left", True),
+        ("rules/start-refused/positive-rule", False),
+        ("standby: with one node in standby and one in maintenance not all nodes are in standby", False),
+    ],
+)
+def test_an_alert_on_standby_is_advised_where_it_leaves_a_service_without_a_node(case, is_advised):
+    with folder_of(case) as folder:
+        assert ("Raise an alert when a node stays in standby" in render(report_of(folder))) is is_advised
+
+
+def test_a_resource_with_standby_in_its_name_is_no_node_in_standby():
+    with folder_of("rules/start-refused/positive-rule") as folder:
+        for path in filter(Path.is_file, folder.rglob("*")):
+            path.write_text(path.read_text().replace("r_app", "r_standby"))
+        postmortem = render(report_of(folder))
+    assert "r_standby" in postmortem
+    assert "Raise an alert when a node stays in standby" not in postmortem
 
 
 def test_a_change_of_target_role_is_told_as_a_request():
