@@ -134,7 +134,7 @@ def _recognise(file: BundleFile) -> None:
     if kind == layouts.LOG:
         file.log = ParsedLog(file.input)
         return
-    if is_cluster_stopped(file.head):
+    if is_cluster_stopped(file.head) and not looks_like(file.head):
         file.input.format = CLUSTER_STOPPED
         return
     file.input.format = xml_format(file.head)

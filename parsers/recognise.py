@@ -65,7 +65,8 @@ _NOT_RUNNING = (
     r"^(?!.{300})(?:.*: )?(?:Error: )?cluster is not (?:currently running|available) on this node|^(?:.{0,80}: )?Connection to cluster failed: (?!Permission denied)"
     r"|^(?:.{0,80}: )?(?:Could not connect to the CIB|Signon to CIB failed): (?!Permission denied)|<error>[^<]*cluster is not available on this node"
 )
-_STATUS_ERROR = 2000  # characters; an output that consists of this error is shorter
+# A time, a process or the level of a routine message: the commands that print this error have none of them.
+_OF_A_LOG = when_used(r"\d\d:\d\d:\d\d|\[\d+\]:|\b(?:info|notice): ")
 
 TEXTS = (
     ContentRow("ip-addr", r"^\d+: [^\s:]+: <[A-Z][A-Z0-9_,-]*>", "2: eth0: <BROADCAST,UP,LOWER_UP> mtu 1500", (": <",)),
@@ -146,7 +147,7 @@ def is_cluster_stopped(head: str) -> bool:
 
     Pacemaker also refuses who may not ask it, and then the cluster may run.
     """
-    return len(head) < _STATUS_ERROR and text_format(head) == CLUSTER_STOPPED
+    return not _OF_A_LOG.search(head) and text_format(head) == CLUSTER_STOPPED
 
 
 def is_json(head: str) -> bool:

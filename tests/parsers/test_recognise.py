@@ -72,6 +72,13 @@ def test_who_was_refused_does_not_know_whether_the_cluster_runs(refusal):
     assert not is_cluster_stopped(refusal)
 
 
+def test_what_an_output_has_decides_whether_it_only_says_that_no_cluster_runs_and_not_its_length():
+    answer = "Connection to cluster failed: Connection refused\n"
+    assert is_cluster_stopped(answer * 100)
+    assert not is_cluster_stopped(f"May  4 10:00:00 red crm_mon[7]: {answer}")
+    assert not is_cluster_stopped(f"{answer}crmd[7]: notice: Node blue state is now lost\n")
+
+
 def test_utf_16_is_text_though_every_second_byte_is_nul():
     assert not is_binary("Nov 23 02:01:35 node02 x\n".encode("utf-16-le"))
 
