@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.audit.stage import Instance, Stage, instances_of
+from ha_report.audit.start import obstacles
 from ha_report.incident.audit_result import Ending, Fate, Start
 from ha_report.incident.model import OcfRc
 from ha_report.placement import what_if
@@ -18,8 +19,8 @@ from ha_report.placement.model import Kind, Resource
 
 if TYPE_CHECKING:
     from ha_report.audit.cause import Cause
-    from ha_report.audit.start import Starts
     from ha_report.incident.cib_tree import Element
+    from ha_report.incident.incident import Incident
     from ha_report.placement.reasons.reason import Situation
 
 _MOST_ROUNDS = 8
@@ -34,7 +35,7 @@ class Played(NamedTuple):
     barred: list[Cause]  # these, and the starts that would fail on other nodes
 
 
-def play(stage: Stage, starts: Starts, root: Element, decide: Callable[[Element], Situation]) -> Played:
+def play(stage: Stage, incident: Incident, root: Element, decide: Callable[[Element], Situation]) -> Played:
     """Return how the failure in a changed CIB ends."""
     failed: dict[str, list[Cause]] = {}
     barred: list[Cause] = []
@@ -44,18 +45,18 @@ def play(stage: Stage, starts: Starts, root: Element, decide: Callable[[Element]
         known = len(barred)
         for service, instances in running.items():
             for instance in _new(stage.running[service], instances):
-                obstacle = _certain(starts.obstacles(instance.name, instance.node))
+                obstacle = _certain(obstacles(incident, instance, instance.node))
                 if obstacle is not None and obstacle not in barred:
                     failed.setdefault(service, []).append(obstacle)
-                    root = _with_failed_starts(root, after.moment, starts, instance, barred)
+                    root = _with_failed_starts(root, after.moment, incident, instance, barred)
                     break
         if len(barred) == known:
             break
     return Played(after, running, failed, barred)
 
 
-def _certain(obstacles: tuple[Cause, ...] | None) -> Cause | None:
-    return next((obstacle for obstacle in obstacles or () if obstacle.is_certain), None)
+def _certain(found: tuple[Cause, ...] | None) -> Cause | None:
+    return next((obstacle for obstacle in found or () if obstacle.is_certain), None)
 
 
 def _new(before: list[Instance], after: list[Instance]) -> list[Instance]:
@@ -64,7 +65,9 @@ def _new(before: list[Instance], after: list[Instance]) -> list[Instance]:
     return [instance for instance in after if (instance.name, instance.node.name) not in known]
 
 
-def _with_failed_starts(root: Element, moment: Moment, starts: Starts, tried: Instance, barred: list[Cause]) -> Element:
+def _with_failed_starts(
+    root: Element, moment: Moment, incident: Incident, tried: Instance, barred: list[Cause]
+) -> Element:
     """Return the CIB after a start has failed, and add its obstacle to `barred`.
 
     To save a round for each, the other nodes where it would fail in the same way get their failure at once.
@@ -72,7 +75,7 @@ def _with_failed_starts(root: Element, moment: Moment, starts: Starts, tried: In
     resource = tried.resource
     stays = not moves_after_failures(moment, resource) or on_fail_of(moment, resource, "start", 0) in (OnFail.BLOCK, OnFail.STOP)  # fmt: skip
     for node in moment.nodes:
-        obstacle = _certain(starts.obstacles(tried.name, node)) if node.is_available else None
+        obstacle = _certain(obstacles(incident, tried, node)) if node.is_available else None
         if obstacle is None or obstacle in barred or obstacle.rc is None:
             continue
         is_blocked = obstacle.kind == "no-agent" and on_fail_of(moment, resource, "stop", 0) == OnFail.BLOCK
@@ -89,13 +92,13 @@ def moves_after_failures(moment: Moment, resource: Resource) -> bool:
     return threshold > 0 and (threshold < INFINITY or is_on(moment.options, "start-failure-is-fatal"))
 
 
-def fate_of(stage: Stage, starts: Starts, played: Played, service: str) -> Fate | None:
+def fate_of(stage: Stage, incident: Incident, played: Played, service: str) -> Fate | None:
     """Return what becomes of a service; None if it stays as it is."""
     before, after = stage.running[service], played.running[service]
     if _places(before) == _places(after):
         return None
     new = _new(before, after)
-    start = Start.FAILS if service in played.failed else _start(starts, new)
+    start = Start.FAILS if service in played.failed else _start(incident, new)
     stopped = stopped_members(before, after)
     if not after:
         return Fate(service, Ending.DOWN, start=start)
@@ -128,17 +131,17 @@ def stopped_members(before: list[Instance], after: list[Instance]) -> tuple[str,
     return tuple(name for name in dict.fromkeys(names) if name not in left)
 
 
-def _start(starts: Starts, new: list[Instance]) -> Start | None:
-    found = [starts.obstacles(instance.name, instance.node) for instance in new]
+def _start(incident: Incident, new: list[Instance]) -> Start | None:
+    found = [obstacles(incident, instance, instance.node) for instance in new]
     if any(found):
         return Start.MAY_FAIL
     return Start.NOT_KNOWN if None in found else Start.NO_OBSTACLE if found else None
 
 
-def doubts_of(stage: Stage, starts: Starts, played: Played, service: str) -> Iterator[Cause]:
+def doubts_of(stage: Stage, incident: Incident, played: Played, service: str) -> Iterator[Cause]:
     """Yield what may keep a service from starting where it ends up."""
     for instance in _new(stage.running[service], played.running[service]):
-        yield from starts.obstacles(instance.name, instance.node) or ()
+        yield from obstacles(incident, instance, instance.node) or ()
 
 
 def is_tie(after: Situation, instance: Instance) -> bool:

@@ -15,7 +15,6 @@ from ha_report.audit.problems import Kind, ScenarioOutcome, Trouble, with_proble
 from ha_report.audit.quorum import quorum_after
 from ha_report.audit.resource_failures import Reaction, failing_instances, monitor_interval_ms, reaction_to
 from ha_report.audit.stage import Instance, Stage
-from ha_report.audit.start import Starts
 from ha_report.incident.audit_result import Ending, Fate, Holds, Rehearsal, Scenario, Service
 from ha_report.incident.model import OcfRc
 from ha_report.incident.phrases import listed
@@ -101,7 +100,7 @@ class _Director:
 
     def __init__(self, incident: Incident, stage: Stage, file: str) -> None:
         self._incident, self._stage, self._file = incident, stage, file
-        self._starts, self._fencing = Starts(incident, stage, file), Fencing(incident, stage, file)
+        self._fencing = Fencing(incident, stage, file)
         self._parts, self.left_out = Parts(stage), 0
 
     def loss(self, node: Node) -> ScenarioOutcome:
@@ -130,7 +129,7 @@ class _Director:
                 task, interval_ms = ("monitor", 60_000) if host in connection.active_on else ("start", 0)
                 failure = what_if.Failure(connection, host, task, OcfRc.UNKNOWN_ERROR, interval_ms)
                 root = what_if.with_failure(root, failure)
-        return play(self._stage, self._starts, root, partial(self._parts.decide, names))
+        return play(self._stage, self._incident, root, partial(self._parts.decide, names))
 
     def _without_quorum(self, scenario: Scenario, node: Node, causes: list[Cause]) -> ScenarioOutcome:
         stage = self._stage
@@ -138,7 +137,7 @@ class _Director:
             fates = [Fate(name, Ending.DOWN) for name, instances in stage.running.items() if instances]
         else:
             played = self._without(node, keeps_quorum=False)
-            fates = [*filter(None, (fate_of(stage, self._starts, played, service) for service in played.running))]
+            fates = [*filter(None, (fate_of(stage, self._incident, played, service) for service in played.running))]
         hit = [fate for fate in fates if fate.ending in _DOWN]
         return _outcome(scenario, fates, [Trouble(Kind.QUORUM, fate, tuple(causes)) for fate in hit])
 
@@ -156,9 +155,9 @@ class _Director:
         return _outcome(outcome.scenario, fates, troubles)
 
     def _played(self, scenario: Scenario, played: Played) -> ScenarioOutcome:
-        stage, starts = self._stage, self._starts
+        stage, incident = self._stage, self._incident
         explanation = Explanation(self._incident, self._file, played, scenario.node)
-        fates = [*filter(None, (fate_of(stage, starts, played, service) for service in played.running))]
+        fates = [*filter(None, (fate_of(stage, incident, played, service) for service in played.running))]
         troubles = []
         for fate in fates:
             if fate.ending in _DOWN:
@@ -166,7 +165,7 @@ class _Director:
                 causes = explanation.causes(fate, stopped[0] if stopped else None)
                 kind = Kind.START if any(cause.rc is not None for cause in causes) else Kind.NO_NODE
                 troubles.append(Trouble(kind, fate, tuple(causes)))
-            elif causes := [*played.failed.get(fate.service, ()), *doubts_of(stage, starts, played, fate.service)]:
+            elif causes := [*played.failed.get(fate.service, ()), *doubts_of(stage, incident, played, fate.service)]:
                 troubles.append(Trouble(Kind.START, fate, tuple(causes)))
         return _outcome(scenario, fates, troubles)
 
@@ -212,7 +211,7 @@ class _Director:
         for (service, instance, reaction), part in batch:
             scenario = Scenario(instance.host.name, (), service, (instance.name,))
             if reaction.ending is None:
-                played = played or play(self._stage, self._starts, root, partial(self._parts.decide, names))
+                played = played or play(self._stage, self._incident, root, partial(self._parts.decide, names))
                 affected = self._parts.affected(instance.resource.outermost, part)
                 running = {name: found for name, found in played.running.items() if name in affected}
                 yield self._played(scenario, played._replace(running=running))

@@ -16,6 +16,7 @@ from ha_report.commands.why_json import answers_as_data, as_json, moves_as_data
 from ha_report.commands.why_text import Page
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.failure_causes import with_failure_causes
+from ha_report.diagnosis.node_answers import present_answers
 from ha_report.diagnosis.subjects import affected_resources
 from ha_report.errors import UserError
 from ha_report.incident.history.service_state import service_state
@@ -24,7 +25,7 @@ from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
 from ha_report.masking.mask import Mask
 from ha_report.placement.held_back import instances_by_name
-from ha_report.placement.moments import Evaluated, evaluated, latest, scheduler_inputs, state_at, up_to_date
+from ha_report.placement.moments import Evaluated, evaluated, latest, scheduler_inputs, state_at
 from ha_report.placement.moves import moves as moves_of
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.reason import Answer
@@ -145,7 +146,7 @@ class _Question(NamedTuple):
     def _answers(self, state: Evaluated, resource: str) -> list[Answer]:
         answers = _answers(state, resource, self.node)
         if self.at is None:
-            return self.mask(with_failure_causes(self.incident, up_to_date(self.incident, answers), None))
+            return self.mask(with_failure_causes(self.incident, present_answers(self.incident, answers), None))
         return self.mask(with_failure_causes(self.incident, answers, state.time_us))
 
 

@@ -59,7 +59,7 @@ def _reason(incident: Incident, mask: Mask, file: str, reason: Reason) -> dict[s
     return {
         "kind": reason.kind,
         "text": f"{reason.text}.",
-        "file": file if reason.line else None,
+        "file": (reason.file or file) if reason.line else None,
         "line": reason.line,
         "constraint": reason.element,
         "because": [_reason(incident, mask, file, cause) for cause in reason.because],

@@ -132,7 +132,7 @@ class Page:
     def _reason(self, reason: Reason, file: str, indent: str, mark: str = "") -> Iterator[str]:
         later = indent + " " * len(mark)
         yield from self._terminal.wrapped(reason.text + ".", indent + mark, later)
-        places = [f"{file}:{reason.line}"] if reason.line else []
+        places = [f"{reason.file or file}:{reason.line}"] if reason.line else []
         if reason.element and reason.element not in re.findall(r"[\w.:-]*\w", reason.text):
             places.insert(0, self._say("constraint {id}", id=reason.element))
         if places:

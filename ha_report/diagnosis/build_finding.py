@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import cleanup
 from ha_report.diagnosis.advice.resources import CLEAN_UP
-from ha_report.diagnosis.evidence.machines.ipaddr2_starts import is_address
 from ha_report.diagnosis.impact.consequences import aftermath_of
 from ha_report.diagnosis.investigation.faults.explanation import with_faults
+from ha_report.incident.addresses import is_address
 from ha_report.incident.claim import Claim
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_about, quotes
 from ha_report.incident.finding import Aspect, Finding, Part

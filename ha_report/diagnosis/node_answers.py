@@ -2,19 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from ha_report.diagnosis.investigation.faults.start import start_faults
 from ha_report.diagnosis.placement_remedies import remedies
+from ha_report.incident.configuration_lookups import primitives_in
 from ha_report.incident.model import Source
 from ha_report.incident.node_answers import AnswerReason, ClusterAnswers, NodeAnswer, ResourceAnswers, Statement
 from ha_report.placement.moments import latest, up_to_date
+from ha_report.placement.reasons.reason import NodeVerdict, Reason
 from ha_report.times import utc
+from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
     from ha_report.placement.model import Resource
-    from ha_report.placement.reasons.reason import Answer, Reason
+    from ha_report.placement.reasons.reason import Answer
 
 # Pairs of resource and node that are explained: a hundred of them take ten milliseconds on the page.
 FEW_ANSWERS = 300  # up to this, all; beyond it, only resources that are held back
@@ -39,12 +44,37 @@ def answers_of(incident: Incident) -> ClusterAnswers | None:
             _parent(instances[name][0]),
             name in held_back,
             tuple(
-                _node_answer(incident, state.file, answer) for answer in up_to_date(incident, explainer.answers(name))
+                _node_answer(incident, state.file, answer)
+                for answer in present_answers(incident, explainer.answers(name))
             ),
         )
         for name in chosen
     ]
     return ClusterAnswers(utc(state.time_us), tuple(row for row in rows if row.nodes), len(instances) - len(chosen))
+
+
+def present_answers(incident: Incident, answers: Iterable[Answer]) -> list[Answer]:
+    """Return the answers for the newest CIB; where a resource may run, with what the node's facts show to be in its way."""
+    return [
+        replace(answer, reasons=(*_start_reasons(incident, answer), *answer.reasons))
+        if answer.verdict == NodeVerdict.MAY_RUN
+        else answer
+        for answer in up_to_date(incident, answers)
+    ]
+
+
+def _start_reasons(incident: Incident, answer: Answer) -> Iterator[Reason]:
+    for name in primitives_in(incident, answer.resource):
+        for fault in start_faults(incident, name, answer.node):
+            text = (
+                Phrase("{fact} The start of {resource} there would fail", fact=fault.parts[0].sentence, resource=name)
+                if fault.rc
+                else Phrase(
+                    "{fact} The start of {resource} there may fail", fact=fault.parts[0].sentence, resource=name
+                )
+            )
+            file, line = next(((proof.file, proof.line) for proof in fault.parts[0].proof), (None, None))
+            yield Reason("start-fault", text, line, resource=name, node=answer.node, name=fault.thing, file=file)
 
 
 def _parent(resource: Resource) -> str | None:
@@ -71,4 +101,4 @@ def _causes(reason: Reason) -> Iterator[Reason]:
 
 
 def _source(file: str, reason: Reason) -> Source | None:
-    return Source(file, reason.line) if reason.line else None
+    return Source(reason.file or file, reason.line) if reason.line else None

@@ -27,6 +27,7 @@ from ha_report.diagnosis.advice import (
     start,
     start_cluster,
 )
+from ha_report.diagnosis.investigation.faults.start import start_faults
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.constraints import BY_DRBD
 from ha_report.incident.history.last_state import cluster_nodes
@@ -166,7 +167,13 @@ def _order_loop(incident: Incident, _reason: Reason) -> Iterable[str]:
     yield from show_configuration(incident)
 
 
+def _start_fault(incident: Incident, reason: Reason) -> Iterable[str]:
+    faults = start_faults(incident, _resource(reason), _node(reason))
+    return next((fault.fix for fault in faults if fault.thing == reason.name), ())
+
+
 _REMEDIES: dict[str, _Remedy] = {
+    "start-fault": _start_fault,
     "node-offline": _start_node,
     "node-standby": _end_standby,
     "node-maintenance": lambda incident, reason: node_command(incident, "unmaintenance", _node(reason)),

@@ -11,6 +11,7 @@ from ha_report.incident.cache import per_incident
 from ha_report.incident.cib_tree import Element
 from ha_report.incident.configuration_lookups import primitives_in
 from ha_report.incident.history.last_state import whereabouts
+from ha_report.incident.model import Source
 from ha_report.placement.cib.elements import child, children
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason, Situation
@@ -19,6 +20,7 @@ from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
+    from ha_report.placement.cluster_model import Moment
     from ha_report.placement.reasons.explain import Explainer
 
 _VERSION = ("admin_epoch", "epoch", "num_updates")
@@ -124,6 +126,31 @@ def latest(incident: Incident) -> Evaluated | None:
     """Return the evaluation of the newest state; None if no file has one."""
     state = latest_state(incident)
     return evaluated(incident, state) if state is not None else None
+
+
+class Scheduled(NamedTuple):
+    """The latest CIB as the scheduler reads it."""
+
+    file: str
+    moment: Moment
+    has_state: bool
+
+    def source(self, line: int | None) -> Source | None:
+        """Return a line of its file."""
+        return Source(self.file, line) if line else None
+
+
+@per_incident
+def scheduled(incident: Incident) -> Scheduled | None:
+    """Return the latest CIB, if possible one with the state of the nodes; None if there is none."""
+    if state := latest(incident):
+        return Scheduled(state.file, state.situation.moment, has_state=True)
+    for file, read in reversed(incident.cibs.items()):
+        if (root := read()) is not None:
+            from ha_report.placement.schedule import evaluate  # noqa: PLC0415 - a report without a CIB needs no scheduler
+
+            return Scheduled(file, evaluate(root)[0], has_state=False)
+    return None
 
 
 def up_to_date(incident: Incident, answers: Iterable[Answer]) -> list[Answer]:

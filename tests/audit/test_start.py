@@ -1,13 +1,16 @@
 """Whether a resource can start on its new node."""
 
+import json
 import re
 
 import pytest
+from click.testing import CliRunner
 
+from ha_report.commands.main import main
 from ha_report.incident.audit_result import Start
 from ha_report.incident.model import Source
 from ha_report.incident.system_facts import Account, Agent, HostEntry, PathStatus, Setting, SystemFacts, UnitFile
-from tests.audit.clusters import addresses, cib, fates, rehearsed, running, service, told
+from tests.audit.clusters import addresses, bundle, cib, fates, rehearsed, running, service, told
 
 LINE = Source("node01/cib.xml", 1)
 HOME = {"node01/ip_addr.txt": addresses(eth0="192.0.2.1/24", eth1="198.51.100.1/24")}
@@ -75,14 +78,14 @@ SPARES = {
     "the same": ({}, None),
     "no pid file": ({"paths": (absent(PID.path),)}, None),
     "no agent": ({"agents": (Agent("ocf:heartbeat:shop", False, LINE),)}, 'will fail.*shop is not installed.*"not installed"'),
-    "no program": ({"paths": (absent(PROGRAM.path),)}, "will fail.*/usr/bin/shop exists on node01, but not on node02"),
-    "no file that it may create": ({"paths": (absent(CACHE.path),)}, "at risk.*/srv/cache exists on node01, but not"),
-    "not executable": ({"paths": (file(PROGRAM.path, 0o644),)}, "will fail.*/usr/bin/shop is not executable on node02"),
-    "not readable": ({"paths": (file(CONFIG.path, 0o600),)}, "at risk.*shop may not read /etc/shop.conf on node02"),
+    "no program": ({"paths": (absent(PROGRAM.path),)}, "will fail.*node01 has /usr/bin/shop; node02 does not"),
+    "no file that it may create": ({"paths": (absent(CACHE.path),)}, "at risk.*node01 has /srv/cache; node02 does not"),
+    "not executable": ({"paths": (file(PROGRAM.path, 0o644),)}, "will fail.*/usr/bin/shop is root:root 644 on node02"),
+    "not readable": ({"paths": (file(CONFIG.path, 0o600),)}, "at risk.*/etc/shop.conf is root:root 600 on node02"),
     "readable by its owner": ({"paths": (file(CONFIG.path, 0o600, "shop"),)}, None),
-    "no account": ({"accounts": (Account("shop", False, LINE),)}, "will fail.*The account shop exists on node01, but not"),
-    "no host name": ({"hosts": (HostEntry("::1", ("localhost",), LINE),)}, "at risk.*/etc/hosts has db.example on node01"),
-    "no package": ({"packages": (Setting("tar", "1", LINE),)}, "at risk.*The package shop is installed on node01, but not"),
+    "no account": ({"accounts": (Account("shop", False, LINE),)}, "will fail.*node01 has the account shop; node02"),
+    "no host name": ({"hosts": (HostEntry("::1", ("localhost",), LINE),)}, "at risk.*db.example is in /etc/hosts on node01"),
+    "no package": ({"packages": (Setting("tar", "1", LINE),)}, "at risk.*node01 has the package shop; node02"),
 }  # fmt: skip
 
 
@@ -108,12 +111,29 @@ def test_a_file_may_come_with_a_file_system_that_starts_first(tmp_path):
     assert problem.startswith("at risk")
 
 
+def test_an_address_may_use_the_route_that_another_one_brings(tmp_path):
+    first = service("first", "IPaddr2", ip="198.51.100.49", nic="eth0", cidr_netmask="24")
+    text = cib(f'<group id="g">{first}{address()}</group>', states=[running("first", "app")])
+    files = {"node01/ip_addr.txt": addresses(eth0="192.0.2.1/24"), "node02/ip_addr.txt": WITHOUT}
+    assert told(rehearsed(tmp_path, text, files)) == []
+
+
+def test_why_says_that_a_resource_may_run_where_its_start_would_fail(tmp_path):
+    source = bundle(tmp_path, cib(address()), HOME | {"node02/ip_addr.txt": WITHOUT})
+    answer = json.loads(CliRunner().invoke(main, ["why", str(source), "app", "node02", "--format", "json"]).stdout)
+    [node] = answer["nodes"]
+    reason = node["reasons"][0]
+    assert (node["verdict"], reason["kind"], reason["file"]) == ("may run", "start-fault", "node02/ip_addr.txt")
+    assert reason["text"] == "node02 has no interface in 198.51.100.0/24. The start of app there would fail."
+    assert reason["remedy"][0]["text"].startswith("Give node02 an interface")
+
+
 def test_a_full_file_system_puts_the_start_at_risk(tmp_path):
     data = PathStatus("/srv/shop", True, LINE, "directory")
     disks = "Filesystem     1K-blocks  Used Available Use% Mounted on\n/dev/sda2  1000 1000 0 100% /srv\n"
     systems = dict.fromkeys(("node01", "node02"), SystemFacts(paths=(data,)))
     [problem] = told(rehearsed(tmp_path, cib(service(datadir="/srv/shop")), {"node02/disks.txt": disks}, systems))
-    assert problem.endswith("/srv, which holds /srv/shop, is full on node02.")
+    assert problem.endswith("df shows that /srv is full on node02.")
 
 
 def test_a_masked_unit_does_not_start(tmp_path):

@@ -51,7 +51,7 @@ SPARES = [
     Case("agents-installed.refused", "will fail", "not installed", [cib("history2", PROBE)], edit("cib.xml", 'rc-code="5"', 'rc-code="7"')),
     Case("agents-installed.masked", "will fail", "masked", [UNIT, titled("node02/unit_files.txt", "unit-files", "shop.service masked enabled")], edit("unit_files.txt", "masked", "disabled")),
     Case("files-present.missing", "will fail", "web needs /etc/web.conf, which is missing on node02", [paths("a-1", "node01"), paths(None, "node02")], paths("a-1", "node02")),
-    Case("files-present.missing", "at risk", "missing on node02", [paths("a-1", "node01"), paths(None, "node02"), FS], edit("cib.xml", '"/srv"', '"/etc"')),
+    Case("files-present.missing", "at risk", "missing on node02", [paths("a-1", "node01"), paths(None, "node02"), FS, constraint("colocation", rsc="web", with_rsc="fs", score="INFINITY")], edit("cib.xml", '"/srv"', '"/etc"')),
     Case("files-present.differs", "advice", "not the same", [paths("a-1", "node01"), paths("a-2", "node02")], paths("a-2", "node01")),
     Case("accounts-present.missing", "will fail", "runs as www", [USER, accounts(9, "node01"), accounts(None, "node02")], accounts(None, "node01")),
     Case("accounts-present.ids", "at risk", "9 on node01 and 8 on node02", [USER, FS, accounts(9, "node01"), accounts(8, "node02")], accounts(8, "node01")),

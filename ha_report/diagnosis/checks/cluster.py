@@ -24,14 +24,12 @@ from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
-from ha_report.incident.system_facts import Setting, UnitFile
+from ha_report.incident.system_facts import Setting
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY, added, milliseconds, whole_number
-from ha_report.placement.cluster_model import Moment
 from ha_report.placement.model import Kind, Resource, Role
-from ha_report.placement.moments import latest
+from ha_report.placement.moments import scheduled
 from ha_report.placement.reasons.reason import holders
-from ha_report.placement.schedule import evaluate
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -154,37 +152,6 @@ def on_each(values: dict[str, str]) -> str:
 def rows_of_node(incident: Incident, node: str, field: str) -> dict[str, Any]:
     """Return one kind of a node's facts by their names or paths."""
     return {row[0]: row for row in getattr(system_of(incident, node), field)}
-
-
-def unit_file(incident: Incident, node: str, resource: ConfiguredResource) -> UnitFile | None:
-    """Return the unit that a resource of the class systemd, service or lsb stands for."""
-    standard, _, name = (resource.agent or "").partition(":")
-    units = rows_of_node(incident, node, "unit_files") if standard in ("systemd", "service", "lsb") else {}
-    unit: UnitFile | None = units.get(f"{name}.service") or units.get(name)
-    return unit
-
-
-class Scheduled(NamedTuple):
-    """The latest CIB as the scheduler reads it."""
-
-    file: str
-    moment: Moment
-    has_state: bool
-
-    def source(self, line: int | None) -> Source | None:
-        """Return a line of its file."""
-        return Source(self.file, line) if line else None
-
-
-@per_incident
-def scheduled(incident: Incident) -> Scheduled | None:
-    """Return the latest CIB, if possible one with the state of the nodes; None if there is none."""
-    if state := latest(incident):
-        return Scheduled(state.file, state.situation.moment, has_state=True)
-    for file, read in reversed(incident.cibs.items()):
-        if (root := read()) is not None:
-            return Scheduled(file, evaluate(root)[0], has_state=False)
-    return None
 
 
 class Service(NamedTuple):

@@ -18,14 +18,12 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.checks.cluster import (
     TWO,
-    Scheduled,
     Service,
     allowed_nodes,
     configuration_of,
     full_nodes,
     is_whole,
     needs_configuration,
-    scheduled,
     services,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, failing_if
@@ -41,6 +39,7 @@ from ha_report.placement.assignment.capacity import strategy
 from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.values import boolean, is_true, line_of
 from ha_report.placement.model import Kind, Resource
+from ha_report.placement.moments import Scheduled, scheduled
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident

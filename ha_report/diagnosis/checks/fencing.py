@@ -29,7 +29,6 @@ from ha_report.diagnosis.checks.cluster import (
     needs_configuration,
     node_count,
     primitives,
-    scheduled,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, failing_if
 from ha_report.incident.cache import per_incident
@@ -53,6 +52,7 @@ from ha_report.incident.nodes.fence_devices import (
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
 from ha_report.placement.cib.values import boolean, milliseconds, score_of
+from ha_report.placement.moments import scheduled
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident

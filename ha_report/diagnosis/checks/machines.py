@@ -16,13 +16,13 @@ from ha_report.diagnosis.checks.cluster import (
     on_each,
     primitives,
     rows_of_node,
-    unit_file,
     using,
 )
 from ha_report.diagnosis.checks.verdicts import PASSED, Fault, Lacks, Verdict, Verdicts
 from ha_report.incident.check_result import Level
 from ha_report.incident.configuration import ConfiguredResource, FileSystem, Version, VersionFacts
 from ha_report.incident.configuration_lookups import agent_type, node_list
+from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.nodes.node_network import ip_of
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.phrases import listed
@@ -104,7 +104,7 @@ def _units_of(incident: Incident, resource: ConfiguredResource, usual: list[str]
     enabled: dict[str, dict[str, UnitFile]] = defaultdict(dict)
     for node in nodes:
         units = [rows_of_node(incident, node, "unit_files").get(f"{name}.service") for name in usual]
-        for unit in filter(None, [*units, unit_file(incident, node, resource)]):
+        for unit in filter(None, [*units, unit_of(incident, node, resource.agent)]):
             if unit.state == "enabled":
                 enabled[unit.name][node] = unit
     for name, rows in enabled.items():

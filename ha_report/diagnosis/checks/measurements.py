@@ -10,7 +10,7 @@ from importlib.util import find_spec
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import cluster_daemons, set_timeout, system
-from ha_report.diagnosis.checks.cluster import devices, primitives, scheduled, seconds, timeout_ms, token_ms
+from ha_report.diagnosis.checks.cluster import devices, primitives, seconds, timeout_ms, token_ms
 from ha_report.diagnosis.checks.verdicts import PASSED, Fault, Lacks, Verdicts, Words
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
@@ -21,6 +21,7 @@ from ha_report.incident.nodes.stalls import milliseconds
 from ha_report.incident.resource_names import base_name
 from ha_report.placement.cib.elements import children
 from ha_report.placement.cib.values import whole_number
+from ha_report.placement.moments import scheduled
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:

@@ -24,7 +24,6 @@ from ha_report.diagnosis.checks.cluster import (
     machines,
     meta_of,
     needs_configuration,
-    scheduled,
     using,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdict, Verdicts, failing_if
@@ -38,6 +37,7 @@ from ha_report.incident.status_lines import line_of as status_line
 from ha_report.incident.system_facts import Setting
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import is_true, line_of, whole_number
+from ha_report.placement.moments import scheduled
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident

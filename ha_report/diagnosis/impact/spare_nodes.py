@@ -6,6 +6,7 @@ import re
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import node_command
+from ha_report.diagnosis.investigation.faults.start import start_faults
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import failure_timeout_of, parents_of, properties_of
 from ha_report.incident.history.last_state import is_node_up, whereabouts
@@ -54,9 +55,10 @@ def without_spare(incident: Incident, failure: Failure) -> Iterator[str]:
 
 
 def end_of_standby(incident: Incident, failure: Failure, standby: list[str]) -> Iterator[str]:
-    """Yield the workaround of using a node that an administrator put in standby, unless the resource failed there, too."""
+    """Yield the workaround of using a node that an administrator put in standby, unless the resource fails there, too."""
     failed = {other.node for other in failures(incident) if other.resource == failure.resource}
-    node = next((name for name in standby if name not in failed and not _is_on_fail(incident, name)), None)
+    ready = (name for name in standby if not any(fault.rc for fault in start_faults(incident, failure.resource, name)))
+    node = next((name for name in ready if name not in failed and not _is_on_fail(incident, name)), None)
     if node is None or failure.rc == OcfRc.NOT_CONFIGURED:  # which counts for all nodes
         return
     yield Phrase(

@@ -14,7 +14,7 @@ from ha_report.incident.nodes.node_system import system_of
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
-    from ha_report.incident.system_facts import Account, HostEntry, Mount, PathStatus, Setting
+    from ha_report.incident.system_facts import Account, Agent, HostEntry, Mount, PathStatus, Setting, UnitFile
 
 READ, WRITE, ENTER = 4, 2, 1  # permission bits; the last also runs a program
 _FULL_PERCENT = 100
@@ -29,6 +29,18 @@ def first_missing(incident: Incident, node: str, path: str) -> PathStatus | None
 def account_of(incident: Incident, node: str, name: str) -> Account | None:
     """Return the row of an account, which also says if it does not exist."""
     return next((row for row in reversed(system_of(incident, node).accounts) if row.name == name), None)
+
+
+def agent_on(incident: Incident, node: str, agent: str | None) -> Agent | None:
+    """Return the row of an agent, which also says if it is not installed."""
+    return next((row for row in reversed(system_of(incident, node).agents) if row.name == agent), None)
+
+
+def unit_of(incident: Incident, node: str, agent: str | None) -> UnitFile | None:
+    """Return the unit that an agent of the class systemd, service or lsb stands for."""
+    standard, _, name = (agent or "").partition(":")
+    units = system_of(incident, node).unit_files if standard in ("systemd", "service", "lsb") else ()
+    return next((row for row in reversed(units) if row.name in (name, f"{name}.service")), None)
 
 
 def is_allowed(account: Account, status: PathStatus, wanted: int) -> bool | None:

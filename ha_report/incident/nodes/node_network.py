@@ -10,6 +10,7 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import Address, Interface, NetworkFacts, Route
 from ha_report.incident.model import Source
 
@@ -128,6 +129,7 @@ def _is_network(destination: str) -> bool:
     return network.num_addresses > 1 and not (network.is_link_local or network.is_multicast)
 
 
+@per_incident
 def networks_of(incident: Incident, node: str) -> list[NodeNetwork]:
     """Return the known networks of `node`, one for each folder of files, in order of time."""
     folders: dict[str, NodeNetwork] = defaultdict(lambda: NodeNetwork(node, None))
@@ -159,6 +161,7 @@ def network_at(incident: Incident, node: str | None, time_us: int | None) -> Nod
     return min(timed, key=lambda network: abs((network.time_us or 0) - time_us))
 
 
+@per_incident
 def last_networks(incident: Incident) -> list[NodeNetwork]:
     """Return the last known network of each node."""
     names = dict.fromkeys(file.node for file in incident.facts if file.node and isinstance(file.facts, NetworkFacts))

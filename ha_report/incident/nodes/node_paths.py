@@ -36,14 +36,23 @@ def statuses_of(incident: Incident, node: str) -> dict[str, PathStatus]:
     }
 
 
-@per_incident
 def cluster_mounts(incident: Incident) -> frozenset[str]:
     """Return the directories on which the cluster mounts file systems."""
+    return _made_by(incident, "Filesystem", "directory")
+
+
+def cluster_links(incident: Incident) -> frozenset[str]:
+    """Return the symbolic links that the cluster creates."""
+    return _made_by(incident, "symlink", "link")
+
+
+@per_incident
+def _made_by(incident: Incident, agent: str, parameter: str) -> frozenset[str]:
     return frozenset(
-        directory.rstrip("/")
+        path.rstrip("/")
         for configuration in configurations(incident)
         for resource in configuration.resources
-        if agent_type(resource.agent) == "Filesystem" and (directory := resource.parameters.get("directory"))
+        if agent_type(resource.agent) == agent and (path := resource.parameters.get(parameter))
     )
 
 

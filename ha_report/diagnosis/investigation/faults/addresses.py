@@ -29,7 +29,7 @@ def address_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Yield what is wrong with each port, address and host name that a message or a parameter names."""
     yield from _ports(inquiry)
     for bearing, text in inquiry.texts(Error.UNRESOLVED):
-        yield from (_unresolved(inquiry, name, bearing) for name in text.names)
+        yield from (unresolved(inquiry, name, bearing) for name in text.names)
     network = network_at(inquiry.incident, inquiry.node, inquiry.trouble.time_us)
     if network is None or not network.is_whole or not network.routes:
         return
@@ -74,7 +74,8 @@ def _port_taken(inquiry: Inquiry, port: int, bearing: Bearing) -> Fault | None:
     return Fault(bearing, str(port), title, (inquiry.fact(fact, holder.source),), fix, verify)
 
 
-def _unresolved(inquiry: Inquiry, name: str, bearing: Bearing) -> Fault | None:
+def unresolved(inquiry: Inquiry, name: str, bearing: Bearing) -> Fault | None:
+    """Return a host name that /etc/hosts of the node lacks."""
     incident, node = inquiry.incident, inquiry.node
     hosts = system_of(incident, node).hosts
     if not hosts or host_entry(incident, node, name):
@@ -89,7 +90,9 @@ def _unresolved(inquiry: Inquiry, name: str, bearing: Bearing) -> Fault | None:
             fix = inquiry.here(Phrase("Add the entry from {peer} to /etc/hosts on {node}:", peer=peer, **words), add)
             if bearing is not Bearing.PROVED:
                 title = Phrase("the name {name} is missing from /etc/hosts", **words)
-            return Fault(bearing, name, title, (inquiry.difference(differs, entry.source),), fix, verify)
+            return Fault(
+                bearing, name, title, (inquiry.difference(differs, entry.source),), fix, verify, "no-host-name"
+            )
     if bearing is not Bearing.PROVED or not _DOMAIN_NAME.fullmatch(name):
         return None
     fact = Phrase("{name} is not in /etc/hosts on {node}, and DNS gave no address for it.", **words)

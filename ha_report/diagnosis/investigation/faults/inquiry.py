@@ -38,6 +38,9 @@ class Fault(NamedTuple):
     parts: tuple[Part, ...]
     fix: tuple[str, ...]  # for this node
     verify: tuple[str, ...] = ()
+    kind: str = ""  # of one that can be in the way of a start: "no-agent", "no-path", ...
+    parameter: str | None = None  # that names the thing
+    rc: int | None = None  # of a start that is certain to fail
 
 
 class Inquiry(NamedTuple):

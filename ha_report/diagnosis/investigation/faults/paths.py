@@ -36,10 +36,10 @@ _SHARED_FOLDERS = {"/etc", "/etc/default", "/etc/sysconfig"}
 def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Yield what is wrong with each path that a message or a parameter names, and with the service's configuration."""
     for find, errors in (
-        (_missing, (Error.MISSING,)),
+        (missing_path, (Error.MISSING,)),
         (wrong_rights, (Error.DENIED,)),
         (not_executable, (Error.MISSING,)),
-        (_full, (Error.NO_SPACE,)),
+        (full_disk, (Error.NO_SPACE,)),
         (_read_only, (Error.READ_ONLY,)),
         (_other_content, ()),
     ):
@@ -52,7 +52,7 @@ def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
             compared = (
                 path
                 for path in named
-                if find is _full or _on_peer(inquiry, path) or path in inquiry.parameters.values()
+                if find is full_disk or _on_peer(inquiry, path) or path in inquiry.parameters.values()
             )
             named |= dict.fromkeys(compared, Bearing.NAMED)
         for path, bearing in named.items():
@@ -100,21 +100,25 @@ def _on_peer(inquiry: Inquiry, path: str) -> tuple[str, PathStatus] | None:
     return next(((peer, status) for peer, status in statuses if status and status.exists), None)
 
 
-def _missing(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+def missing_path(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+    """Return the first part of a path that does not exist, unless the service would create it."""
     gap = first_missing(inquiry.incident, inquiry.node, path)
     if gap is None:
         return None
-    is_folder, is_output = gap.path != path, is_log(path) or is_volatile(path)
+    found = _on_peer(inquiry, gap.path)
+    is_folder, is_output = gap.path != path, is_log(path) or (is_volatile(path) and not is_below(path, "/dev"))
     if is_output and not (is_folder and (bearing is Bearing.PROVED or not is_volatile(path))):
         return None  # the service would make it
     words = {"path": gap.path, "node": inquiry.node}
     title = Phrase("the directory {path} is missing", **words) if is_folder else Phrase("{path} is missing", **words)
     verify = inquiry.here(Phrase("{path} must exist:", **words), system.PATH_PARTS.given(path=gap.path))
-    if (found := _on_peer(inquiry, gap.path)) is not None:
+    if found is not None:
         peer, good = found
         differs = Phrase("{peer} has {path}; {node} does not.", peer=peer, **words)
         fix = _created(inquiry, good) if is_output else _copied(inquiry, peer, good.path)
-        return Fault(bearing, gap.path, title, (inquiry.difference(differs, gap.source, good.source),), fix, verify)
+        return Fault(
+            bearing, gap.path, title, (inquiry.difference(differs, gap.source, good.source),), fix, verify, "no-path"
+        )
     if bearing is Bearing.NEARBY:
         return None
     step = (
@@ -123,7 +127,7 @@ def _missing(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
         else Phrase("Restore {path} on {node}, or correct the setting that names it.", **words)
     )
     fact = inquiry.fact(Phrase("{path} does not exist on {node}.", **words), gap.source)
-    return Fault(bearing, gap.path, title, (fact,), (step,), verify)
+    return Fault(bearing, gap.path, title, (fact,), (step,), verify, "no-path")
 
 
 def _created(inquiry: Inquiry, good: PathStatus) -> tuple[str, ...]:
@@ -141,6 +145,8 @@ def _created(inquiry: Inquiry, good: PathStatus) -> tuple[str, ...]:
 def _copied(inquiry: Inquiry, peer: str, path: str) -> tuple[str, ...]:
     """Return how to fetch a file or folder; a copy of a service's data would be out of date, or in use."""
     words = {"path": path, "peer": peer, "node": inquiry.node}
+    if is_below(path, "/dev"):
+        return (Phrase("Attach the disk to {node}, under the name {path}.", **words),)
     if not has_fixed_content(path):
         return (
             Phrase(
@@ -175,7 +181,8 @@ def _other_content(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | Non
     return Fault(bearing, path, "", (differs,), inquiry.here(*compare, *(() if bearing is Bearing.NEARBY else replace)))
 
 
-def _full(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+def full_disk(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+    """Return the file system of a path, if it has no space or no inodes left."""
     disk = full_file_system(inquiry.incident, inquiry.node, path)
     mount = mount_of(inquiry.incident, inquiry.node, path)
     if disk is None or (mount and "ro" in mount.options):  # images are always full
@@ -199,7 +206,7 @@ def _full(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
         system.FREE_INODES if disk.of_inodes else system.FREE_SPACE,
     )
     fix = inquiry.here(step, search.given(path=disk.mount))
-    return Fault(bearing, disk.mount, title, (inquiry.fact(fact, disk.source),), fix, inquiry.here(*verify))
+    return Fault(bearing, disk.mount, title, (inquiry.fact(fact, disk.source),), fix, inquiry.here(*verify), "no-space")
 
 
 def _read_only(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:

@@ -9,6 +9,7 @@ from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_lookups import ENTER, READ, WRITE, account_of, first_missing, is_allowed
 from ha_report.incident.nodes.node_paths import (
     from_the_top,
@@ -31,19 +32,43 @@ _ANYBODY_RUNS = 0o111
 
 def wrong_rights(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
     """Return the first part of a path whose owner or mode is in the way."""
-    way = [
-        status
-        for part in from_the_top(path)
-        if (status := status_of(inquiry.incident, inquiry.node, part)) and status.exists and rights_of(status)
-    ]
-    account = service_account(inquiry)
-    is_new = is_volatile(path) or first_missing(inquiry.incident, inquiry.node, path) is not None
-    lacking = ((status, _lacking(account, status, path, is_new=is_new)) for status in way)
-    closed = next(((status, bits) for status, bits in lacking if bits), None)
+    way, account, closed = _way(inquiry, path), service_account(inquiry), _first_closed(inquiry, path)
     for status in [closed[0]] if closed else reversed(way):
         if fault := _unlike_peer(inquiry, status, bearing):
             return fault
     return _closed(inquiry, account, *closed, bearing) if closed and bearing is not Bearing.NEARBY else None
+
+
+def closed_only_here(inquiry: Inquiry, path: str, *, is_run: bool) -> Fault | None:
+    """Return a path that the service may use on the other node, but not on this one; `is_run` says that it is a program."""
+    there = inquiry._replace(node=inquiry.peers[0]) if inquiry.peers else inquiry
+    own, good = (status_of(inquiry.incident, node, path) for node in (inquiry.node, there.node))
+    if (
+        is_run
+        and own
+        and own.mode is not None
+        and not own.mode & _ANYBODY_RUNS
+        and good
+        and (good.mode or 0) & _ANYBODY_RUNS
+    ):
+        fault = _unlike_peer(inquiry, own, Bearing.NEARBY)
+        return fault and fault._replace(rc=OcfRc.UNKNOWN_ERROR)
+    closed = _first_closed(inquiry, path)
+    return _unlike_peer(inquiry, closed[0], Bearing.NEARBY) if closed and not _first_closed(there, path) else None
+
+
+def _way(inquiry: Inquiry, path: str) -> list[PathStatus]:
+    """Return the parts of a path whose owner and mode are known."""
+    statuses = (status_of(inquiry.incident, inquiry.node, part) for part in from_the_top(path))
+    return [status for status in statuses if status and status.exists and rights_of(status)]
+
+
+def _first_closed(inquiry: Inquiry, path: str) -> tuple[PathStatus, int] | None:
+    """Return the first part of a path on which the service lacks permissions, and these."""
+    account = service_account(inquiry)
+    is_new = is_volatile(path) or first_missing(inquiry.incident, inquiry.node, path) is not None
+    lacking = ((status, _lacking(account, status, path, is_new=is_new)) for status in _way(inquiry, path))
+    return next(((status, bits) for status, bits in lacking if bits), None)
 
 
 def not_executable(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
@@ -134,4 +159,4 @@ def _opened(account: Account, own: PathStatus, letters: str) -> tuple[str, ...]:
 
 def _fault(inquiry: Inquiry, own: PathStatus, bearing: Bearing, title: str, part: Part, fix: tuple[str, ...]) -> Fault:
     verify = Phrase("This shows owner and mode:"), system.PATH_PARTS.given(path=own.path)
-    return Fault(bearing, own.path, title, (part,), inquiry.here(*fix), inquiry.here(*verify))
+    return Fault(bearing, own.path, title, (part,), inquiry.here(*fix), inquiry.here(*verify), "no-access")

@@ -1,4 +1,4 @@
-"""Faults of what is installed: a missing account, and a package that was removed or that only the other node has."""
+"""Faults of what is installed: a missing agent or account, a masked unit, and a package that was removed or that only the other node has."""
 
 from __future__ import annotations
 
@@ -7,11 +7,12 @@ import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import install_package, repairs, system
+from ha_report.diagnosis.advice import install_package, look_again, repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.named import Error, Message
 from ha_report.diagnosis.investigation.faults.rights import OF_ACCOUNT
-from ha_report.incident.nodes.node_lookups import account_of, packages_of
+from ha_report.incident.model import OcfRc
+from ha_report.incident.nodes.node_lookups import account_of, agent_on, packages_of, unit_of
 from ha_report.incident.nodes.node_paths import is_program
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.translation import Phrase
@@ -24,11 +25,21 @@ _IN_MANY_NAMES = frozenset(
     "common core data file files server client utils tools libs base config plugin plugins module modules system linux".split()
 )
 _NOT_NEEDED = ("-doc", "-dev", "-devel", "-dbg", "-dbgsym", "-debuginfo", "-lang")
+# The packages of agents that are named otherwise, on Debian, Red Hat and SUSE.
+_PACKAGES = {
+    "apache": r"apache2|httpd",
+    "pgsql": r"postgresql(?:-[\d.]+|\d*-server)",
+    "pgsqlms": r"postgresql(?:-[\d.]+|\d*-server)",
+    "mysql": r"(?:mysql|mariadb)(?:-community)?-server[\d.-]*",
+    "nfsserver": r"nfs-kernel-server|nfs-utils",
+    "virtualdomain": r"libvirt-daemon",
+    "named": r"bind9?",
+}
 
 
 def software_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield the accounts and packages that the resource needs and its node lacks."""
-    yield from _accounts(inquiry)
+    yield from filter(None, _accounts(inquiry))
     installed = packages_of(inquiry.incident, inquiry.node)
     absent = {**dict(_only_on_peers(inquiry)), **dict(_removed(inquiry))}
     related = {
@@ -38,10 +49,7 @@ def software_faults(inquiry: Inquiry) -> Iterator[Fault]:
     }
     best = min(related.values(), default=None)
     if closest := sorted((package for package in related if related[package] == best), key=len):
-        title, part = absent[closest[0]]
-        step = Phrase("Install {package} on {node}:", package=closest[0], node=inquiry.node)
-        fix = inquiry.here(step, *install_package(inquiry.incident, closest[0]))
-        yield Fault(related[closest[0]], closest[0], title, (part,), fix)
+        yield _to_install(inquiry, closest[0], related[closest[0]], *absent[closest[0]])
     if best is not Bearing.PROVED:
         yield from _libraries(inquiry)
 
@@ -67,36 +75,87 @@ def _holds(package: str, library: str) -> bool:
     return name.startswith(stem) and re.fullmatch(r"(?:\d[a-z\d]*)?", name.removeprefix(stem)) is not None
 
 
-def _accounts(inquiry: Inquiry) -> Iterator[Fault]:
+def agent_fault(inquiry: Inquiry) -> Fault | None:
+    """Return that the agent of the resource is not installed, or that its unit is masked."""
+    incident, node = inquiry.incident, inquiry.node
+    agent, unit = agent_on(incident, node, inquiry.trouble.agent), unit_of(incident, node, inquiry.trouble.agent)
+    if unit is not None and unit.state.startswith("masked"):
+        fact = inquiry.fact(Phrase("The unit {unit} is masked on {node}.", unit=unit.name, node=node), unit.source)
+        fix = inquiry.here(Phrase("Unmask it. That starts nothing:"), system.UNMASK.given(unit=unit.name))
+        return Fault(Bearing.NAMED, unit.name, "", (fact,), fix, kind="unit-masked", rc=OcfRc.UNKNOWN_ERROR)
+    if agent is None or agent.installed:
+        return None
+    words = {"agent": agent.name, "node": node}
+    fact = inquiry.fact(Phrase("The agent {agent} is not installed on {node}.", **words), agent.source)
+    step = Phrase("Install {agent} on {node}. Then have the cluster look there again:", **words)
+    fix = step, look_again(incident, inquiry.resource, node)
+    return Fault(Bearing.NAMED, agent.name, "", (fact,), fix, kind="no-agent", rc=OcfRc.NOT_INSTALLED)
+
+
+def _accounts(inquiry: Inquiry) -> Iterator[Fault | None]:
     configured = {value for name, value in inquiry.parameters.items() if OF_ACCOUNT.search(name)}
     named = {name for message in inquiry.messages for name in message.names}
     for own in system_of(inquiry.incident, inquiry.node).accounts:
-        if own.exists or own.name not in configured | named:
-            continue
-        words = {"account": own.name, "node": inquiry.node}
-        others = ((peer, account_of(inquiry.incident, peer, own.name)) for peer in inquiry.peers)
-        peer, good = next(((peer, row) for peer, row in others if row and row.exists), (None, own))
-        part = inquiry.fact(Phrase("{node} has no account {account}.", **words), own.source)
-        fix: tuple[str, ...] = (Phrase("Create the account {account} on {node}, or correct its name.", **words),)
-        if peer and good.uid is not None:
-            differs = Phrase("{peer} has the account {account}; {node} does not.", peer=peer, **words)
-            part = inquiry.difference(differs, own.source, good.source)
-            step = Phrase("Create {account} on {node}, with the same UID as on {peer}:", peer=peer, **words)
-            fix = inquiry.here(step, repairs.ADD_ACCOUNT.given(uid=str(good.uid), name=own.name))
-        verify = inquiry.here(Phrase("The account must be listed:"), system.USER.given(name=own.name))
-        bearing = Bearing.NEARBY if own.name not in named else Bearing.PROVED if peer else Bearing.NAMED
-        yield Fault(bearing, own.name, Phrase("the account {account} does not exist", **words), (part,), fix, verify)
+        if own.name in configured | named:
+            yield missing_account(inquiry, own.name, Bearing.PROVED if own.name in named else Bearing.NEARBY)
+
+
+def missing_account(inquiry: Inquiry, name: str, bearing: Bearing, *, needs_peer: bool = False) -> Fault | None:
+    """Return an account that the node lacks.  One that no other node has either may be an account of a database."""
+    own = account_of(inquiry.incident, inquiry.node, name)
+    others = ((peer, account_of(inquiry.incident, peer, name)) for peer in inquiry.peers)
+    peer, good = next(((peer, row) for peer, row in others if row and row.exists), (None, None))
+    if own is None or own.exists or (needs_peer and not peer):
+        return None
+    words = {"account": name, "node": inquiry.node}
+    part = inquiry.fact(Phrase("{node} has no account {account}.", **words), own.source)
+    fix: tuple[str, ...] = (Phrase("Create the account {account} on {node}, or correct its name.", **words),)
+    if good and good.uid is not None:
+        differs = Phrase("{peer} has the account {account}; {node} does not.", peer=peer, **words)
+        part = inquiry.difference(differs, own.source, good.source)
+        step = Phrase("Create {account} on {node}, with the same UID as on {peer}:", peer=peer, **words)
+        fix = inquiry.here(step, repairs.ADD_ACCOUNT.given(uid=str(good.uid), name=name))
+    verify = inquiry.here(Phrase("The account must be listed:"), system.USER.given(name=name))
+    title = Phrase("the account {account} does not exist", **words)
+    return Fault(bearing if peer else max(bearing, Bearing.NAMED), name, title, (part,), fix, verify, "no-account")
+
+
+def missing_package(inquiry: Inquiry) -> Fault | None:
+    """Return the package with the name of the agent or unit, if only the other node has it."""
+    wanted = (inquiry.trouble.agent_type or "").lower().removesuffix(".service")
+    names, installed = (
+        re.compile(_PACKAGES.get(wanted) or re.escape(wanted)),
+        packages_of(inquiry.incident, inquiry.node),
+    )
+    if not installed or any(map(names.fullmatch, installed)):
+        return None
+    package = next(filter(names.fullmatch, packages_of(inquiry.incident, inquiry.peers[0])), None)
+    return (
+        _to_install(inquiry, package, Bearing.NEARBY, *_only_on(inquiry, inquiry.peers[0], package))
+        if package
+        else None
+    )
+
+
+def _to_install(inquiry: Inquiry, package: str, bearing: Bearing, title: str, part: Part) -> Fault:
+    step = Phrase("Install {package} on {node}:", package=package, node=inquiry.node)
+    fix = inquiry.here(step, *install_package(inquiry.incident, package))
+    return Fault(bearing, package, title, (part,), fix, kind="no-package")
+
+
+def _only_on(inquiry: Inquiry, peer: str, package: str) -> tuple[Phrase, Part]:
+    words = {"package": package, "peer": peer, "node": inquiry.node}
+    differs = Phrase("{peer} has the package {package}; {node} does not.", **words)
+    part = inquiry.difference(differs, packages_of(inquiry.incident, peer)[package].source)
+    return Phrase("the package {package} is not installed", **words), part
 
 
 def _only_on_peers(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phrase, Part]]]:
     installed = packages_of(inquiry.incident, inquiry.node)
     for peer in inquiry.peers[:1] if installed else ():
-        for package, row in packages_of(inquiry.incident, peer).items():
+        for package in packages_of(inquiry.incident, peer):
             if package not in installed and _bearing(inquiry, package) is not None:
-                words = {"package": package, "peer": peer, "node": inquiry.node}
-                differs = Phrase("{peer} has the package {package}; {node} does not.", **words)
-                title = Phrase("the package {package} is not installed", **words)
-                yield package, (title, inquiry.difference(differs, row.source))
+                yield package, _only_on(inquiry, peer, package)
 
 
 def _removed(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phrase, Part]]]:

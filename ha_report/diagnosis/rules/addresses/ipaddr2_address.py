@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import look_again, networking, watch
-from ha_report.diagnosis.evidence.machines.ipaddr2_starts import addresses, segment_of
 from ha_report.diagnosis.rule import Rule
+from ha_report.incident.addresses import addresses, segment_of
 from ha_report.incident.configuration import Address, ConfiguredResource, Interface
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding

@@ -8,25 +8,25 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import CLEAN_UP, cleanup, locate, networking, set_parameter, watch
+from ha_report.diagnosis.advice import CLEAN_UP, locate, networking, set_parameter, watch
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.machines.ipaddr2_starts import (
+from ha_report.diagnosis.rule import Rule
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.addresses import (
     addresses,
-    attempt_of,
+    interfaces_in_segment,
     is_address,
     other_stopped,
     sharing,
 )
-from ha_report.diagnosis.rule import Rule
-from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import ConfiguredResource
-from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.configuration_lookups import configurations, parameters_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.model import Event, OcfRc, Source
-from ha_report.incident.nodes.node_network import NodeNetwork, last_networks
+from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, last_networks
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.nodes.separated_nodes import separated_nodes
 from ha_report.incident.operations.failure import Failure
@@ -101,7 +101,7 @@ def _why_shared(
         ),
         cause=Phrase.joined([*(_removed(stop, address) for stop in stops[:1]), _SHARED_ADDRESS]),
         sources=(*stops, *_configured(several), *(source for _, source in _holders(incident, address))),
-        remedy=(*_give_another(incident, several), CLEAN_UP, *_cleanups(incident, failures)),
+        remedy=(*_give_another(incident, several), CLEAN_UP, *cleanups(incident, failures)),
         verify=(*_verify(address), watch(incident)),
         references=(_REFERENCE,),
     )
@@ -145,10 +145,6 @@ def _give_another(incident: Incident, several: list[ConfiguredResource]) -> tupl
     )
 
 
-def _cleanups(incident: Incident, failures: list[Failure]) -> tuple[str, ...]:
-    return tuple(cleanup(incident, failure.resource, failure.node) for failure in failures)
-
-
 def _verify(address: str) -> tuple[str, ...]:
     return (
         Phrase("Run this on each node. Only one node may show the address:"),
@@ -187,7 +183,9 @@ def _collision(incident: Incident, failure: Failure) -> bool:
 def _collided(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
     address = next((ip for resource, ip in addresses(incident) if resource.id == first.resource), Phrase("its address"))
-    ask_for_holder = networking.OTHER_HOLDER.given(nic=attempt_of(incident, first).interface or "INTERFACE", ip=address)
+    in_segment, _ = interfaces_in_segment(incident, address).get(first.node or "", ("INTERFACE", None))
+    nic = bare_name((parameters_of(incident, first.resource) or {}).get("nic", "")) or in_segment
+    ask_for_holder = networking.OTHER_HOLDER.given(nic=nic, ip=address)
     why = Conclusion(
         rule="ipaddr2-duplicate-address",
         confidence="certain",
@@ -261,10 +259,7 @@ def _on_two(
             Phrase("On the other node, remove it. This interrupts connections to that node:"),
             networking.REMOVE_ADDRESS.given(ip=address, cidr_netmask="PREFIX", nic="INTERFACE"),
         ),
-        verify=(
-            Phrase("Run this on each node. Only one node may show the address:"),
-            networking.ADDRESS_HELD.given(ip=address),
-        ),
+        verify=_verify(address),
     )
 
 

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import networking, set_parameter
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.machines.ipaddr2_starts import addresses
 from ha_report.diagnosis.rule import Rule
+from ha_report.incident.addresses import addresses
 from ha_report.incident.configuration import Address, NetworkFacts, Ping
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding

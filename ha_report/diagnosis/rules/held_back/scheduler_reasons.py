@@ -226,7 +226,7 @@ def _with_attribute(incident: Incident, names: list[str], found: Obstacles) -> F
         attribute=attribute,
         values=listed(Phrase("{value} on {node}", value=value, node=node) for node, value in values),
     )
-    why = Phrase("the rule {constraint} bans it from every node", constraint=constraint.id)
+    why = _summary(incident, found)
     step = Phrase("Check why the attribute has this value:")
     if attribute in pings:
         why = Phrase("no node can reach the ping target {hosts}", hosts=pings[attribute] or "").rstrip()

@@ -19,10 +19,10 @@ from ha_report.diagnosis.advice import (
     turn_on_fencing,
 )
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
-from ha_report.diagnosis.evidence.machines.ipaddr2_starts import ADDRESS_AGENTS
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.held_back.inactive_cluster import stopped_on_all_nodes
 from ha_report.diagnosis.rules.network.contradicting_snapshots import separate_clusters
+from ha_report.incident.addresses import ADDRESS_AGENTS
 from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of, property_source
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes

@@ -25,13 +25,14 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
 from ha_report.diagnosis.drbd_devices import failures_by_split
-from ha_report.diagnosis.evidence.machines.ipaddr2_starts import attempt_of, is_address, is_link_down
 from ha_report.diagnosis.investigation.agent_words import NO_ROW, agent_words
 from ha_report.diagnosis.investigation.quotations import of_agent
 from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.addresses.attempts import attempt_of
 from ha_report.diagnosis.rules.operations.silent_answers import what_may_be_missing
 from ha_report.diagnosis.symptom_search import findings_by_cause
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.addresses import is_address, is_link_down
 from ha_report.incident.configuration_lookups import agent_of, parameters_of, resource_of
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc
@@ -286,7 +287,7 @@ def _is_wrong(incident: Incident, failure: Failure) -> bool:
     attempt = attempt_of(incident, failure)
     if attempt.missing_nic is not None:
         return False
-    return _named(incident, failure) is not None or not attempt.lacks_nic
+    return _named(incident, failure) is not None or attempt.kind != "no-interface"
 
 
 def _named(incident: Incident, failure: Failure) -> tuple[str, str | None] | None:

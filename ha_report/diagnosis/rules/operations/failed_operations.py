@@ -12,12 +12,12 @@ from ha_report.diagnosis.advice import CLEAN_UP, look_again, look_closer, watch
 from ha_report.diagnosis.advice.failed_primary import steps_for_data
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.machines.ipaddr2_starts import is_link_down
 from ha_report.diagnosis.investigation.agent_words import NO_ROW, agent_words
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.operations.failed_stops import blocked_or_fenced
 from ha_report.diagnosis.rules.operations.silent_answers import meaning_of, steps_of
 from ha_report.diagnosis.symptom_search import findings_by_cause, symptom_of_failure
+from ha_report.incident.addresses import is_link_down
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.failure import Failure

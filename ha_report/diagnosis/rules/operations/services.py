@@ -13,14 +13,14 @@ from ha_report.diagnosis.advice import CLEAN_UP, journal, networking, watch
 from ha_report.diagnosis.advice.failed_primary import steps_for_data
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.machines.ipaddr2_starts import is_address, other_stopped, sharing
-from ha_report.diagnosis.evidence.machines.lost_interfaces import is_gone, missing_nic, start_without_nic
 from ha_report.diagnosis.investigation.leads import lead_of
 from ha_report.diagnosis.investigation.progress import command_to_end, request_to_end
 from ha_report.diagnosis.investigation.quotations import of_agent, of_statement
 from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.addresses.attempts import attempt_of, start_without_nic
 from ha_report.diagnosis.symptom_search import findings_by_cause
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.addresses import is_address, is_gone, other_stopped, sharing
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import between, results_of
 from ha_report.incident.finding import Finding
@@ -150,7 +150,8 @@ def _address(incident: Incident, failures: list[Failure]) -> Conclusion:
                 "Or the address is still there: the IPv6addr agent pings it, and gives up if there is no immediate reply."
             )
         )
-    nic = missing_nic(incident, first)
+    attempt = attempt_of(incident, first)
+    nic = attempt.nic if attempt.kind == "no-interface" else None
     if nic:
         cause.append(Phrase("{node} no longer has the interface {nic}.", node=node, nic=nic))
     if stopped:

@@ -10,13 +10,13 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.diagnosis.advice import CLEAN_UP, agent_log, watch
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.machines.ipaddr2_starts import is_address
 from ha_report.diagnosis.investigation.conclusions import with_lead
 from ha_report.diagnosis.investigation.faults.explanation import with_faults
 from ha_report.diagnosis.investigation.leads import lead_of
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.symptom_search import symptom_of_failure
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.addresses import is_address
 from ha_report.incident.configuration_lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes, results_of
 from ha_report.incident.finding import Finding

@@ -13,9 +13,9 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import CLEAN_UP, kernel_log, look_closer, watch
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.evidence.machines.ipaddr2_starts import is_address
 from ha_report.diagnosis.investigation.conclusions import with_lead
 from ha_report.diagnosis.rule import Rule
+from ha_report.incident.addresses import is_address
 from ha_report.incident.event_lookups import between, events_of, file_rank
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import Event, OcfRc

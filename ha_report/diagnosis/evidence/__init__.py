@@ -1,1 +1,0 @@
-"""What rules look up in an incident before they conclude."""

@@ -1,0 +1,177 @@
+"""Faults that keep an IP address from starting: its interface is missing or down, or none is in its network.
+
+Source: `findif_check_params()` and `findif()` in heartbeat/findif.sh of resource-agents.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import Command, delete_parameter, networking
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.incident.addresses import addresses, interfaces_in_segment, needs_route, segment_of
+from ha_report.incident.model import OcfRc
+from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, ip_of, last_networks, network_at, network_of
+from ha_report.incident.phrases import listed
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.finding import Part
+    from ha_report.incident.incident import Incident
+
+_MOST_LINES = 3
+
+
+def interface_fault(inquiry: Inquiry) -> Fault | None:
+    """Return what the network of the node lacks for a resource that is an address."""
+    parameters = inquiry.trouble.named
+    address, nic = parameters.get("ip", ""), bare_name(parameters.get("nic", ""))
+    if inquiry.trouble.agent_type not in ("IPaddr2", "IPaddr") or (ip := ip_of(address)) is None or ip.is_loopback:
+        return None
+    network = network_at(inquiry.incident, inquiry.node, inquiry.trouble.time_us)
+    if network is None or not network.is_whole:
+        return None
+    if nic and network.interfaces and nic not in (*network.names(), "lo"):
+        return _no_interface(inquiry, network, address, nic)
+    if needs_route(parameters) and network.down_in_segment(address):  # else the agent sets it up
+        return _down(inquiry, network, address)
+    is_inside = network.in_segment(address) or network.holds(address) or _is_provided(inquiry, address)
+    return None if is_inside or not (network.addresses or network.routes) else _off_segment(inquiry, network, address)
+
+
+def _is_provided(inquiry: Inquiry, address: str) -> bool:
+    """Say whether another address of the cluster can bring the route with it."""
+    others = (resource.parameters for resource, _ in addresses(inquiry.incident) if resource.id != inquiry.resource)
+    networks = (network_of(other["ip"], other.get("cidr_netmask")) for other in others if other.get("nic"))
+    ip = ip_of(address)
+    return any(network is not None and ip is not None and ip in network for network in networks)
+
+
+def _no_interface(inquiry: Inquiry, network: NodeNetwork, address: str, nic: str) -> Fault:
+    words = {"node": inquiry.node, "nic": nic}
+    lines = [row.source for row in network.interfaces if row.name != "lo"][:_MOST_LINES]
+    instead = listed(name for name, _ in network.in_segment(address))
+    fact = inquiry.fact(Phrase("{node} has no interface {nic}.", **words), *lines)
+    fix = inquiry.here(
+        Phrase("Add the interface {nic} to {node}, or rename the one that it has:", **words), networking.ADDRESSES
+    )
+    return Fault(
+        Bearing.NAMED,
+        nic,
+        Phrase("there is no interface {nic}", nic=nic),
+        (fact, *_other_interfaces(inquiry, network, address, nic)),
+        same_name_or_none(inquiry.incident, inquiry.resource, nic, instead) if instead else fix,
+        kind="no-interface",
+        parameter="nic",
+        rc=OcfRc.NOT_CONFIGURED,
+    )
+
+
+def _other_interfaces(inquiry: Inquiry, network: NodeNetwork, address: str, nic: str) -> Iterator[Part]:
+    if network.names():
+        yield inquiry.fact(Phrase("{node} has {names}.", node=inquiry.node, names=listed(network.names())))
+    if here := listed(name for name, _ in network.in_segment(address)):
+        yield inquiry.fact(
+            Phrase("Its interface in the network segment of {address} is {here}.", address=address, here=here)
+        )
+    networks = last_networks(inquiry.incident)
+    if others := listed(other.node for other in networks if nic in other.names() and other.node != inquiry.node):
+        yield inquiry.difference(Phrase("{nic} exists on {others}.", nic=nic, others=others))
+    elif len(networks) > 1 and all(other.is_whole for other in networks):
+        yield inquiry.fact(Phrase("No node has {nic}.", nic=nic))
+
+
+def same_name_or_none(incident: Incident, resource: str, nic: str, instead: str = "") -> tuple[str, ...]:
+    """Return the steps for an address whose interface has another name on a node."""
+    step = Phrase(
+        "Give the interface the same name on every node, here {nic}{instead}, or omit nic, so that each node uses"
+        " its own interface in that segment:",
+        nic=nic,
+        instead=Phrase(" instead of {interfaces}", interfaces=instead) if instead else "",
+    )
+    return step, *delete_parameter(incident, resource, "nic")
+
+
+def _down(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault:
+    down = dict(network.down_in_segment(address))
+    words = {"nic": listed(down), "node": inquiry.node, "segment": _segment(inquiry, address)}
+    fact = inquiry.fact(Phrase("The interface {nic} is down on {node}.", **words), *down.values())
+    effect = inquiry.fact(
+        Phrase(
+            "When the files were gathered {interfaces} was administratively down: it keeps its address, but has no"
+            " route.",
+            interfaces=Phrase("{names} of {node}", names=words["nic"], node=inquiry.node),
+        )
+    )
+    fix = inquiry.here(
+        Phrase("Set it up, also for the next boot:"), *(networking.SET_UP.given(nic=nic) for nic in down)
+    )
+    title = Phrase("{interfaces} in {segment} is down", interfaces=words["nic"], segment=words["segment"])
+    return Fault(
+        Bearing.NAMED,
+        words["nic"],
+        title,
+        (fact, effect),
+        fix,
+        kind="interface-down",
+        parameter="ip",
+        rc=OcfRc.UNKNOWN_ERROR,
+    )
+
+
+def _off_segment(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault | None:
+    """Return that no interface is in the network of the address.  With nic and cidr_netmask it starts all the same."""
+    others, is_needed = interfaces_in_segment(inquiry.incident, address), needs_route(inquiry.trouble.named)
+    others.pop(inquiry.node, None)
+    if not is_needed and not others:
+        return None
+    segments = network.segments()
+    words = {"node": inquiry.node, "segment": _segment(inquiry, address)}
+    own = listed(Phrase("{name} in {network}", name=name, network=segment) for name, segment, _ in segments)
+    parts = [
+        inquiry.fact(
+            Phrase("{node} has no interface in {segment}.", **words), *(row[2] for row in segments[:_MOST_LINES])
+        ),
+        inquiry.fact(
+            Phrase("{node} has only {own}.", own=own, **words)
+            if own
+            else Phrase("{node} is not on any network.", **words)
+        ),
+    ]
+    like = ""
+    if others:
+        interfaces = listed(Phrase("{names} of {node}", names=name, node=node) for node, (name, _) in others.items())
+        differs = Phrase("Other nodes have an interface in this segment: {interfaces}.", interfaces=interfaces)
+        parts.append(inquiry.difference(differs, next(iter(others.values()))[1]))
+        like = Phrase(" (on other nodes it is {names})", names=listed(name for name, _ in others.values()))
+    return Fault(
+        Bearing.NAMED,
+        address,
+        Phrase("no interface there is in {segment}", **words),
+        tuple(parts),
+        (give_interface(inquiry.node, words["segment"], like),),
+        inquiry.here(connected_route(address)),
+        kind="no-segment",
+        parameter="ip",
+        rc=OcfRc.UNKNOWN_ERROR if is_needed and ":" not in address else None,  # for IPv6, any route will do
+    )
+
+
+def _segment(inquiry: Inquiry, address: str) -> str:
+    return segment_of(inquiry.incident, address, inquiry.trouble.named) or Phrase(
+        "{address}'s network segment", address=address
+    )
+
+
+def give_interface(nodes: str, segment: str, like: str = "") -> str:
+    """Return the step for nodes that are outside the network of an address."""
+    return Phrase(
+        "Give {nodes} an interface with an address in {segment}{like}.", nodes=nodes, segment=segment, like=like
+    )
+
+
+def connected_route(address: str | None) -> Command:
+    """Return the command that shows the connected route to an address."""
+    route = networking.CONNECTED_ROUTE_IPV6 if ":" in (address or "") else networking.CONNECTED_ROUTE
+    return route.given(ip=address or "ADDRESS")

@@ -1,0 +1,324 @@
+"""Addresses that cannot start on a node: it lacks the interface in nic, or a connected route to their network segment.
+
+The agent's messages say that it is so, and the node's facts show why.
+Sources: heartbeat/IPaddr2, heartbeat/findif.sh and tools/findif.c of resource-agents 1.0 to 4.18.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import CLEAN_UP, agent_log, journal, networking, set_parameter, show_configuration
+from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
+from ha_report.diagnosis.investigation.faults.interfaces import connected_route, give_interface, same_name_or_none
+from ha_report.diagnosis.investigation.faults.start import start_faults
+from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.addresses.attempts import (
+    FINDIF,
+    NO_ROUTE,
+    OF_ROUTE,
+    Attempt,
+    attempt_of,
+    lacks_nic,
+    may_be_findif,
+    start_without_nic,
+)
+from ha_report.diagnosis.symptom_search import by_cause, with_symptom
+from ha_report.incident.addresses import addresses, interfaces_in_segment, is_gone, needs_route, segment_of
+from ha_report.incident.configuration_lookups import known_nodes, resource_of
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.model import OcfRc, Source
+from ha_report.incident.operations.failure_wording import failure_title, where_attempted
+from ha_report.incident.operations.failures import failures as all_failures
+from ha_report.incident.phrases import clock, listed
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.diagnosis.investigation.faults.inquiry import Fault
+    from ha_report.incident.incident import Incident
+
+
+def _evidence(
+    incident: Incident, attempts: list[Attempt], parameter: str
+) -> tuple[tuple[Part, ...], tuple[Source, ...]]:
+    """Return what the faults add to the title, and the lines that prove them and that set the parameter."""
+    faults = [attempt.fault for attempt in attempts if attempt.fault]
+    sources = [Source(line.file, line.line) for fault in faults for line in fault.parts[0].proof]
+    if resource := resource_of(incident, attempts[0].failure.resource):
+        sources.append(resource.parameter_sources.get(parameter, resource.source))
+    return tuple(dict.fromkeys(part for fault in faults for part in fault.parts[1:])), tuple(sources)
+
+
+def _fixes(faults: list[Fault]) -> tuple[str, ...]:
+    """Return the steps against faults; one with the same words is repeated only for another node."""
+    unique = {tuple((step, getattr(step, "node", None)) for step in fault.fix): fault.fix for fault in faults}
+    return tuple(step for fix in unique.values() for step in fix)
+
+
+def no_nic(incident: Incident) -> Iterator[Finding]:
+    """Say that the parameter nic names an interface that the node does not have.
+
+    The agent returns 6 (not configured), which is fatal for the whole cluster: nodes with the interface are not tried,
+    either.
+    """
+    for failures in related_failures(incident, may_be_findif):
+        if attempts := [attempt for failure in failures if lacks_nic(attempt := attempt_of(incident, failure))]:
+            yield _no_nic_finding(incident, attempts)
+
+
+def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
+    first, failures = attempts[0], [attempt.failure for attempt in attempts]
+    lost = [
+        other for other in all_failures(incident) if is_gone(other) and start_without_nic(incident, other) in failures
+    ]
+    nic = first.missing_nic or first.nic or "nic"
+    shown = [attempt for attempt in attempts if attempt.kind == "no-interface"]
+    parts, sources = _evidence(incident, shown or [first._replace(fault=None)], "nic")
+    fix = _fixes([attempt.fault for attempt in shown if attempt.fault]) or same_name_or_none(
+        incident, first.failure.resource, nic
+    )
+    if lost:
+        sentence = Phrase(
+            "The interface existed earlier. The address was lost with it at {time}.", time=clock(lost[0].time_us)
+        )
+        parts += (Part(Aspect.CHANGED, sentence),)
+        restore = Phrase("Restore {nic} on {node}, and check the log for what removed it:", nic=nic, node=first.node)
+        fix = restore, networking.INTERFACES, journal(incident, lost[0].time_us, words=(nic,))
+    lack = Phrase.counted(
+        "{nodes} has no interface {nic}, which is set as nic",
+        "{nodes} have no interface {nic}, which is set as nic",
+        len(failures),
+        nodes=listed(attempt.node for attempt in attempts),
+        nic=nic,
+    )
+    is_sure = any(attempt.missing_nic for attempt in attempts) or FINDIF.search(first.messages)
+    why = Conclusion(
+        rule="ipaddr2-nic-missing",
+        confidence="certain" if is_sure else "likely",
+        title=failure_title(failures, lack),
+        cause="",
+        parts=parts,
+        sources=sources,
+        remedy=(*fix, CLEAN_UP, *cleanups(incident, failures)),
+        verify=(Phrase("On each node, this must show the interface as UP:"), networking.INTERFACE.given(nic=nic)),
+        references=("findif.sh of resource-agents: an interface that does not exist is OCF_ERR_CONFIGURED (6)",),
+    )
+    return finding_from(incident, [*lost, *failures], why)
+
+
+def no_route(incident: Incident) -> Iterator[Finding]:
+    """Say that an address could not start because no interface of the node is in its network segment.
+
+    Without nic or cidr_netmask, the agent takes them from the routing table, and only connected routes count.  The
+    return code is 1 (unknown error, error) up to resource-agents 4.16, and 5 (not installed) from 4.17 on.  Both set the
+    fail count to INFINITY, as a failed start is fatal on its node by default.
+    """
+    for group in related_failures(incident, may_be_findif):
+        attempts = [attempt_of(incident, failure) for failure in group]
+        sure = [attempt for attempt in attempts if _no_route_proof(attempt)]
+        for of_one_cause in by_cause(incident, [attempt.failure for attempt in sure]):
+            alike: dict[bool, list[Attempt]] = {}
+            for attempt in sure:
+                if attempt.failure in of_one_cause:
+                    alike.setdefault(attempt.kind == "interface-down", []).append(attempt)
+            yield from (_no_route_finding(incident, part) for part in alike.values())
+        if not sure and (unclear := [attempt for attempt in attempts if _has_only_result(attempt)]):
+            yield _possible(incident, unclear)
+    yield from _before_it_fails(incident)
+
+
+def _no_route_proof(attempt: Attempt) -> str | None:
+    """Return the confidence that the node has no route to the address; None if the failure has another reason."""
+    if attempt.is_misconfigured or attempt.missing_nic or attempt.kind == "no-interface":
+        return None
+    is_shown, is_free = attempt.kind in OF_ROUTE, attempt.parameters is not None and needs_route(attempt.parameters)
+    if NO_ROUTE.search(attempt.messages):
+        return "certain" if is_shown or is_free else "likely"
+    if attempt.failure.rc in (OcfRc.NOT_CONFIGURED, OcfRc.INVALID_PARAM) or not needs_route(attempt.parameters or {}):
+        return None
+    if FINDIF.search(attempt.messages):
+        return "certain" if is_shown else "likely"
+    return "likely" if is_shown else None
+
+
+def _has_only_result(attempt: Attempt) -> bool:
+    """Say whether only the result is known, so that a missing segment is just a possibility."""
+    is_possible = needs_route(attempt.parameters or {}) and not attempt.had_segment
+    return is_possible and not attempt.messages and attempt.failure.rc == OcfRc.UNKNOWN_ERROR
+
+
+def _no_route_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
+    first, failures = attempts[0], [attempt.failure for attempt in attempts]
+    resource, nodes = first.failure.resource, listed(attempt.node for attempt in attempts)
+    segment = segment_of(incident, first.address, first.parameters)
+    segment = segment or Phrase("{address}'s network segment", address=first.address or resource)
+    faults = [attempt.fault for attempt in attempts if attempt.fault]
+    remedy = (*(_fixes(faults) or [give_interface(nodes, segment)]), CLEAN_UP, *cleanups(incident, failures))
+    if first.kind == "interface-down":
+        down = (Phrase("{names} of {node}", names=each.fault.thing, node=each.node) for each in attempts if each.fault)
+        lack = Phrase("{interfaces} in {segment} is down", interfaces=listed(down), segment=segment)
+    else:
+        count = len({failure.node for failure in failures})
+        lack = Phrase.counted(
+            "{nodes} has no interface in {segment}",
+            "{nodes} have no interface in {segment}",
+            count,
+            nodes=nodes,
+            segment=segment,
+        )
+        lack = Phrase("{lack}{unset}", lack=lack, unset=_unset(first.parameters))
+        if not first.nic:
+            name = next(
+                (name for name, _ in interfaces_in_segment(incident, first.address or "").values()), "INTERFACE"
+            )
+            step = Phrase("Or, where the interface has the same name on every node, set nic:")
+            remedy += (step, *set_parameter(incident, resource, "nic", name))
+    parts, sources = _evidence(incident, attempts, "ip")
+    why = Conclusion(
+        rule="ipaddr2-no-route",
+        confidence="certain" if any(_no_route_proof(attempt) == "certain" for attempt in attempts) else "likely",
+        title=failure_title(failures, lack),
+        cause=Phrase.joined(_no_route_cause(attempts)),
+        parts=parts,
+        sources=sources,
+        remedy=remedy,
+        verify=_no_route_verify(first.node, first.address),
+        references=(
+            "findif.sh of resource-agents: nic and netmask come from `ip route list match ADDRESS scope link`",
+            "Pacemaker Explained: start-failure-is-fatal",
+        ),
+    )
+    return finding_from(incident, failures, with_symptom(incident, failures, why))
+
+
+def _unset(parameters: Mapping[str, str] | None) -> str:
+    """Return ", and nic is not set" for a missing parameter."""
+    if parameters is None or not needs_route(parameters):
+        return ""
+    return Phrase(", and cidr_netmask is not set") if parameters.get("nic") else Phrase(", and nic is not set")
+
+
+def _no_route_cause(attempts: list[Attempt]) -> Iterator[str]:
+    first = attempts[0]
+    if first.nic is None:
+        yield Phrase(
+            "Without nic, the agent takes the interface from the routing table, and needs a connected route to the address."
+        )
+    elif needs_route(first.parameters or {}):
+        yield Phrase(
+            "Without cidr_netmask the agent takes the netmask from a connected route on {nic}, and there is none.",
+            nic=first.nic,
+        )
+    for attempt in attempts:
+        if attempt.had_segment and not attempt.fault:
+            yield Phrase(
+                "When the files were gathered {node} had such an interface; it came up too late for this start.",
+                node=attempt.node,
+            )
+
+
+def _no_route_verify(node: str, address: str | None) -> tuple[str, ...]:
+    step = Phrase("On {node}, this must show an interface. If it prints nothing, the start will fail:", node=node)
+    return step, connected_route(address)
+
+
+def _possible(incident: Incident, attempts: list[Attempt]) -> Finding:
+    """Return the most likely reason for an address that fails to start without any message."""
+    failures = [attempt.failure for attempt in attempts]
+    first = attempts[0]
+    on = first.node
+    why = Conclusion(
+        rule="ipaddr2-no-route",
+        confidence="possible",
+        title=Phrase(
+            "{resource} could not start{where}, perhaps because {on} has no interface in the address's segment",
+            resource=first.failure.resource,
+            where=where_attempted(failures),
+            on=on,
+        )
+        + ("" if first.parameters else Phrase(" and nic is not set")),
+        cause=Phrase(
+            "The result alone does not show the cause. For an address, the usual one is that nic is not set, and no"
+            " interface of {on} has an address in its segment.",
+            on=on,
+        ),
+        remedy=(
+            Phrase(
+                "To confirm this, collect the agent's log lines from {on}, the configuration and the node's network"
+                " settings:",
+                on=on,
+            ),
+            agent_log(incident, first.failure.resource),
+            networking.ADDRESSES,
+            networking.ROUTES,
+            *show_configuration(incident),
+        ),
+        verify=_no_route_verify(on, first.address),
+        references=("findif.sh of resource-agents: the same failure is rc 1 before 4.17 and rc 5 from then on",),
+    )
+    return finding_from(incident, failures, why)
+
+
+def _before_it_fails(incident: Incident) -> Iterator[Finding]:
+    """Yield the addresses that would fail on a node to which they have not moved yet, and that another node can run."""
+    tried = {(failure.resource, failure.node) for failure in all_failures(incident)}
+    for resource, address in addresses(incident):
+        alike: dict[str, dict[str, Fault]] = {}  # by title and node
+        for node in known_nodes(incident) if needs_route(resource.parameters) else ():
+            for fault in start_faults(incident, resource.id, node) if (resource.id, node) not in tried else ():
+                if fault.kind in OF_ROUTE and interfaces_in_segment(incident, address).keys() - {node}:
+                    alike.setdefault(fault.title, {})[node] = fault
+        for lack, by_node in alike.items():
+            nodes, faults = listed(by_node), list(by_node.values())
+            proof = (line for fault in faults for line in fault.parts[0].proof)
+            yield Finding(
+                rule="ipaddr2-no-route",
+                severity="warning",
+                confidence="certain" if faults[0].rc else "likely",
+                title=Phrase(
+                    "{resource} would fail to start on {nodes}: {lack}, and {unset} is not set",
+                    resource=resource.id,
+                    nodes=nodes,
+                    lack=lack,
+                    unset="cidr_netmask" if resource.parameters.get("nic") else "nic",
+                ),
+                cause=Phrase(
+                    'A failover there would fail with "unknown error" ("not installed" in resource-agents 4.17 and later).'
+                ),
+                parts=tuple(dict.fromkeys(part for fault in faults for part in fault.parts[1:])),
+                resource=resource.id,
+                node=next(iter(by_node)),
+                evidence=(*quotes(incident, [resource.parameter_sources["ip"]]), *proof),
+                remedy=_fixes(faults),
+                verify=_no_route_verify(nodes, address),
+            )
+
+
+RULES = (
+    Rule(
+        id="ipaddr2-no-route",
+        find=no_route,
+        looks_at=(
+            "a failed start of IPaddr2 or IPaddr with rc 1 or 5",
+            (
+                'the agent\'s messages "Unable to find nic or netmask", "Unable to find cidr_netmask", "[findif] failed" (from'
+                ' resource-agents 3.9.4 on), "findif -C] failed", "Cannot use default route w/o netmask", "No interface found" before'
+            ),
+            "the parameters nic and cidr_netmask",
+            "addresses and routes of all nodes, and whether the interface in the segment is down",
+        ),
+        example="Nov 23 02:01:35  IPaddr2(r_ip)[158]:    ERROR: Unable to find nic or netmask.",
+    ),
+    Rule(
+        id="ipaddr2-nic-missing",
+        find=no_nic,
+        looks_at=(
+            "a failed start of IPaddr2 with rc 6 (2 of IPaddr)",
+            'the agent\'s messages "Invalid interface name [NIC]", "Device NIC does not exist", "NIC: unknown interface"',
+            "the parameter nic, and the interfaces of all nodes",
+        ),
+        example='Nov 23 02:01:53  IPaddr2(r_ip)[169]:    ERROR: Invalid interface name [eth1]: Device "eth1" does not exist.',
+    ),
+)
