@@ -6,34 +6,27 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.symptom_search import symptom_of_failure
-from ha_report.incident.configuration import DrbdConnection, MachineFacts
+from ha_report.incident.configuration import DrbdConnection
+from ha_report.incident.configuration_lookups import machine_facts
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-GIVEN_UP = (
-    "StandAlone"  # DRBD User's Guide: dropped for a split brain or a failed authentication, or disconnected by hand
-)
+# DRBD User's Guide: dropped for a split brain or a failed authentication, or disconnected by hand.
+GIVEN_UP = "StandAlone"
 
 
 def drbd_connections(incident: Incident) -> Iterator[tuple[str | None, DrbdConnection]]:
     """Yield the connections that the files show, each with the node that has it; None if the file does not name it."""
-    for file in incident.facts:
-        if isinstance(file.facts, MachineFacts):
-            for connection in file.facts.drbd_connections:
-                yield connection.host or file.node, connection
-
-
-def is_split(incident: Incident) -> bool:
-    """Say whether a node has given up the connection of a device."""
-    return any(connection.state == GIVEN_UP for _, connection in drbd_connections(incident))
+    for node, facts in machine_facts(incident):
+        yield from ((connection.host or node, connection) for connection in facts.drbd_connections)
 
 
 def failures_by_split(incident: Incident) -> list[Failure]:
     """Return the failures of DRBD that the lost connection explains: those for which the agent names no other cause."""
-    if not is_split(incident):
+    if all(connection.state != GIVEN_UP for _, connection in drbd_connections(incident)):
         return []
     of_drbd = (failure for failure in failures(incident) if failure.agent_type == "drbd")
     return [failure for failure in of_drbd if _has_no_other_cause(incident, failure)]

@@ -6,10 +6,14 @@ from collections.abc import Iterator
 from math import ceil
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import cluster_daemons, system
+from ha_report.diagnosis.advice import (
+    cluster_daemons,
+    system,
+)
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Part
-from ha_report.incident.nodes.stalls import SECOND_MS, Stall
+from ha_report.incident.nodes.partitions import Partition
+from ha_report.incident.nodes.stalls import SECOND_MS, Stall, milliseconds, paused
 from ha_report.incident.nodes.token_timeout import token_timeout
 from ha_report.incident.phrases import clock
 from ha_report.translation import Phrase
@@ -72,3 +76,13 @@ def look_at_stall(incident: Incident, node: str, seconds: float | None) -> Itera
         setting=f"token: {wanted_s * SECOND_MS}" if timeout.is_token else f"deadtime {wanted_s}",
         file="corosync.conf" if timeout.is_token else "ha.cf",
     )
+
+
+def stood_still(incident: Incident, partition: Partition) -> Iterator[str]:
+    """Yield a sentence for each host of `paused`."""
+    for event in paused(incident, partition):
+        yield Phrase(
+            "{writer} had been frozen for {seconds} s.",
+            writer=event.writer,
+            seconds=f"{milliseconds(event) / SECOND_MS:.1f}",
+        )

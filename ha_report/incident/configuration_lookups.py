@@ -290,15 +290,16 @@ def failure_timeout_of(incident: Incident, name: str) -> str | None:
 
 def sbd_settings(incident: Incident, node: str | None = None) -> dict[str, SbdSetting]:
     """Return the variables of sbd on a node; if its file is missing, those of another node, which should be the same."""
-    files = [
-        (file.node, file.facts.sbd_settings)
-        for file in incident.facts
-        if isinstance(file.facts, MachineFacts) and file.facts.sbd_settings
-    ]
+    files = [(owner, facts.sbd_settings) for owner, facts in machine_facts(incident) if facts.sbd_settings]
     chosen = [settings for owner, settings in files if owner == node] or [settings for _, settings in files]
     return {setting.name: setting for setting in chosen[-1]} if chosen else {}
 
 
 def collected_nodes(incident: Incident) -> list[CollectedNode]:
     """Return the result of collecting on each node, from the manifests of bundles."""
-    return [node for file in incident.facts if isinstance(file.facts, MachineFacts) for node in file.facts.nodes]
+    return [node for _, facts in machine_facts(incident) for node in facts.nodes]
+
+
+def machine_facts(incident: Incident) -> list[tuple[str | None, MachineFacts]]:
+    """Return what each file shows of a machine, with the node that the file is of, if that is known."""
+    return [(file.node, file.facts) for file in incident.facts if isinstance(file.facts, MachineFacts)]

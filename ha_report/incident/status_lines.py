@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING
 
-from ha_report.incident.model import Evidence, NodeState, Source
+from ha_report.incident.model import Evidence, NodeState, Snapshot, Source
 from ha_report.incident.nodes.fence_devices import fence_devices
 from ha_report.incident.resource_names import has_name
 
@@ -14,21 +15,23 @@ if TYPE_CHECKING:
 
 def line_of(incident: Incident, name: str, *words: str) -> tuple[Evidence, ...]:
     """Return the line of the last crm_mon that has all of `words`, and `name` whole: "db" is not in "db_backup"."""
-    of_node = any(node.name == name for node in incident.nodes)
-    for snapshot in reversed(incident.snapshots):
-        if snapshot.format != "cib":
-            lines = incident.quotes.around(Source(snapshot.file, 1), 0, 400)
-            found = next(
-                (
-                    line
-                    for line in lines
-                    if all(word in line.text for word in words)
-                    and (not name or has_name(line.text, name, of_node=of_node))
-                ),
-                None,
-            )
-            if found is not None:
-                return (found,)
+    printed = [snapshot for snapshot in incident.snapshots if snapshot.format != "cib"]
+    return _last_lines(incident, printed, name, lambda text: all(word in text for word in words))[:1]
+
+
+def lines_marking(incident: Incident, name: str, *marks: str) -> tuple[Evidence, ...]:
+    """Return the lines with `name` and any of `marks`, of the last status of any format that has such lines."""
+    return _last_lines(incident, incident.snapshots, name, lambda text: any(mark in text for mark in marks))
+
+
+def _last_lines(
+    incident: Incident, snapshots: Sequence[Snapshot], name: str, fits: Callable[[str], bool]
+) -> tuple[Evidence, ...]:
+    of_node = name in incident.strangers or any(node.name == name for node in incident.nodes)
+    for snapshot in reversed(snapshots):
+        lines = (line for line in incident.quotes.around(Source(snapshot.file, 1), 0, 400) if fits(line.text))
+        if found := tuple(line for line in lines if not name or has_name(line.text, name, of_node=of_node)):
+            return found
     return ()
 
 

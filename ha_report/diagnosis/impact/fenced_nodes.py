@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.configuration_lookups import properties_of
-from ha_report.incident.event_lookups import events_of
+from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.history.downtime import downtime_after_leaving
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fence_devices import fencing_is_off
@@ -116,3 +118,16 @@ def fenced_for(incident: Incident, failure: Failure) -> ClusterResponse | None:
         else Phrase("Because of this failure, the cluster asked for {node} to be fenced.", node=failure.node),
         (request,),
     )
+
+
+def and_fenced(fencings: Iterable[Fencing]) -> str:
+    """Return the end of a title that names the fenced nodes; nothing if there are none."""
+    nodes = list(dict.fromkeys(fencing.node for fencing in fencings))
+    end = Phrase.counted(", and {nodes} was fenced", ", and {nodes} were fenced", len(nodes), nodes=listed(nodes))
+    return end if nodes else ""
+
+
+def was_fenced(incident: Incident, fencing: Fencing) -> Part:
+    """Return that a node was fenced, with the line of the result."""
+    sentence = Phrase("{node} was fenced at {time}.", node=fencing.node, time=clock(fencing.end_us))
+    return Part(Aspect.IMPACT, sentence, quotes(incident, fencing.results[:1]))

@@ -143,3 +143,15 @@ def lists_nodes(incident: Incident) -> bool:
         or any(isinstance(file.facts, StackFacts) and file.facts.nodes for file in incident.facts)
         or len(cluster_nodes(incident)) > 1
     )
+
+
+def is_stopped_on_all_nodes(incident: Incident) -> bool:
+    """Say whether the cluster was shut down on each of several nodes, or a collector found it stopped there."""
+    ends = [absence_of(incident, node)[-1:] for node in known_nodes(incident)]
+    stopped = [
+        end
+        for last in ends
+        for end in last
+        if end.state == Membership.SHUT_DOWN or has_stopped_cluster(incident, end.node)
+    ]
+    return len(stopped) == len(ends) > 1 and not any(view.is_of_member for view in last_views(incident))

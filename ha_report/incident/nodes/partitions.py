@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _TOGETHER = 60 * SECOND
+_LINKS_FIRST = 20 * SECOND
 
 
 class Partition(NamedTuple):
@@ -123,3 +124,13 @@ def _sides(group: tuple[Departure, ...]) -> tuple[tuple[str, ...], ...]:
 def stops_without_quorum(incident: Incident) -> bool:
     """Say whether a partition without quorum stops its resources or more: any no-quorum-policy but "ignore"."""
     return properties_of(incident).get("no-quorum-policy", "stop") != "ignore"
+
+
+def links_lost(incident: Incident, time_us: int) -> list[Event]:
+    """Return the links that went down just before `time_us`."""
+    near = between(events_of(incident, "link-state", "nic-link"), time_us - _LINKS_FIRST, time_us + SECOND)
+    return [
+        event
+        for event in distinct_events(near)
+        if (event.value or "").lower() in ("down", "dead", "faulty", "lost", "unavailable")
+    ]

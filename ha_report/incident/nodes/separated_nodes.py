@@ -11,11 +11,13 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.history.stays import doubles_during
 from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.nodes.fencing import fencings_while_away
 from ha_report.incident.nodes.membership_views import separate_memberships
 from ha_report.incident.nodes.node_network import Ip, ip_of
 from ha_report.incident.nodes.node_views import View, last_views
-from ha_report.incident.nodes.partitions import partitions, stops_without_quorum
+from ha_report.incident.nodes.partitions import Partition, partitions, stops_without_quorum
 from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.resource_names import has_name
 from ha_report.times import SECOND
@@ -128,3 +130,16 @@ def _lines(incident: Incident, views: tuple[View, View]) -> list[Evidence]:
         ][:1]
         found += [line for line in lines if "OFFLINE:" in line.text or 'online="false"' in line.text][:1]
     return found
+
+
+def is_split(incident: Incident, partition: Partition) -> bool:
+    """Say whether both parts kept running resources: something ran twice, or neither quorum nor fencing stopped a part."""
+    if doubles_during(incident, partition) or partition.active_twice_events:
+        return not (partition.without_quorum and stops_without_quorum(incident))
+    during = fencings_while_away(incident, partition.begin_us, partition.end_us)
+    fenced = any(fencing.done and fencing.begin_us >= partition.begin_us for fencing in during)
+    return (
+        not partition.without_quorum
+        and not fenced
+        and any(event.kind == "second-dc" for departure in partition.departures for event in departure.proof)
+    )

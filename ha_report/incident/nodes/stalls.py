@@ -9,6 +9,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.event_lookups import between, events_of
+from ha_report.incident.nodes.partitions import Partition
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -22,6 +23,7 @@ SECOND_MS = 1000
 _BEFORE = 60 * SECOND  # the kernel reports a stuck processor again and again while it lasts
 _AFTER = 3 * SECOND
 _DEADTIME_MS = 5000  # Heartbeat reports shorter delays, too, but no node is dead after less (deadtime in ha.cf)
+_NEAR = 20 * SECOND
 
 
 class Stall(NamedTuple):
@@ -81,3 +83,13 @@ def _stall(event: Event) -> Stall | None:
     if event.kind != "cpu-stuck" and length < (_DEADTIME_MS if of_heartbeat else PAUSE_MS):
         return None
     return Stall(event.writer, event, length / SECOND_MS or None)
+
+
+def paused(incident: Incident, partition: Partition) -> list[Event]:
+    """Return the pauses of hosts near the begin of the partition, one for each host."""
+    near = between(
+        events_of(incident, "process-paused"),
+        partition.begin_us - _NEAR,
+        (partition.end_us or partition.begin_us) + _NEAR,
+    )
+    return list({event.writer: event for event in near if milliseconds(event) >= PAUSE_MS}.values())

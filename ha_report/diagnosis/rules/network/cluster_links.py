@@ -12,12 +12,13 @@ from ha_report.diagnosis.advice import LINKS, networking
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.frozen_nodes import deciding_timeout
+from ha_report.diagnosis.impact.fenced_nodes import and_fenced, was_fenced
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.rules.network.watched_interfaces import dead_interfaces
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.overtaken import is_overtaken
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.fencing import fencings
@@ -54,8 +55,9 @@ def links_down(incident: Incident) -> Iterator[Finding]:
     if down:
         yield _link_down(incident, down)
         return
-    found = list(_last_links(incident, went))
-    yield from found or _lost_tokens(incident, went)
+    found = [_no_link(incident, event) for event in _last_words(incident, "link-lost", went) if event.value]
+    tokens = [event for event in _last_words(incident, "token-lost", went) if "processor failed" in event.text]
+    yield from found or (_lost_token(incident, event) for event in tokens[:1])
 
 
 def _is_explained(incident: Incident, down: Event, others: list[int], went: list[int]) -> bool:
@@ -90,7 +92,8 @@ def _without_rings(incident: Incident) -> Iterator[Finding]:
                 node=problem.node or Phrase("this node"),
                 interfaces=listed(event.node for event in faulty if event.node),
             ),
-            cause=Phrase("The other nodes are down, or both ring networks are."),
+            cause="",
+            parts=(Part(Aspect.OPEN, Phrase("The other nodes are down, or both ring networks are.")),),
             node=problem.node,
             time=utc(faulty[0].time_us),
             evidence=quotes(incident, [*faulty, problem.events[0]]),
@@ -119,15 +122,19 @@ def _faulty_rings(incident: Incident, node: str | None) -> list[Event]:
     return list(faulty.values())
 
 
-def _lost_tokens(incident: Incident, went: list[int]) -> Iterator[Finding]:
-    """Yield that corosync lost contact with another node, if its log has no later line on the members."""
-    for event in distinct_events(events_of(incident, "token-lost")):
-        if event.time_us is None or "processor failed" not in event.text:
-            continue
-        if _has_later_line(incident, event) or any(abs(time - event.time_us) <= _LONGEST_TOKEN for time in went):
-            continue
-        yield _lost_token(incident, event)
-        return
+def _last_words(incident: Incident, kind: str, went: list[int]) -> Iterator[Event]:
+    """Yield the events of a kind after which no line shows what became of the other node.
+
+    A node that starts has no links at first.
+    """
+    for event in distinct_events(events_of(incident, kind)):
+        at = event.time_us
+        if (
+            at is not None
+            and all(abs(time - at) > _LONGEST_TOKEN for time in went)
+            and not _has_later_line(incident, event)
+        ):
+            yield event
 
 
 def _lost_token(incident: Incident, event: Event) -> Finding:
@@ -136,85 +143,58 @@ def _lost_token(incident: Incident, event: Event) -> Finding:
     card = card_fault(incident, event.writer, at)
     fenced = [fencing for fencing in fencings(incident) if fencing.done and 0 <= fencing.end_us - at <= _LONGEST_TOKEN]
     title = Phrase("{node|This node} lost contact with another node at {time}", node=event.writer, time=clock(at))
-    nodes = list(dict.fromkeys(fencing.node for fencing in fenced))
-    if nodes == [event.writer]:
-        title = Phrase("{title}, and was fenced", title=title)
-    elif nodes:
-        title = Phrase.counted(
-            "{title}, and {nodes} was fenced",
-            "{title}, and {nodes} were fenced",
-            len(nodes),
-            title=title,
-            nodes=listed(nodes),
-        )
+    is_own = {fencing.node for fencing in fenced} == {event.writer}
+    title = Phrase("{title}, and was fenced", title=title) if is_own else title + and_fenced(fenced)
+    unknown = Part(Aspect.OPEN, Phrase("These files do not show which node it was, or whether it came back."))
     return Finding(
         rule="network-link-lost",
         severity="error",
         confidence="likely",
         title=Phrase("{title}: {why}", title=title, why=card.fault) if card else title,
-        cause=Phrase.joined(
-            [
-                *(
-                    Phrase("{node} was fenced at {time}, successfully.", node=fencing.node, time=clock(fencing.end_us))
-                    for fencing in fenced
-                ),
-                Phrase("Fencing is the correct response to that, so repair the network.")
-                if fenced and card
-                else Phrase(
-                    "corosync stopped receiving anything from it. These files do not show which node it was, or"
-                    " whether it came back."
-                ),
-            ]
-        ),
+        cause=Phrase("corosync stopped receiving anything from it."),
         node=event.writer,
         time=utc(event.time_us),
-        evidence=joined(
-            card.lines if card else (),
-            quotes(incident, [event, *(line for fencing in fenced for line in fencing.results[:1])]),
+        evidence=joined(card.lines if card else (), quotes(incident, [event])),
+        parts=(
+            *(() if card else (*deciding_timeout(incident, event.writer), unknown)),
+            *(was_fenced(incident, fencing) for fencing in fenced),
         ),
-        parts=() if card else deciding_timeout(incident, event.writer),
         remedy=(*(card.remedy if card else ()), Phrase("Check which nodes and links are up:"), LINKS),
         verify=(LINKS,),
     )
 
 
-def _last_links(incident: Incident, went: list[int]) -> Iterator[Finding]:
-    """Yield that the last link to a node is down, if no line shows what happened to the node."""
-    for event in distinct_events(events_of(incident, "link-lost")):
-        if (
-            event.time_us is None
-            or not event.value
-            or any(abs(time - event.time_us) <= _LONGEST_TOKEN for time in went)
-        ):
-            continue
-        if _has_later_line(incident, event):  # a node that starts has no links at first
-            continue
-        peer = node_names(incident).get(event.value) or label_of(event.value)
-        yield Finding(
-            rule="network-link-lost",
-            severity="error",
-            confidence=OPEN_CAUSE,
-            title=Phrase(
-                "{node|This node} has had no link to {peer} since {time}",
-                node=event.writer,
-                peer=peer,
-                time=clock(event.time_us),
-            ),
-            cause=Phrase(
-                "Without a link the two nodes cannot communicate. These files do not show whether {peer} is down or"
-                " only cut off.",
-                peer=peer,
-            ),
+def _no_link(incident: Incident, event: Event) -> Finding:
+    """Return the finding that the last link to a node is down."""
+    peer = _peer(incident, event.value or "")
+    return Finding(
+        rule="network-link-lost",
+        severity="error",
+        confidence=OPEN_CAUSE,
+        title=Phrase(
+            "{node|This node} has had no link to {peer} since {time}",
             node=event.writer,
-            time=utc(event.time_us),
-            evidence=quotes(incident, [event]),
-            remedy=(
-                Phrase("Check whether {peer} is running, then check the network to it:", peer=peer),
-                LINKS,
-                networking.INTERFACES,
-            ),
-            verify=(LINKS,),
-        )
+            peer=peer,
+            time=clock(event.time_us),
+        ),
+        cause="",
+        parts=(
+            Part(Aspect.OPEN, Phrase("These files do not show whether {peer} is down or only cut off.", peer=peer)),
+        ),
+        node=event.writer,
+        time=utc(event.time_us),
+        evidence=quotes(incident, [event]),
+        remedy=(
+            Phrase("Check whether {peer} is running, then check the network to it:", peer=peer),
+            LINKS,
+            networking.INTERFACES,
+        ),
+        verify=(LINKS,),
+    )
+
+
+def _peer(incident: Incident, node_id: str) -> str:
+    return node_names(incident).get(node_id) or label_of(node_id)
 
 
 def _has_later_line(incident: Incident, event: Event) -> bool:
@@ -237,20 +217,19 @@ def _link_down(incident: Incident, down: list[Event]) -> Finding:
     links = listed(dict.fromkeys(name for event in down if (name := _link_name(incident, event))))
     last = [event for event in events_of(incident, "link-lost") if (event.time_us or 0) >= (down[0].time_us or 0)]
     card = card_fault(incident, down[0].writer, down[0].time_us)
+    left = (
+        Phrase("No other link to that node was left.")
+        if last
+        else Phrase("While one link is down, the cluster depends on the others.")
+    )
+    is_back = len(down) > 1 and _came_back(incident, down)
     return Finding(
         rule="network-link-lost",
         severity="warning",
         confidence="certain",
         title=_went_down(down) + (f": {links}" if links else ""),
-        cause=Phrase.joined(
-            [
-                *([Phrase("{node} lost it because {fault}.", node=down[0].writer, fault=card.fault)] if card else []),
-                Phrase("No other link to that node was left.")
-                if last
-                else Phrase("While one link is down, the cluster depends on the others."),
-                Phrase("It came back each time.") if len(down) > 1 and _came_back(incident, down) else "",
-            ]
-        ),
+        cause=Phrase("{node} lost it because {fault}.", node=down[0].writer, fault=card.fault) if card else "",
+        parts=(Part(Aspect.IMPACT, left), Part(Aspect.IMPACT, Phrase("It came back each time.") if is_back else "")),
         node=down[0].writer,
         time=utc(down[0].time_us),
         evidence=joined(card.lines if card else (), quotes(incident, [*down[:4], *last[:1]])),
@@ -295,5 +274,5 @@ def _link_name(incident: Incident, event: Event) -> str | None:
     match = _LINK.search(event.text)
     if match is None:
         return None
-    peer = node_names(incident).get(match[1]) or label_of(match[1])
+    peer = _peer(incident, match[1])
     return Phrase("link {number} from {node|this node} to {peer}", number=match[2], node=event.writer, peer=peer)

@@ -10,9 +10,10 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import LINKS, cluster_daemons, networking
 from ha_report.diagnosis.rule import Rule
-from ha_report.incident.configuration import MachineFacts, StackFacts
+from ha_report.incident.configuration import StackFacts
+from ha_report.incident.configuration_lookups import machine_facts
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, ip_of, last_networks
 from ha_report.incident.nodes.separated_nodes import separated_nodes
@@ -56,7 +57,8 @@ def _finding(incident: Incident, node: str | None, title: str, proof: list[Sourc
         severity="warning",
         confidence="likely",
         title=title,
-        cause=Phrase("This keeps corosync traffic from reaching the other nodes."),
+        cause="",
+        parts=(Part(Aspect.IMPACT, Phrase("This keeps corosync traffic from reaching the other nodes.")),),
         node=node,
         evidence=quotes(incident, proof),
         remedy=remedy,
@@ -114,19 +116,18 @@ def _firewalls(incident: Incident, files: list[StackFacts]) -> Iterator[Finding]
     """Yield the nodes with a rule against corosync's port, or against the address of a node."""
     ports = {whole_number(facts.shared_settings.get("mcastport")) or _PORT for facts in files} or {_PORT}
     addresses = {None, *(address for facts in files for member in facts.nodes for address in member.addresses)}
-    for file in incident.facts:
-        rules = file.facts.blocking_rules if isinstance(file.facts, MachineFacts) else ()
+    for owner, machine in machine_facts(incident):
         proof = [
             rule.source
-            for rule in rules
+            for rule in machine.blocking_rules
             if rule.address in addresses and (rule.ports is None or any(port in rule.ports for port in ports))
         ]
         if proof:
-            node = file.node or Phrase("the node")
+            node = owner or Phrase("the node")
             title = Phrase("A firewall rule on {node} blocks corosync traffic", node=node)
             remove = Phrase("Remove that rule, including its saved copy. List all rules on {node}:", node=node)
             yield _finding(
-                incident, file.node, title, proof, (remove, networking.NFTABLES_RULES, networking.IPTABLES_RULES)
+                incident, owner, title, proof, (remove, networking.NFTABLES_RULES, networking.IPTABLES_RULES)
             )
 
 

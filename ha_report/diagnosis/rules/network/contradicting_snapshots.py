@@ -7,11 +7,10 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import COROSYNC_FILES, LINKS, copy_corosync_files, networking, watch
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.rules.held_back.start_refused import named
 from ha_report.incident.claim import Claim
 from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
 from ha_report.incident.nodes.node_views import last_views
@@ -20,7 +19,7 @@ from ha_report.incident.nodes.separated_nodes import (
     address_in,
     lacks_quorum_by_split,
 )
-from ha_report.incident.phrases import clock, listed
+from ha_report.incident.phrases import clock, listed, some
 from ha_report.incident.resource_names import base_name
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -28,11 +27,17 @@ from ha_report.translation import Phrase
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
+_NETWORK_OR_KEYS = Phrase(
+    "Either the cluster's network between them does not work (a firewall, a cable, a wrong address in"
+    " corosync.conf), or their keys differ."
+)
+
 
 def separate_clusters(incident: Incident, separated: SeparatedNodes, rule: str) -> Finding:
     """Return the finding that the nodes run as separate clusters, with the reason if it is known."""
     nodes = listed(separated.nodes)
-    down = _without_quorum(incident)
+    stopped = stopped_everywhere(incident) if lacks_quorum_by_split(incident) else []
+    down = [name for name in stopped if serves(incident, name) and is_down_now(incident, name)]
     return Finding(
         rule=rule,
         claim=Claim(resources=tuple(down), nodes=tuple(separated.nodes), includes_quorum=bool(down)),
@@ -57,7 +62,12 @@ def separate_clusters(incident: Incident, separated: SeparatedNodes, rule: str) 
             if separated.loopbacks
             else ""
         ),
-        cause=Phrase.joined([*_cause(separated), *_on_both_sides(incident, separated), *_not_started(incident)]),
+        cause=Phrase.joined(_cause(separated)),
+        parts=(
+            Part(Aspect.OPEN, "" if separated.loopbacks or separated.refused else _NETWORK_OR_KEYS),
+            Part(Aspect.IMPACT, _on_both_sides(incident, separated)),
+            Part(Aspect.IMPACT, _not_started(down) if down else ""),
+        ),
         node=separated.nodes[1],
         time=utc(separated.refused[0].time_us if separated.refused else separated.time_us),
         evidence=(*separated.lines, *quotes(incident, separated.refused)),
@@ -68,19 +78,13 @@ def separate_clusters(incident: Incident, separated: SeparatedNodes, rule: str) 
 
 
 def _cause(separated: SeparatedNodes) -> Iterator[str]:
-    yield (
-        Phrase(
-            "corosync is running on both nodes, but {one} and {other} do not list each other as members.",
-            one=separated.nodes[0],
-            other=separated.nodes[1],
+    nodes = {"one": separated.nodes[0], "other": separated.nodes[1]}
+    if separated.by_members:
+        yield Phrase(
+            "corosync is running on both nodes, but {one} and {other} do not list each other as members.", **nodes
         )
-        if separated.by_members
-        else Phrase(
-            "Both nodes are up, but crm_mon on {one} and crm_mon on {other} contradict each other.",
-            one=separated.nodes[0],
-            other=separated.nodes[1],
-        )
-    )
+    else:
+        yield Phrase("Both nodes are up, but crm_mon on {one} and crm_mon on {other} contradict each other.", **nodes)
     if separated.loopbacks:
         yield Phrase(
             "corosync on {nodes} uses a loopback address, which other machines cannot reach. Most likely /etc/hosts"
@@ -93,15 +97,10 @@ def _cause(separated: SeparatedNodes) -> Iterator[str]:
             " /etc/corosync/authkey or the crypto settings in corosync.conf differ.",
             time=clock(separated.refused[0].time_us),
         )
-    else:
-        yield Phrase(
-            "Either the cluster's network between them does not work (a firewall, a cable, a wrong address in"
-            " corosync.conf), or their keys differ."
-        )
 
 
-def _on_both_sides(incident: Incident, separated: SeparatedNodes) -> Iterator[str]:
-    """Yield which resources each of the two nodes shows running on itself."""
+def _on_both_sides(incident: Incident, separated: SeparatedNodes) -> str:
+    """Return which resources each of the two nodes shows running on itself."""
     sides = [
         {state.id for state in view.snapshot.resources if state.runs and state.node == view.node}
         for view in last_views(incident)
@@ -111,24 +110,16 @@ def _on_both_sides(incident: Incident, separated: SeparatedNodes) -> Iterator[st
     names = sorted(
         name for name in map(base_name, twice) if serves(incident, name) and name not in multi_node_resources(incident)
     )
-    if names:
-        yield Phrase("This is a split brain: both nodes run {resources}.", resources=named(names))
+    return Phrase("This is a split brain: both nodes run {resources}.", resources=some(names)) if names else ""
 
 
-def _without_quorum(incident: Incident) -> list[str]:
-    """Return the resources that are down for want of quorum."""
-    down = [name for name in stopped_everywhere(incident) if serves(incident, name) and is_down_now(incident, name)]
-    return down if lacks_quorum_by_split(incident) else []
-
-
-def _not_started(incident: Incident) -> Iterator[str]:
-    if down := _without_quorum(incident):
-        yield Phrase.counted(
-            "So there is no quorum, and {resources} is not started.",
-            "So there is no quorum, and {resources} are not started.",
-            len(down),
-            resources=named(down),
-        )
+def _not_started(down: list[str]) -> str:
+    return Phrase.counted(
+        "So there is no quorum, and {resources} is not started.",
+        "So there is no quorum, and {resources} are not started.",
+        len(down),
+        resources=some(down),
+    )
 
 
 def _remedy(incident: Incident, separated: SeparatedNodes) -> Iterator[str]:

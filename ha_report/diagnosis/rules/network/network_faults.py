@@ -12,27 +12,27 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking, watch, watch_attributes
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.frozen_nodes import WHY_STILL, deciding_timeout, look_at_stall
+from ha_report.diagnosis.frozen_nodes import WHY_STILL, deciding_timeout, look_at_stall, stood_still
+from ha_report.diagnosis.impact.fenced_nodes import and_fenced, was_fenced
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.held_back.scheduler_reasons import banning_attribute
 from ha_report.diagnosis.rules.network.cluster_links import links_down
 from ha_report.diagnosis.rules.network.contradicting_snapshots import separate_clusters
-from ha_report.diagnosis.rules.network.split_brain import is_split, links_lost, paused, stood_still
 from ha_report.diagnosis.rules.network.watched_interfaces import watched_interfaces
 from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.configuration_lookups import property_source, serves
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.downtime import downtime, downtime_from
 from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
 from ha_report.incident.nodes.lost_nodes import Departure, departures
-from ha_report.incident.nodes.partitions import Partition, partitions
+from ha_report.incident.nodes.partitions import Partition, links_lost, partitions
 from ha_report.incident.nodes.ping_attributes import nodes_without_ping
-from ha_report.incident.nodes.separated_nodes import both_run_resources, separated_nodes
-from ha_report.incident.nodes.stalls import PAUSE_MS, SECOND_MS, blind_observer, milliseconds, stall_of
+from ha_report.incident.nodes.separated_nodes import both_run_resources, is_split, separated_nodes
+from ha_report.incident.nodes.stalls import PAUSE_MS, SECOND_MS, blind_observer, milliseconds, paused, stall_of
 from ha_report.incident.phrases import clock, listed
 from ha_report.incident.status_lines import line_of
 from ha_report.times import SECOND, utc
@@ -101,16 +101,17 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
         confidence="certain" if partition.cut_off else "likely",
         title=Phrase("{what} from {time}{until}", what=what, time=clock(partition.begin_us), until=until)
         + (Phrase(", and lost quorum") if quorum else "")
-        + _and_fenced(fenced)
+        + and_fenced(fenced)
         + (Phrase(": {fault}", fault=card.fault) if card else ""),
-        cause=Phrase.joined(_cut_off_cause(incident, partition, nodes, fenced)),
+        cause=Phrase.joined(_cut_off_cause(incident, partition, nodes)),
         node=nodes[0] if sides else None,
         claim=Claim(nodes=tuple(nodes), includes_quorum=bool(quorum)),
         time=utc(partition.begin_us),
-        evidence=joined(
-            card.lines if card else (), quotes(incident, _cut_off_sources(incident, partition, nodes, fenced))
+        evidence=joined(card.lines if card else (), quotes(incident, _cut_off_sources(incident, partition, nodes))),
+        parts=(
+            *(deciding_timeout(incident, still) if still else ()),
+            *_cut_off_impact(incident, partition, fenced, lost_quorum=bool(quorum)),
         ),
-        parts=deciding_timeout(incident, still) if still else (),
         remedy=(
             *(look_at_stall(incident, still, milliseconds(frozen[still]) / SECOND_MS) if still else ()),
             *(card.remedy if card else ()),
@@ -140,34 +141,27 @@ def _nodes(partition: Partition) -> tuple[str, ...]:
     return tuple(name for side in partition.sides for name in side)
 
 
-def _and_fenced(fenced: list[Fencing]) -> str:
-    nodes = listed(fencing.node for fencing in fenced)
-    return (
-        Phrase.counted(", and {nodes} was fenced", ", and {nodes} were fenced", len(fenced), nodes=nodes)
-        if fenced
-        else ""
-    )
-
-
-def _cut_off_cause(
-    incident: Incident, partition: Partition, nodes: tuple[str, ...], fenced: list[Fencing]
-) -> Iterator[str]:
-    others = [name for name in _nodes(partition) if name not in nodes]
-    gaps = downtime_from(incident, partition.begin_us, partition.end_us or END_OF_TIME)
-    if others:
+def _cut_off_cause(incident: Incident, partition: Partition, nodes: tuple[str, ...]) -> Iterator[str]:
+    if others := [name for name in _nodes(partition) if name not in nodes]:
         yield Phrase("{nodes} kept running but lost contact with {others}.", nodes=listed(nodes), others=listed(others))
-    if set(nodes) & set(partition.without_quorum) and gaps:
-        yield Phrase("Without quorum, it stopped its resources at {time}.", time=clock(gaps[0].begin_us))
-    yield from [
-        Phrase("{node} was fenced at {time}.", node=fencing.node, time=clock(fencing.end_us)) for fencing in fenced
-    ]
     yield from [WHY_STILL] if len(paused(incident, partition)) == 1 else stood_still(incident, partition)
-    if gaps:
-        yield Phrase("{resources} moved.", resources=listed(gap.resource for gap in gaps))
+
+
+def _cut_off_impact(
+    incident: Incident, partition: Partition, fenced: list[Fencing], *, lost_quorum: bool
+) -> Iterator[Part]:
+    gaps = downtime_from(incident, partition.begin_us, partition.end_us or END_OF_TIME)
+    if lost_quorum and gaps:
+        yield Part(
+            Aspect.IMPACT, Phrase("Without quorum, it stopped its resources at {time}.", time=clock(gaps[0].begin_us))
+        )
+    yield from (was_fenced(incident, fencing) for fencing in fenced)
+    if moved := listed(gap.resource for gap in gaps if gap.end_us is not None):
+        yield Part(Aspect.IMPACT, Phrase("{resources} moved.", resources=moved))
 
 
 def _cut_off_sources(
-    incident: Incident, partition: Partition, nodes: tuple[str, ...], fenced: list[Fencing]
+    incident: Incident, partition: Partition, nodes: tuple[str, ...]
 ) -> Iterator[Source | Event | None]:
     near = distinct_events(
         between(events_of(incident, "quorum"), partition.begin_us - _NEAR, partition.begin_us + _NEAR)
@@ -176,7 +170,6 @@ def _cut_off_sources(
     yield from paused(incident, partition)[:1]
     yield from [departure.reports[0] for departure in partition.departures][:3]
     yield from [event for event in near if event.writer in nodes and event.value in ("lost", "non-primary")][:2]
-    yield from [event for fencing in fenced for event in fencing.results[:1]]
     yield property_source(incident, "no-quorum-policy")
 
 
@@ -254,13 +247,8 @@ def _lost_ping(incident: Incident, lost_ping: Event) -> Finding:
     stopped = list(dict.fromkeys(gap.resource for gap in gaps if gap.end_us is None))
     moved += [event.resource for event in distinct_events(between(events_of(incident, "action-planned"), time_us, time_us + _NEAR))
               if event.operation == "Move" and event.resource and "#" not in event.resource and event.resource not in (*moved, *stopped)]  # fmt: skip
-    link = (
-        Phrase(
-            " Its link {reasons} went down at the same time.",
-            reasons=listed(event.reason or "" for event in links),
-        )
-        if links
-        else ""
+    link = Phrase(
+        " Its link {reasons} went down at the same time.", reasons=listed(event.reason or "" for event in links)
     )
     return Finding(
         rule="network-link-lost",
@@ -279,11 +267,11 @@ def _lost_ping(incident: Incident, lost_ping: Event) -> Finding:
             "The ping resource on {node} can no longer reach any of its hosts, and a location rule keeps resources"
             " away from there.{link}",
             node=lost_ping.node,
-            link=link,
+            link=link if links else "",
         ),
         node=lost_ping.node,
         time=utc(lost_ping.time_us),
-        evidence=quotes(incident, [lost_ping, *links[:2], *(gaps[0].ended_by for _ in gaps[:1])]),
+        evidence=quotes(incident, [lost_ping, *links[:2], *(gap.ended_by for gap in gaps[:1])]),
         remedy=(
             Phrase(
                 "Check the network on {node}: interface, cable, switch, and the ping targets.",
@@ -304,6 +292,7 @@ def _pauses(incident: Incident) -> Iterator[Finding]:
     known = {writer for departure in departures(incident) if (writer := _explained_by_stall(incident, departure))}
     for node in dict.fromkeys(event.writer for event in long if event.writer not in known):
         events = [event for event in long if event.writer == node]
+        seconds = max(map(milliseconds, events)) / SECOND_MS
         yield Finding(
             rule="network-link-lost",
             severity="warning",
@@ -313,23 +302,15 @@ def _pauses(incident: Incident) -> Iterator[Finding]:
                 "{node} was frozen {count} times, for up to {seconds} s, first at {time}",
                 len(events),
                 node=node or Phrase("The host"),
-                seconds=f"{max(map(milliseconds, events)) / SECOND_MS:.1f}",
+                seconds=f"{seconds:.1f}",
                 time=clock(events[0].time_us),
             ),
-            cause=Phrase(
-                "The cluster's own process got no CPU time during that period. The host was overloaded, or its virtual"
-                " machine was paused or migrated. To the other nodes, this looks like a network failure."
-            ),
+            cause=WHY_STILL,
             node=node,
             time=utc(events[0].time_us),
             evidence=quotes(incident, events[:4]),
             parts=deciding_timeout(incident, node),
-            remedy=(
-                Phrase(
-                    "Give the host more CPU time and memory, avoid snapshots of the running machine, or set a longer"
-                    " token in corosync.conf."
-                ),
-            ),
+            remedy=tuple(look_at_stall(incident, node or Phrase("the node"), seconds)),
             verify=(watch(incident),),
             references=("corosync.conf(5): token",),
         )

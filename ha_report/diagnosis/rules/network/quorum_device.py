@@ -13,7 +13,7 @@ from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -26,26 +26,22 @@ def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
     silent = [facts for facts in outputs if facts.device_votes == 0]
     if silent and not any(facts.device_votes for facts in outputs):
         facts = silent[-1]
+        votes = Phrase(
+            "The nodes expect {expected} votes but have only {total}.",
+            expected=facts.expected_votes,
+            total=facts.total_votes,
+        )
+        reasons = Phrase(
+            "Possible causes: corosync-qdevice is not running, it cannot reach the qnetd server (port 5403), its"
+            " certificate is rejected, or the server is not running."
+        )
         yield Finding(
             rule="quorum-device-silent",
             severity="warning",
             confidence=OPEN_CAUSE,
             title=Phrase("The quorum device gives no vote: if one more node is lost, the others can lose quorum"),
-            cause=Phrase.joined(
-                [
-                    Phrase(
-                        "The nodes expect {expected} votes but have only {total}.",
-                        expected=facts.expected_votes,
-                        total=facts.total_votes,
-                    )
-                    if facts.expected_votes and facts.total_votes
-                    else "",
-                    Phrase(
-                        "Possible causes: corosync-qdevice is not running, it cannot reach the qnetd server (port"
-                        " 5403), its certificate is rejected, or the server is not running."
-                    ),
-                ]
-            ),
+            cause=votes if facts.expected_votes and facts.total_votes else "",
+            parts=(Part(Aspect.OPEN, reasons),),
             evidence=quotes(incident, [facts.sources["device_votes"], facts.sources.get("total_votes")]),
             remedy=(
                 Phrase("Check on each node whether the device is connected, and if not, why:"),

@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import (
     has_pacemaker,
-    is_1_0,
     networking,
     require_quorum,
     show_links,
@@ -19,42 +18,27 @@ from ha_report.diagnosis.advice import (
     turn_on_fencing,
 )
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
+from ha_report.diagnosis.frozen_nodes import stood_still
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.held_back.inactive_cluster import stopped_on_all_nodes
 from ha_report.diagnosis.rules.network.contradicting_snapshots import separate_clusters
 from ha_report.incident.addresses import ADDRESS_AGENTS
 from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of, property_source
-from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, quotes
+from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.history.last_state import is_stopped_on_all_nodes
 from ha_report.incident.history.stays import doubles_during
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.fence_devices import fencing_is_off
-from ha_report.incident.nodes.fencing import fencings_while_away
-from ha_report.incident.nodes.partitions import Partition, partitions, stops_without_quorum
-from ha_report.incident.nodes.separated_nodes import both_run_resources, separated_nodes
-from ha_report.incident.nodes.stalls import PAUSE_MS, SECOND_MS, milliseconds
+from ha_report.incident.nodes.partitions import Partition, links_lost, partitions, stops_without_quorum
+from ha_report.incident.nodes.separated_nodes import both_run_resources, is_split, separated_nodes
+from ha_report.incident.nodes.stalls import paused
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
-
-_NEAR = 20 * SECOND
-
-
-def is_split(incident: Incident, partition: Partition) -> bool:
-    """Say whether both parts kept running resources: something ran twice, or neither quorum nor fencing stopped a part."""
-    if doubles_during(incident, partition) or partition.active_twice_events:
-        return not (partition.without_quorum and stops_without_quorum(incident))
-    during = fencings_while_away(incident, partition.begin_us, partition.end_us)
-    fenced = any(fencing.done and fencing.begin_us >= partition.begin_us for fencing in during)
-    return (
-        not partition.without_quorum
-        and not fenced
-        and any(event.kind == "second-dc" for departure in partition.departures for event in departure.proof)
-    )
 
 
 def split_brain(incident: Incident) -> Iterator[Finding]:
@@ -72,22 +56,15 @@ def _double_resources(incident: Incident, partition: Partition) -> tuple[list[st
 
     None: something still runs twice at the end of the files.
     """
-    names = sorted(
-        dict.fromkeys(pair[0].resource for pair in doubles_during(incident, partition)),
-        key=lambda name: (agent_type(agent_of(incident, name)) not in ADDRESS_AGENTS, name),
-    )
-    ends = [
-        [end for stay in pair if (end := stay.end_us or partition.end_us) is not None]
-        for pair in doubles_during(incident, partition)
-    ]
-    if any(not known for known in ends):
-        return names, None
-    spans = [
-        min(known) - max(stay.begin_us for stay in pair)
-        for known, pair in zip(ends, doubles_during(incident, partition), strict=True)
-        if known
-    ]
-    return names, max([0, *spans]) / SECOND
+    pairs = doubles_during(incident, partition)
+    names = sorted({stay.resource for stay, _ in pairs}, key=lambda name: (not _is_address(incident, name), name))
+    ends = [min(stay.end_us or partition.end_us or END_OF_TIME for stay in pair) for pair in pairs]
+    spans = (end - later.begin_us for end, (_, later) in zip(ends, pairs, strict=True))
+    return names, None if END_OF_TIME in ends else max([0, *spans]) / SECOND
+
+
+def _is_address(incident: Incident, resource: str) -> bool:
+    return agent_type(agent_of(incident, resource)) in ADDRESS_AGENTS
 
 
 def _split_title(partition: Partition, names: list[str], seconds: float | None) -> Phrase:
@@ -116,19 +93,23 @@ def _split_title(partition: Partition, names: list[str], seconds: float | None) 
 
 
 def _split(incident: Incident, partition: Partition) -> Finding:
+    joined_again = Phrase(
+        "When the nodes reconnected, resources that were running on both sides were stopped and started on one node."
+    )
     names, seconds = _double_resources(incident, partition)
     return Finding(
         rule="split-brain",
-        severity="warning" if partition.end_us is not None and any(stopped_on_all_nodes(incident)) else "error",
-        confidence="certain" if doubles_during(incident, partition) or partition.active_twice_events else "likely",
+        severity="warning" if partition.end_us is not None and is_stopped_on_all_nodes(incident) else "error",
+        confidence="certain" if names or partition.active_twice_events else "likely",
         title=_split_title(partition, names, seconds),
         cause=Phrase.joined(_split_cause(incident, partition)),
+        parts=(Part(Aspect.IMPACT, joined_again),) if names and partition.end_us is not None else (),
         resource=names[0] if names else None,
         claim=Claim(resources=tuple(names), includes_quorum=not stops_without_quorum(incident)),
         time=utc(partition.begin_us),
         evidence=quotes(incident, _split_sources(incident, partition)),
         remedy=(
-            *(join_sides(incident, partition, names) if partition.end_us is None else ()),
+            *(_join_sides(incident, partition, names) if partition.end_us is None else ()),
             Phrase("Repair the cluster network, and add a second link.")
             if partition.end_us is not None
             else Phrase("Give the cluster a second link."),
@@ -156,30 +137,6 @@ def _split_cause(incident: Incident, partition: Partition) -> Iterator[str]:
         yield Phrase("Fencing is off, so neither partition confirmed that the other was down.")
     if not stops_without_quorum(incident):
         yield Phrase("Because of no-quorum-policy=ignore, each partition kept running resources without quorum.")
-    if partition.end_us is not None and doubles_during(incident, partition):
-        yield Phrase(
-            "When the nodes reconnected, resources that were running on both sides were stopped and started on one node."
-        )
-
-
-def paused(incident: Incident, partition: Partition) -> list[Event]:
-    """Return the pauses of hosts near the begin of the partition, one for each host."""
-    near = between(
-        events_of(incident, "process-paused"),
-        partition.begin_us - _NEAR,
-        (partition.end_us or partition.begin_us) + _NEAR,
-    )
-    return list({event.writer: event for event in near if milliseconds(event) >= PAUSE_MS}.values())
-
-
-def stood_still(incident: Incident, partition: Partition) -> Iterator[str]:
-    """Yield a sentence for each host of `paused`."""
-    for event in paused(incident, partition):
-        yield Phrase(
-            "{writer} had been frozen for {seconds} s.",
-            writer=event.writer,
-            seconds=f"{milliseconds(event) / SECOND_MS:.1f}",
-        )
 
 
 def _split_sources(incident: Incident, partition: Partition) -> Iterator[Source | Event | None]:
@@ -200,18 +157,7 @@ def _split_sources(incident: Incident, partition: Partition) -> Iterator[Source 
     yield property_source(incident, "no-quorum-policy")
 
 
-def links_lost(incident: Incident, time_us: int) -> list[Event]:
-    """Return the links that went down just before `time_us`."""
-    near = between(events_of(incident, "link-state", "nic-link", "link-lost"), time_us - _NEAR, time_us + SECOND)
-    return [
-        event
-        for event in distinct_events(near)
-        if (event.value or "").lower() in ("down", "dead", "faulty", "lost", "unavailable")
-        and event.kind != "link-lost"
-    ]
-
-
-def join_sides(incident: Incident, partition: Partition, names: list[str]) -> Iterator[str]:
+def _join_sides(incident: Incident, partition: Partition, names: list[str]) -> Iterator[str]:
     """Yield the steps; to stop one side is urgent, as the data of both differs more and more."""
     given_up = (
         Phrase("the node that you take down")
@@ -242,7 +188,7 @@ def _choose_side(incident: Incident, partition: Partition, names: list[str]) -> 
         names=listed(names) if names else Phrase("the same resources"),
     )
     for _, later in doubles_during(incident, partition):
-        if agent_type(agent_of(incident, later.resource)) in ADDRESS_AGENTS:
+        if _is_address(incident, later.resource):
             # A start announces the address to the network: run_arp_sender in heartbeat/IPaddr2 of resource-agents.
             yield Phrase(
                 "{node} was the last to start {resource}, at {time}, so clients most likely reach {node}. On a client in the same network, check which MAC address it uses:",
@@ -269,7 +215,7 @@ def _find_fault(incident: Incident) -> Iterator[str]:
 
 def _starts_corosync(incident: Incident) -> bool:
     """Say whether pacemaker.service requires corosync.service, as it does from Pacemaker 1.1.10 on."""
-    return not is_heartbeat(incident) and not is_1_0(incident) and has_pacemaker(incident, 1, 1, 10)
+    return not is_heartbeat(incident) and has_pacemaker(incident, 1, 1, 10)
 
 
 RULES = (

@@ -15,7 +15,7 @@ from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
@@ -87,6 +87,11 @@ def _finding(incident: Incident, dead: DeadInterface, moves: dict[str, Event]) -
         else Phrase("the network link that {monitor} watches", monitor=dead.resource)
     )
     moved = Phrase(", so {resources} moved to {nodes}", resources=listed(moves), nodes=listed(sorted(targets)))
+    impact = (
+        Phrase("The cluster moved them as configured. The resources themselves did not fail.")
+        if moves
+        else Phrase("Location rules can keep resources away from a node without this link.")
+    )
     cause = [
         *([Phrase("The kernel reports: {fault}.", fault=card.fault)] if card else []),
         *(
@@ -94,9 +99,6 @@ def _finding(incident: Incident, dead: DeadInterface, moves: dict[str, Event]) -
             for ring in dead.rings[:1]
             if ring.node and ring.value != "dead"  # of Heartbeat, which names the other node
         ),
-        Phrase("The cluster moved them as configured. The resources themselves did not fail.")
-        if moves
-        else Phrase("Location rules can keep resources away from a node without this link."),
     ]
     return Finding(
         rule="network-link-lost",
@@ -105,17 +107,14 @@ def _finding(incident: Incident, dead: DeadInterface, moves: dict[str, Event]) -
         title=Phrase("{node} lost {network} at {time}", node=dead.node, network=network, time=clock(dead.begin_us))
         + (moved if moves else ""),
         cause=Phrase.joined(cause),
+        parts=(Part(Aspect.IMPACT, impact, quotes(incident, [*moves.values()][:4])),),
         node=dead.node,
         time=utc(dead.begin_us),
-        evidence=joined(
-            quotes(incident, [*dead.rings[:2], *dead.reports]),
-            card.lines if card else (),
-            quotes(incident, [*moves.values()][:4]),
-        ),
+        evidence=joined(quotes(incident, [*dead.rings[:2], *dead.reports]), card.lines if card else ()),
         remedy=(
             *(card.remedy if card else ()),
             Phrase("Check the interface, its cable and the switch."),
-            networking.INTERFACES.on(dead.node) if dead.node else networking.INTERFACES,
+            networking.INTERFACES.on(dead.node),
         ),
         verify=(
             Phrase(

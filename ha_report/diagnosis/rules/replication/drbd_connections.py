@@ -16,7 +16,7 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.incident.configuration import DrbdConnection
 from ha_report.incident.configuration_lookups import agent_type, configurations
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.operations.failures import sources_of
@@ -58,8 +58,9 @@ def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
         else Phrase(
             "{device} is not replicated: DRBD dropped the connection, most likely after a split brain", device=device
         ),
-        cause=Phrase.joined(
-            _cause(current, behind, seems_missing=any(failure.rc == OcfRc.NOT_INSTALLED for failure in failed))
+        cause=Phrase("A node that is StandAlone does not reconnect by itself, so the nodes' data differs."),
+        parts=tuple(
+            _parts(current, behind, seems_missing=any(failure.rc == OcfRc.NOT_INSTALLED for failure in failed))
         ),
         resource=name,
         evidence=joined(
@@ -77,17 +78,18 @@ def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
     )
 
 
-def _cause(current: list[_Side], behind: list[_Side], *, seems_missing: bool) -> Iterator[str]:
-    yield Phrase("A node that is StandAlone does not reconnect by itself, so the nodes' data differs.")
+def _parts(current: list[_Side], behind: list[_Side], *, seems_missing: bool) -> Iterator[Part]:
     if current and behind:
-        yield Phrase(
-            "The current data (UpToDate) is on {current}, and older data ({disk}) is on {behind}.",
-            current=_names(current),
-            behind=_names(behind),
-            disk=behind[0][1].disk,
+        words = {"current": _names(current), "behind": _names(behind), "disk": behind[0][1].disk}
+        yield Part(
+            Aspect.DIFFERS,
+            Phrase("The current data (UpToDate) is on {current}, and older data ({disk}) is on {behind}.", **words),
         )
     if seems_missing:
-        yield Phrase('The agent\'s answer "not installed" does not mean that DRBD is missing: it is loaded.')
+        yield Part(
+            Aspect.RULED_OUT,
+            Phrase('The agent\'s answer "not installed" does not mean that DRBD is missing: it is loaded.'),
+        )
 
 
 def _names(sides: list[_Side]) -> str:
@@ -102,13 +104,8 @@ def _resource(incident: Incident, device: str) -> str | None:
     if not device.removeprefix("drbd").isdigit():
         return device
     devices = {connection.device for _, connection in drbd_connections(incident)}
-    parameters = [
-        resource.parameters.get("drbd_resource")
-        for resource in {
-            resource.id: resource for file in configurations(incident) for resource in file.resources
-        }.values()
-        if agent_type(resource.agent) == "drbd"
-    ]
+    configured = {resource.id: resource for file in configurations(incident) for resource in file.resources}.values()
+    parameters = [each.parameters.get("drbd_resource") for each in configured if agent_type(each.agent) == "drbd"]
     return parameters[0] if len(devices) == len(parameters) == 1 else None
 
 

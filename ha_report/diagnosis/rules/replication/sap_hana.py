@@ -13,7 +13,7 @@ from ha_report.diagnosis.advice import sap, watch_attributes
 from ha_report.diagnosis.build_finding import Conclusion, finding_from, related_failures
 from ha_report.diagnosis.rule import Rule
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.model import Evidence
 from ha_report.incident.operations.failure_wording import failure_title
 from ha_report.incident.phrases import listed
@@ -83,12 +83,6 @@ def _state(replication: Replication) -> str:
     )
 
 
-def _cause() -> str:
-    return Phrase(
-        "The agent starts and promotes a database only if the replication state shows which database has the latest data."
-    )
-
-
 def _remedy(replication: Replication) -> tuple[str, ...]:
     show = sap.HANA_REPLICATION.filled({"sid": replication.sid})
     return (
@@ -106,7 +100,9 @@ def _why(incident: Incident, failures: list[Failure], replication: Replication) 
         rule="hana-replication",
         confidence="likely",
         title=failure_title(failures, _state(replication)),
-        cause=_cause(),
+        cause=Phrase(
+            "The agent starts and promotes a database only if the replication state shows which database has the latest data."
+        ),
         remedy=_remedy(replication),
         verify=(Phrase("The sync state must be PRIM on one node and SOK on the other:"), watch_attributes(incident)),
         references=("SAPHanaSR(7), SAPHanaSR-showAttr(8)",),
@@ -119,7 +115,10 @@ def _without_failure(incident: Incident, replication: Replication) -> Finding:
         severity="warning",
         confidence="certain",
         title=_state(replication),
-        cause=Phrase("Until that is fixed, the cluster will not fail over to the other database."),
+        cause="",
+        parts=(
+            Part(Aspect.IMPACT, Phrase("Until that is fixed, the cluster will not fail over to the other database.")),
+        ),
         node=(replication.alone or replication.not_in_sync)[0],
         evidence=_lines(incident, replication),
         remedy=_remedy(replication),
@@ -129,11 +128,8 @@ def _without_failure(incident: Incident, replication: Replication) -> Finding:
 
 
 def _lines(incident: Incident, replication: Replication) -> tuple[Evidence, ...]:
-    found = (
-        *line_of(incident, "SFAIL"),
-        *(line_of(incident, f"hana_{replication.sid}_roles", ":N:") if replication.alone else ()),
-    )
-    return tuple(dict.fromkeys(found))
+    roles = line_of(incident, f"hana_{replication.sid}_roles", ":N:") if replication.alone else ()
+    return (*line_of(incident, "SFAIL"), *roles)
 
 
 RULES = (
