@@ -8,12 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.rules.held_back.start_refused import named
-from ha_report.diagnosis.rules.held_back.stopped_by_hand import stopped_by_hand
 from ha_report.incident.configuration_lookups import configurations, serves, states_of
-from ha_report.incident.history.last_state import stopped_everywhere
+from ha_report.incident.history.last_state import is_left_alone, stopped_everywhere
 from ha_report.incident.history.waiting import waiting_for
-from ha_report.incident.phrases import listed
+from ha_report.incident.phrases import listed, some
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -39,7 +37,7 @@ def stopped_with_it(names: list[str]) -> Phrase:
         "{resources} depends on it and is also stopped.",
         "{resources} depend on it and are also stopped.",
         len(names),
-        resources=named(names),
+        resources=some(names),
     )
 
 
@@ -52,13 +50,13 @@ def held_up(incident: Incident, name: str) -> Iterator[Phrase]:
         down = [
             other
             for other in stopped_everywhere(incident)
-            if serves(incident, other) and stopped_by_hand(incident, other) is None
+            if serves(incident, other) and not is_left_alone(incident, other)
         ]
         if down:
             yield Phrase.counted(
                 "{resources} is not running, perhaps because it needs {name}.",
                 "{resources} are not running, perhaps because they need {name}.",
                 len(down),
-                resources=named(down),
+                resources=some(down),
                 name=name,
             )

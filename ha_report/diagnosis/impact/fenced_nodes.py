@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.configuration_lookups import properties_of
@@ -14,7 +14,7 @@ from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import later
 from ha_report.incident.operations.fenced_for_failure import decision_to_fence
-from ha_report.incident.phrases import clock, listed
+from ha_report.incident.phrases import clock, listed, some
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -131,3 +131,14 @@ def was_fenced(incident: Incident, fencing: Fencing) -> Part:
     """Return that a node was fenced, with the line of the result."""
     sentence = Phrase("{node} was fenced at {time}.", node=fencing.node, time=clock(fencing.end_us))
     return Part(Aspect.IMPACT, sentence, quotes(incident, fencing.results[:1]))
+
+
+def until_fenced(node: str, waiting: Sequence[str]) -> Part:
+    """Return that the resources of a node, `waiting` if they are known, are not recovered before it is fenced."""
+    if waiting:
+        sentence = Phrase(
+            "{resources} cannot be recovered until {name} is fenced or comes back.", resources=some(waiting), name=node
+        )
+    else:
+        sentence = Phrase("Its resources are not started elsewhere until {name} is fenced or comes back.", name=node)
+    return Part(Aspect.IMPACT, sentence)

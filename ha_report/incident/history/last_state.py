@@ -6,7 +6,7 @@ from itertools import takewhile
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.configuration import StackFacts
-from ha_report.incident.configuration_lookups import configurations, known_nodes
+from ha_report.incident.configuration_lookups import configurations, known_nodes, states_of
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.model import ANY_NODE, AWAY, DOES_NOT_RUN, RUNS, Membership, NodePeriod, State
 from ha_report.incident.history.periods import history_of
@@ -155,3 +155,9 @@ def is_stopped_on_all_nodes(incident: Incident) -> bool:
         if end.state == Membership.SHUT_DOWN or has_stopped_cluster(incident, end.node)
     ]
     return len(stopped) == len(ends) > 1 and not any(view.is_of_member for view in last_views(incident))
+
+
+def is_left_alone(incident: Incident, resource: str) -> bool:
+    """Say whether an administrator has disabled, deleted or unmanaged a resource, so that the cluster does not start it."""
+    unmanaged = any(state.managed is False for state in states_of(incident, resource))
+    return unmanaged or history_of(incident).unwanted_now(resource) is not None

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator
-from itertools import islice
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import kernel_log, system, watch
@@ -16,7 +15,7 @@ from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.rule import Rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.daemon_deaths import COROSYNC, deaths, departures_caused_by
 from ha_report.incident.nodes.lost_nodes import Departure
@@ -57,9 +56,7 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
     signal = Phrase(" with signal {reason}", reason=first.reason) if (first.reason or "").isdigit() else ""
     again = [event for event in distinct_events(events_of(incident, "daemon-respawned", "daemon-given-up", "segfault", "oom-kill"))
              if event.writer == node and daemon in (event.value or event.text)]  # fmt: skip
-    respawned = next((event for event in again if event.kind == "daemon-respawned"), None)
-    hung, not_executed = _hung(incident, node, daemon, first), _not_executed(incident, node, daemon, first)
-    caused = [*islice(departures_caused_by(incident, events), 1)]
+    hung, impact = _hung(incident, node, daemon, first), tuple(_impact(incident, node, daemon, events, again))
     return Finding(
         rule="daemon-died",
         severity="error",
@@ -72,21 +69,13 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
             time=clock(first.time_us),
             times=times,
         ),
-        cause=Phrase.joined(
-            [
-                _meaning(daemon, node, respawned),
-                *_out_of_memory(again),
-                *(_killed(event, daemon) for event in hung),
-                *(_could_not_run(not_executed) if not_executed else ()),
-                *(_lost(departure) for departure in caused),
-            ]
-        ),
+        cause=Phrase.joined(_cause(node, daemon, again, hung)),
+        parts=impact,
         node=node,
         time=utc(first.time_us),
         evidence=joined(
-            quotes(incident, [*events[:3], *again[:3], *hung, *(departure.reports[0] for departure in caused)]),
-            quotes(incident, _broken_connections(incident, first)),
-            *(result_lines(incident, failure) for failure in not_executed),
+            quotes(incident, [*events[:3], *again[:3], *hung, *_broken_connections(incident, first)]),
+            *(part.proof for part in impact),
         ),
         remedy=(
             Phrase(
@@ -100,24 +89,37 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
     )
 
 
-def _meaning(daemon: str, node: str | None, respawned: Event | None) -> Phrase:
-    """Return the sentence on the consequence for the node."""
+def _cause(node: str | None, daemon: str, again: list[Event], hung: list[Event]) -> Iterator[str]:
     if daemon == COROSYNC:
-        return Phrase(
+        yield Phrase(
             "Pacemaker on {node} lost its connection to corosync, so the node left the cluster. The log shows no clean"
             " shutdown of corosync: it crashed or was killed.",
             node=node or Phrase("the node"),
         )
-    return Phrase(
-        "A cluster daemon exited unexpectedly{again}. Resources may have kept running. The cluster probes them again.",
-        again=Phrase(" and was restarted") if respawned else "",
-    )
-
-
-def _out_of_memory(events: list[Event]) -> Iterator[Phrase]:
-    """Yield that the kernel killed the daemon, if any of the events reports it."""
-    if any(event.kind == "oom-kill" for event in events):
+    if any(event.kind == "oom-kill" for event in again):
         yield Phrase("The kernel killed it because the machine ran out of memory.")
+    for event in hung:
+        yield Phrase(
+            "{daemon} had not responded since {time}, so pacemakerd killed it. It hung, or the machine was frozen.",
+            daemon=daemon,
+            time=clock(event.time_us),
+        )
+
+
+def _impact(incident: Incident, node: str | None, daemon: str, died: list[Event], again: list[Event]) -> Iterator[Part]:
+    if any(event.kind == "daemon-respawned" for event in again):
+        yield Part(Aspect.IMPACT, Phrase("It was restarted."))
+    if daemon != COROSYNC:
+        yield Part(Aspect.IMPACT, Phrase("Resources may have kept running. The cluster probes them again."))
+    if failed := _not_executed(incident, node, daemon, died[0]):
+        operations = listed(
+            Phrase("{operation} of {resource}", operation=failure.operation, resource=failure.resource)
+            for failure in failed
+        )
+        sentence = Phrase("Because of this, these operations could not run: {operations}.", operations=operations)
+        yield Part(Aspect.IMPACT, sentence, joined(*(result_lines(incident, failure) for failure in failed)))
+    if departure := next(departures_caused_by(incident, died), None):
+        yield Part(Aspect.IMPACT, _lost(departure), quotes(incident, departure.reports[:1]))
 
 
 def _hung(incident: Incident, node: str | None, daemon: str, death: Event) -> list[Event]:
@@ -125,14 +127,6 @@ def _hung(incident: Incident, node: str | None, daemon: str, death: Event) -> li
     end = death.time_us or 0
     near = between(events_of(incident, "daemon-hung"), end - _HUNG, end)
     return [event for event in near if event.writer == node and event.value == daemon][:1]
-
-
-def _killed(hung: Event, daemon: str) -> Phrase:
-    return Phrase(
-        "{daemon} had not responded since {time}, so pacemakerd killed it. It hung, or the machine was frozen.",
-        daemon=daemon,
-        time=clock(hung.time_us),
-    )
 
 
 def _broken_connections(incident: Incident, death: Event) -> list[Event]:
@@ -160,14 +154,6 @@ def _not_executed(incident: Incident, node: str | None, daemon: str, death: Even
         and failure.time_us is not None
         and abs(failure.time_us - at) <= _HUNG
     ]
-
-
-def _could_not_run(not_executed: list[Failure]) -> Iterator[Phrase]:
-    operations = listed(
-        Phrase("{operation} of {resource}", operation=failure.operation, resource=failure.resource)
-        for failure in not_executed
-    )
-    yield Phrase("Because of this, these operations could not run: {operations}.", operations=operations)
 
 
 def _lost(departure: Departure) -> Phrase:

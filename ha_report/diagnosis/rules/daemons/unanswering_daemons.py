@@ -6,15 +6,15 @@ Source: docs/bundle.md for the manifest.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import cluster_daemons, system, watch
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.rule import Rule
-from ha_report.incident.configuration import CollectedNode, MachineFacts, RunningProcess
-from ha_report.incident.configuration_lookups import collected_nodes
+from ha_report.incident.configuration import CollectedNode, RunningProcess
+from ha_report.incident.configuration_lookups import collected_nodes, machine_facts
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.phrases import listed
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.translation import Phrase
@@ -23,18 +23,12 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 
-class Daemon(NamedTuple):
-    """A daemon, and the collected items whose commands need its answer."""
-
-    name: str
-    items: tuple[str, ...]  # beginnings of the items' names in a bundle
-
-
-_DAEMONS = (
-    Daemon("pacemaker-based", ("cib", "crm_mon", "crm_configure", "crm_verify", "crm_simulate")),
-    Daemon("pacemaker-fenced", ("fence_",)),
-    Daemon("corosync", ("corosync", "quorum", "members", "qdevice")),
-)
+# The beginnings of the names of the collected items whose commands need a daemon's answer.
+_ITEMS = {
+    "pacemaker-based": ("cib", "crm_mon", "crm_configure", "crm_verify", "crm_simulate"),
+    "pacemaker-fenced": ("fence_",),
+    "corosync": ("corosync", "quorum", "members", "qdevice"),
+}
 
 
 def daemon_unanswering(incident: Incident) -> Iterator[Finding]:
@@ -44,18 +38,17 @@ def daemon_unanswering(incident: Incident) -> Iterator[Finding]:
     for node in collected_nodes(incident):
         if any(finding.node == node.name for finding in frozen):
             continue  # the other daemons wait for it
-        for daemon in _DAEMONS:
-            items = [name for name in node.unanswered if name.startswith(daemon.items)]
-            if items:
+        for daemon, beginnings in _ITEMS.items():
+            if items := [name for name in node.unanswered if name.startswith(beginnings)]:
                 yield _unanswering_finding(incident, node, daemon, items)
 
 
 def _frozen_daemons(incident: Incident) -> Iterator[Finding]:
     """Yield the daemons that a list of processes shows in the state T (ps(1))."""
-    for file in incident.facts:
-        for process in file.facts.processes if isinstance(file.facts, MachineFacts) else ():
+    for node, facts in machine_facts(incident):
+        for process in facts.processes:
             if process.is_stopped and process.name in CLUSTER_DAEMONS:
-                yield _frozen_finding(incident, process.host or file.node, process)
+                yield _frozen_finding(incident, process.host or node, process)
 
 
 def _frozen_finding(incident: Incident, node: str | None, process: RunningProcess) -> Finding:
@@ -65,9 +58,8 @@ def _frozen_finding(incident: Incident, node: str | None, process: RunningProces
         severity="error",
         confidence="certain",
         title=Phrase("{daemon} is not responding on {node}: its process is frozen", daemon=process.name, node=where),
-        cause=Phrase(
-            "A signal (SIGSTOP) or a debugger has stopped the process. Everything that needs this daemon hangs."
-        ),
+        cause=Phrase("A signal (SIGSTOP) or a debugger has stopped the process."),
+        parts=(Part(Aspect.IMPACT, Phrase("Everything that needs this daemon hangs.")),),
         node=node,
         evidence=quotes(incident, [process.source]),
         remedy=(
@@ -80,23 +72,19 @@ def _frozen_finding(incident: Incident, node: str | None, process: RunningProces
     )
 
 
-def _unanswering_finding(incident: Incident, node: CollectedNode, daemon: Daemon, items: list[str]) -> Finding:
+def _unanswering_finding(incident: Incident, node: CollectedNode, daemon: str, items: list[str]) -> Finding:
     lines = [
-        event
-        for event in events_of(incident, "daemon-hung")
-        if event.writer == node.name and event.value == daemon.name
+        event for event in events_of(incident, "daemon-hung") if event.writer == node.name and event.value == daemon
     ]
     return Finding(
         rule="daemon-unanswering",
         severity="error",
         confidence=OPEN_CAUSE if lines else "likely",
-        title=Phrase(
-            "{daemon} is not responding on {node}: commands that need it hang", daemon=daemon.name, node=node.name
-        ),
-        cause=Phrase(
-            "While the logs were being collected, these commands timed out: {items}. The daemon is hung, or the host"
-            " is overloaded. The node is still a member, so the cluster may wait for it.",
-            items=listed(items),
+        title=Phrase("{daemon} is not responding on {node}: commands that need it hang", daemon=daemon, node=node.name),
+        cause=Phrase("While the logs were being collected, these commands timed out: {items}.", items=listed(items)),
+        parts=(
+            Part(Aspect.OPEN, Phrase("The daemon is hung, or the host is overloaded.")),
+            Part(Aspect.IMPACT, Phrase("The node is still a member, so the cluster may wait for it.")),
         ),
         node=node.name,
         evidence=quotes(incident, [*lines[:3], node.source]),

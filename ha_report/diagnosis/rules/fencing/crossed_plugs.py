@@ -14,7 +14,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.configuration_lookups import parameters_of, resource_of
 from ha_report.incident.event_lookups import between, events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.nodes.fence_devices import fence_devices
 from ha_report.incident.nodes.fencing import worked
 from ha_report.incident.nodes.lost_nodes import Departure, departures
@@ -73,11 +73,12 @@ def _finding(incident: Incident, hit: _Hit) -> Finding:
         title=Phrase("Fencing {target} hit {victim}: pcmk_host_map of {device} has the wrong plug", **words),
         cause=Phrase(
             'The map has "{target}:{plug}". {device} reported success at {time}, and {victim} left the cluster at'
-            " {left} without a shutdown. A node that this device reports as fenced may still be running.",
+            " {left} without a shutdown.",
             time=clock(hit.result.time_us),
             left=clock(hit.victim.time_us),
             **words,
         ),
+        parts=(Part(Aspect.IMPACT, Phrase("A node that this device reports as fenced may still be running.")),),
         node=victim,
         time=utc(min(hit.result.time_us or 0, hit.victim.time_us)),
         claim=Claim(nodes=(victim, target)),

@@ -22,7 +22,7 @@ from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.configuration_lookups import agent_of, agent_type
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS, device_for
 from ha_report.incident.nodes.fencing import Fencing, fencings, worked
@@ -42,17 +42,9 @@ def fenced_alive(incident: Incident) -> Iterator[Finding]:
     Either the fence device did not power it off, or it was back in the cluster before the notification was sent.
     """
     for event in distinct_events(events_of(incident, "fencing-of-itself")):
-        at = event.time_us or 0
-        fencing = next(
-            (
-                fencing
-                for fencing in fencings(incident)
-                if fencing.node == event.writer and abs(fencing.end_us - at) <= _NEAR
-            ),
-            None,
-        )
-        before = _ran_before(incident, event, fencing)
-        yield _still_ran(incident, event, fencing, before) if before else _ran_again(incident, event, fencing)
+        own = (fencing for fencing in fencings(incident) if fencing.node == event.writer)
+        near = (fencing for fencing in own if abs(fencing.end_us - (event.time_us or 0)) <= _NEAR)
+        yield _finding(incident, event, next(near, None))
 
 
 def _ran_before(incident: Incident, event: Event, fencing: Fencing | None) -> Event | None:
@@ -89,9 +81,11 @@ def _storage_device(incident: Incident, event: Event, before: Event) -> str | No
     return device if agent in STORAGE_AGENTS or by_name else None
 
 
-def _still_ran(incident: Incident, event: Event, fencing: Fencing | None, before: Event) -> Finding:
-    node = event.writer or ""
-    storage = _storage_device(incident, event, before)
+def _finding(incident: Incident, event: Event, fencing: Fencing | None) -> Finding:
+    node, before = event.writer or Phrase("a node"), _ran_before(incident, event, fencing)
+    storage = _storage_device(incident, event, before) if before else None
+    start = Phrase("Start the cluster again on {node}:", node=node), start_cluster(incident).on(event.writer)
+    uptime = Phrase("The uptime shows whether the device powered it off:"), system.UPTIME
     return Finding(
         rule="fenced-alive",
         severity="error",
@@ -100,37 +94,48 @@ def _still_ran(incident: Incident, event: Event, fencing: Fencing | None, before
             "{node} was fenced but not powered off: it kept running, and stopped its cluster services when it was"
             " notified",
             node=node,
+        )
+        if before
+        else Phrase(
+            "{node} was running when it was notified that it had been fenced, and stopped its cluster services",
+            node=node,
         ),
-        cause=Phrase.joined(_causes(event, fencing, storage)),
-        node=node,
+        cause=Phrase(
+            "At {time} it was notified that {by} had fenced it.",
+            time=clock(event.time_us),
+            by=event.value or Phrase("another node"),
+        ),
+        parts=tuple(_parts(fencing, storage, kept_running=before is not None)),
+        node=event.writer,
         time=utc(event.time_us),
-        evidence=quotes(incident, [before, event, *_results(fencing)[:1]]),
-        remedy=(
-            *_remedy(incident, node, storage),
-            Phrase("Start the cluster again on {node}:", node=node),
-            start_cluster(incident).on(event.writer),
-        ),
-        verify=(Phrase("The uptime shows whether the device powered it off:"), system.UPTIME, watch(incident)),
+        evidence=quotes(incident, [before, event, next(filter(worked, fencing.results), None) if fencing else None]),
+        remedy=(*_remedy(incident, node, storage), *start) if before else (*start, *_not_again()),
+        verify=(*(uptime if before else ()), watch(incident)),
     )
 
 
-def _causes(event: Event, fencing: Fencing | None, storage: str | None) -> Iterator[str]:
-    yield Phrase(
-        "At {time} it was notified that {by} had fenced it, but it had not been rebooted. The fence device reported"
-        " success without powering it off. Pacemaker then stops itself and does not restart.",
-        time=clock(event.time_us),
-        by=event.value or Phrase("another node"),
-    )
+def _parts(fencing: Fencing | None, storage: str | None, *, kept_running: bool) -> Iterator[Part]:
+    yield Part(Aspect.IMPACT, Phrase("Pacemaker then stops itself and does not restart."))
+    if not kept_running:
+        yield Part(
+            Aspect.OPEN,
+            Phrase(
+                "Either the node came back before the other nodes sent the notification, or the device did not power it off."
+            ),
+        )
+        return
+    yield Part(Aspect.CAUSE, Phrase("The fence device reported success without powering it off."))
     if storage:
-        yield Phrase(
+        sentence = Phrase(
             "{device} cuts a node off from the shared disks, but does not power it off. Only a watchdog on the node"
             " makes it reboot.",
             device=storage,
         )
+        yield Part(Aspect.CAUSE, sentence)
     else:
-        yield Phrase("Most often the configured plug belongs to another machine.")
+        yield Part(Aspect.OPEN, Phrase("Most often the configured plug belongs to another machine."))
     if fencing is not None and fencing.client:
-        yield Phrase("An administrator requested it with {program}.", program=fencing.client)
+        yield Part(Aspect.CAUSE, Phrase("An administrator requested it with {program}.", program=fencing.client))
 
 
 def _remedy(incident: Incident, node: str, storage: str | None) -> Iterator[str]:
@@ -149,35 +154,6 @@ def _remedy(incident: Incident, node: str, storage: str | None) -> Iterator[str]
         yield from try_fence_device(incident, device, node)
 
 
-def _ran_again(incident: Incident, event: Event, fencing: Fencing | None) -> Finding:
-    node = event.writer or Phrase("a node")
-    return Finding(
-        rule="fenced-alive",
-        severity="error",
-        confidence=OPEN_CAUSE,
-        title=Phrase(
-            "{node} was running when it was notified that it had been fenced, and stopped its cluster services",
-            node=node,
-        ),
-        cause=Phrase(
-            "At {time} it was notified that {by} had fenced it. Pacemaker then stops itself and does not restart, so"
-            " the node stays out of the cluster. Either the node came back before the other nodes sent the"
-            " notification, or the device did not power it off.",
-            time=clock(event.time_us),
-            by=event.value or Phrase("another node"),
-        ),
-        node=event.writer,
-        time=utc(event.time_us),
-        evidence=quotes(incident, [event, *_results(fencing)[:1]]),
-        remedy=(
-            Phrase("Start the cluster again on {node}:", node=node),
-            start_cluster(incident).on(event.writer),
-            *_not_again(),
-        ),
-        verify=(watch(incident),),
-    )
-
-
 def _not_again() -> Iterator[str]:
     """Yield how to avoid a repeat, for each way in which the device may work."""
     yield Phrase("Check when the node last booted:")
@@ -191,10 +167,6 @@ def _not_again() -> Iterator[str]:
         " token and consensus). Add a delay before corosync starts:"
     )
     yield EDIT_COROSYNC_UNIT
-
-
-def _results(fencing: Fencing | None) -> list[Event]:
-    return [result for result in fencing.results if worked(result)] if fencing else []
 
 
 RULES = (

@@ -12,7 +12,7 @@ from ha_report.diagnosis.advice import boot_history
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.phrases import clock
@@ -42,7 +42,13 @@ def _finding(incident: Incident, fencing: Fencing) -> Finding:
         severity="notice" if fencing.client else "warning",
         confidence=OPEN_CAUSE,
         title=Phrase("{node} was fenced at {time}", node=fencing.node, time=clock(fencing.end_us)),
-        cause=Phrase("The fencing history lists it. No logs from that time were read, so the reason is not known."),
+        cause="",
+        parts=(
+            Part(
+                Aspect.OPEN,
+                Phrase("The fencing history lists it. No logs from that time were read, so the reason is not known."),
+            ),
+        ),
         node=fencing.node,
         time=utc(fencing.end_us),
         evidence=quotes(incident, fencing.results[:1]),

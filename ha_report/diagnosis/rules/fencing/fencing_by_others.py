@@ -10,9 +10,8 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import fence_devices_now, fencing_history, storage
-from ha_report.diagnosis.build_finding import joined
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.phrases import clock
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -67,6 +66,7 @@ def repair_handler() -> Iterator[str]:
 
 def handlers_alone(incident: Incident) -> Iterator[Finding]:
     """Yield the broken handlers where no failed fencing of the cluster has them in its finding."""
+    impact = Phrase("Until the peer is fenced or outdated, DRBD may stop all writes, or refuse to become primary.")
     for event in broken_handlers(incident):
         yield Finding(
             rule="fencing-failed",
@@ -77,17 +77,11 @@ def handlers_alone(incident: Incident) -> Iterator[Finding]:
                 node=event.writer,
                 time=clock(event.time_us),
             ),
-            cause=Phrase.joined(
-                [
-                    why_broken(event),
-                    Phrase(
-                        "Until the peer is fenced or outdated, DRBD may stop all writes, or refuse to become primary."
-                    ),
-                ]
-            ),
+            cause=why_broken(event),
+            parts=(Part(Aspect.IMPACT, impact),),
             node=event.writer,
             time=utc(event.time_us),
-            evidence=joined(quotes(incident, [event])),
+            evidence=quotes(incident, [event]),
             remedy=tuple(repair_handler()),
             verify=(Phrase("The resource must be connected, and UpToDate on both nodes:"), storage.DRBD_STATE),
         )

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import fencing_history, watch
 from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.phrases import listed
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -32,10 +32,11 @@ def no_such_node(incident: Incident, fencing: Fencing) -> Finding:
         title=Phrase("{name} could not be fenced by hand: the cluster has no node with that name", name=fencing.node),
         cause=Phrase(
             "An administrator requested it with {program}. The nodes are {nodes}. The name may belong to a fence"
-            " device, a virtual machine or a removed node. Nothing is waiting for this fencing.",
+            " device, a virtual machine or a removed node.",
             program=fencing.client,
             nodes=listed(known_nodes(incident)),
         ),
+        parts=(Part(Aspect.IMPACT, Phrase("Nothing is waiting for this fencing.")),),
         time=utc(fencing.begin_us),
         evidence=quotes(incident, fencing.results[:2]),
         remedy=(

@@ -20,22 +20,21 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.impact.fenced_nodes import until_fenced
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.fencing.locks_without_fencing import locks_without_fencing
 from ha_report.diagnosis.rules.fencing.unusable_fence_devices import UnusableDevice, unusable_devices
-from ha_report.diagnosis.rules.held_back.start_refused import named
-from ha_report.diagnosis.rules.held_back.stopped_by_hand import stopped_by_hand
 from ha_report.incident.claim import Claim
 from ha_report.incident.configuration_lookups import configurations, property_source
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
-from ha_report.incident.finding import Finding
-from ha_report.incident.history.last_state import stopped_everywhere
+from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.history.last_state import is_left_alone, stopped_everywhere
 from ha_report.incident.model import Event, Evidence
 from ha_report.incident.nodes.fence_devices import fence_devices, fences_by_watchdog, fencing_is_off, waiting_resources
 from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.operations.failures import failures
-from ha_report.incident.phrases import clock, listed
+from ha_report.incident.phrases import clock, listed, some
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of, unclean_nodes, warning_of_pcs
 from ha_report.times import utc
@@ -67,10 +66,8 @@ def fencing_unconfigured(incident: Incident) -> Iterator[Finding]:
     if not waiting and proof is not None and not _has_started_any(incident):
         tried = {failure.resource for failure in failures(incident) if not failure.is_probe}
         stopped = [name for name in stopped_everywhere(incident) if name not in tried]
-        is_waiting = set(stopped) == {base_name(instance.id) for instance in incident.resources} and not any(
-            stopped_by_hand(incident, resource) for resource in stopped
-        )
-        if stopped and is_waiting:
+        is_all = set(stopped) == {base_name(instance.id) for instance in incident.resources}
+        if stopped and is_all and not any(is_left_alone(incident, name) for name in stopped):
             yield _nothing_starts(incident, stopped, proof)
 
 
@@ -98,7 +95,7 @@ def _cannot_fence(
     departure = next((departure for departure in departures(incident) if departure.node == node), None)
     is_unclean = any(shown.name == node for shown in unclean_nodes(incident))
     # By hand, of a node that nobody lost.
-    is_test = refused is not None and refused.client is not None and departure is None and not is_unclean
+    tested_with = refused.client if refused and departure is None and not is_unclean else None
     shown_us = incident.snapshots[-1].time_us if is_unclean and incident.snapshots else None
     unusable = unusable_devices(incident, node)[:_MOST_DEVICES]
     corrections = [step for device in unusable for step in device.remedy]
@@ -108,7 +105,8 @@ def _cannot_fence(
         confidence="certain" if none_at_all else OPEN_CAUSE if refused else "likely",
         title=_title(node, blocked, none_at_all=none_at_all),
         claim=Claim(resources=tuple(blocked)),
-        cause=Phrase.joined(_cause(node, refused, blocked, silent, unusable, none_at_all=none_at_all, is_test=is_test)),
+        cause=Phrase.joined(_cause(refused, silent, unusable)),
+        parts=tuple(_parts(node, blocked, tested_with, is_open=not (none_at_all or unusable))),
         node=node,
         time=utc(refused.begin_us if refused else departure.time_us if departure else shown_us),
         evidence=joined(
@@ -120,7 +118,7 @@ def _cannot_fence(
         ),
         remedy=(
             *(corrections or _remedy(incident, none_at_all=none_at_all)),
-            *(() if is_test else confirm_off(incident, node)),
+            *(() if tested_with else confirm_off(incident, node)),
         ),
         verify=(Phrase("The last fencing must be listed as successful:"), fencing_history(incident)),
         references=("Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",),
@@ -135,44 +133,34 @@ def _title(node: str, blocked: list[str], *, none_at_all: bool) -> Phrase:
     )
     if not blocked:
         return title
-    return Phrase("{title}; {resources} cannot be recovered", title=title, resources=named(blocked))
+    return Phrase("{title}; {resources} cannot be recovered", title=title, resources=some(blocked))
 
 
-def _cause(
-    node: str,
-    refused: Fencing | None,
-    blocked: list[str],
-    silent: list[Event],
-    unusable: list[UnusableDevice],
-    *,
-    none_at_all: bool,
-    is_test: bool,
-) -> Iterator[str]:
+def _cause(refused: Fencing | None, silent: list[Event], unusable: list[UnusableDevice]) -> Iterator[str]:
     yield from (device.why + "." for device in unusable)
     if refused is not None:
         yield Phrase("Fencing was requested at {time}, but no device was found.", time=clock(refused.begin_us))
-    if not none_at_all and not unusable:
-        yield Phrase(
+    for event in silent[:2]:
+        yield Phrase("{device} was not used for it: {why}.", device=event.value, why=event.reason)
+
+
+def _parts(node: str, blocked: list[str], tested_with: str | None, *, is_open: bool) -> Iterator[Part]:
+    if is_open:
+        reasons = Phrase(
             "There are three possible causes: no fence device is configured; no device lists {node} in pcmk_host_list or pcmk_host_map; or the device responsible for that node does not answer.",
             node=node,
         )
-    for event in silent[:2]:
-        yield Phrase("{device} was not used for it: {why}.", device=event.value, why=event.reason)
-    if blocked:
-        yield Phrase(
-            "The cluster cannot start {resources} on another node until {node} is fenced.",
-            resources=named(blocked),
-            node=node,
-        )
-    elif is_test:
-        yield Phrase(
+        yield Part(Aspect.OPEN, reasons)
+    if tested_with and not blocked:
+        sentence = Phrase(
             "An administrator requested it with {program}, and these files do not show that {node} was lost, in which"
             " case nothing is waiting for it. But if the cluster ever loses {node}, it cannot recover what runs there.",
             node=node,
-            program=refused.client if refused else None,
+            program=tested_with,
         )
+        yield Part(Aspect.IMPACT, sentence)
     else:
-        yield Phrase("Until {node} is fenced, the cluster cannot start its resources elsewhere.", node=node)
+        yield until_fenced(node, blocked)
 
 
 def _remedy(incident: Incident, *, none_at_all: bool) -> Iterator[str]:
@@ -222,7 +210,7 @@ def _nothing_starts(incident: Incident, stopped: list[str], proof: tuple[Evidenc
             "{resources} is not started: fencing is on, and no fence device is configured",
             "{resources} are not started: fencing is on, and no fence device is configured",
             len(stopped),
-            resources=named(stopped),
+            resources=some(stopped),
         ),
         cause=Phrase(
             "With stonith-enabled=true, which is the default, the cluster starts nothing until a fence device is"

@@ -16,7 +16,7 @@ from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.symptom_search import symptom_of_failure
 from ha_report.incident.configuration_lookups import parameters_of, properties_of, property_source
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.operations.failure import Failure
@@ -50,7 +50,6 @@ def locks_without_fencing(incident: Incident, no_devices: tuple[Evidence, ...] |
         return
     on_top = [failure for failure in failures(incident) if failure.agent_type in _ON_TOP and _fits(incident, failure)]
     names = list(dict.fromkeys(failure.resource for failure in failed))
-    followed = list(dict.fromkeys(failure.resource for failure in on_top))
     why = (
         Phrase("fencing is turned off, and the lock manager (DLM) needs it")
         if is_off
@@ -61,33 +60,16 @@ def locks_without_fencing(incident: Incident, no_devices: tuple[Evidence, ...] |
         if failed
         else Phrase("GFS2, OCFS2 and shared volume groups hang: {why}", why=why)
     )
-    stuck = [failure for failure in on_top if failure.operation == "stop"]
     yield Finding(
         rule="fencing-unconfigured",
         severity="error",
         confidence=OPEN_CAUSE if is_implied else "certain" if refused and is_off else "likely",
         title=title,
-        cause=Phrase.joined(
-            [
-                Phrase(
-                    "Without fencing, two nodes could write to the same disk after the network fails, and destroy its data. So the lock"
-                    " manager does not start, or waits for a fencing that never comes."
-                ),
-                *(
-                    [Phrase("{resources} needs its locks, so it failed as well.", resources=listed(followed))]
-                    if followed
-                    else []
-                ),
-                *(
-                    Phrase(
-                        "The stop of {resource} failed on {node}, so the cluster leaves it alone until a clean-up.",
-                        resource=failure.resource,
-                        node=failure.node or Phrase("its node"),
-                    )
-                    for failure in stuck[:1]
-                ),
-            ]
+        cause=Phrase(
+            "Without fencing, two nodes could write to the same disk after the network fails, and destroy its data. So the lock"
+            " manager does not start, or waits for a fencing that never comes."
         ),
+        parts=tuple(_impact(on_top)),
         resource=names[0] if names else None,
         time=utc(failed[0].time_us if failed else waiting[0].first_us),
         evidence=joined(
@@ -104,6 +86,19 @@ def locks_without_fencing(incident: Incident, no_devices: tuple[Evidence, ...] |
         verify=(Phrase("The lock manager must run on all nodes:"), storage.DLM_STATUS, watch(incident)),
         references=("agents/ocf/controld of Pacemaker: it refuses to start while fencing is off",),
     )
+
+
+def _impact(on_top: list[Failure]) -> Iterator[Part]:
+    if followed := listed(failure.resource for failure in on_top):
+        yield Part(Aspect.IMPACT, Phrase("{resources} needs its locks, so it failed as well.", resources=followed))
+    if stuck := next((failure for failure in on_top if failure.operation == "stop"), None):
+        words = {"resource": stuck.resource, "node": stuck.node or Phrase("its node")}
+        yield Part(
+            Aspect.IMPACT,
+            Phrase(
+                "The stop of {resource} failed on {node}, so the cluster leaves it alone until a clean-up.", **words
+            ),
+        )
 
 
 def _needs(incident: Incident, failure: Failure) -> bool:

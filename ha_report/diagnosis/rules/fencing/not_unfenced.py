@@ -5,17 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import (
-    fence_devices_now,
-    watch,
-)
+from ha_report.diagnosis.advice import fence_devices_now, watch
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.rules.fencing.fence_explanations import explain
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
-from ha_report.incident.finding import Finding
-from ha_report.incident.nodes.fence_devices import (
-    agent_statements,
-)
+from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.nodes.fence_devices import agent_statements
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
@@ -43,9 +38,11 @@ def not_unfenced(incident: Incident) -> Iterator[Finding]:
                 "{node} could not be unfenced: {why}", node=event.node, why=explanation.reason or event.reason
             ),
             cause=Phrase(
-                "The fence device did not give {node} access to what it protects, such as shared disks. The cluster"
-                " will not start any resource there that needs this access.",
+                "The fence device did not give {node} access to what it protects, such as shared disks.",
                 node=event.node,
+            ),
+            parts=(
+                Part(Aspect.IMPACT, Phrase("The cluster will not start any resource there that needs this access.")),
             ),
             node=event.node,
             time=utc(event.time_us),

@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import boot_history, cluster_daemons, fence_devices, look_for_node, watch
 from ha_report.diagnosis.rule import Rule
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import MachineFacts, SbdSetting, SbdSlot
-from ha_report.incident.configuration_lookups import sbd_settings
+from ha_report.incident.configuration import SbdSetting, SbdSlot
+from ha_report.incident.configuration_lookups import machine_facts, sbd_settings
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import is_node_up
@@ -32,11 +32,10 @@ def slot_not_clear(incident: Incident) -> Iterator[Finding]:
     when it starts, so the message shows only that the node has not come back.
     """
     slots: dict[str, list[SbdSlot]] = {}
-    for file in incident.facts:
-        if isinstance(file.facts, MachineFacts):
-            for slot in file.facts.sbd_slots:
-                if slot.message not in _HARMLESS:
-                    slots.setdefault(slot.node, []).append(slot)
+    for _, facts in machine_facts(incident):
+        for slot in facts.sbd_slots:
+            if slot.message not in _HARMLESS:
+                slots.setdefault(slot.node, []).append(slot)
     for node, held in slots.items():
         if is_node_up(incident, node) is not True:
             yield _finding(incident, node, held)

@@ -10,12 +10,14 @@ import re
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import enable_fence_device, show_resource
-from ha_report.diagnosis.rules.held_back.stopped_by_hand import stopped_by_hand
 from ha_report.incident.configuration_lookups import known_nodes, resource_of
 from ha_report.incident.event_lookups import quotes
+from ha_report.incident.history.intentions import DISABLED
+from ha_report.incident.history.periods import history_of
 from ha_report.incident.model import Evidence
 from ha_report.incident.nodes.fence_devices import fence_devices
 from ha_report.incident.phrases import listed
+from ha_report.incident.status_lines import lines_marking
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -39,12 +41,11 @@ def unusable_devices(incident: Incident, node: str) -> list[UnusableDevice]:
 
 
 def _disabled(incident: Incident, name: str, node: str) -> UnusableDevice | None:
-    setting = stopped_by_hand(incident, name)
-    if setting is None or not setting.is_disabled:
+    if history_of(incident).unwanted_now(name) != DISABLED:
         return None
     return UnusableDevice(
         Phrase("{resource} is disabled (target-role=Stopped)", resource=name),
-        setting.evidence,
+        lines_marking(incident, name, "disabled", "Stopped")[:1],
         (
             Phrase("Enable the device. The cluster then powers {node} off or resets it:", node=node),
             enable_fence_device(incident, name),

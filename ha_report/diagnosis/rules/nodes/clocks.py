@@ -12,7 +12,7 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.incident.configuration import CollectedNode
 from ha_report.incident.configuration_lookups import collected_nodes
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.model import Event
 from ha_report.incident.phrases import plural
 from ha_report.times import SECOND, utc
@@ -25,27 +25,27 @@ _LIMIT_S = 5.0  # with a larger difference, events in the logs of two nodes are 
 _ERROR_S = 60.0
 _MINUTE_S, _HOUR_S = 60, 3600
 _SKEW = 2 * SECOND
+_PAIR = 2
 _LEAST = 2  # pairs of lines that must agree
 _NEAR = 3600 * SECOND
 
 
 def _measured_skew(incident: Incident) -> Iterator[Finding]:
-    """Say that a node's clock differs from those of the others, which also shifts the times in its logs."""
+    """Yield the nodes whose clock differs from that of most; of two nodes, from the one nearer to the collector's."""
     clocks = {node: node.clock_offset_s for node in collected_nodes(incident) if node.clock_offset_s is not None}
-    if len(clocks) > 1:
-        right = _usual(list(clocks.values()))
-        for node, offset in clocks.items():
-            if abs(offset - right) >= _LIMIT_S:
-                yield _clock_finding(incident, node, offset - right)
-
-
-def _usual(offsets: list[float]) -> float:
-    """Return the offset of most nodes; of two nodes, the one nearer to the clock of the collecting machine."""
-    return min(offsets, key=abs) if len(offsets) == 2 else median_low(offsets)  # noqa: PLR2004
+    offsets = list(clocks.values())
+    usual_s = median_low(offsets) if len(offsets) > _PAIR else min(offsets, key=abs, default=0)
+    for node, offset_s in clocks.items():
+        if abs(offset_s - usual_s) >= _LIMIT_S:
+            yield _clock_finding(incident, node, offset_s - usual_s)
 
 
 def _clock_finding(incident: Incident, node: CollectedNode, difference_s: float) -> Finding:
-    direction = Phrase("ahead of") if difference_s > 0 else Phrase("behind")
+    impact = Phrase(
+        "The times in the logs from {node} are also wrong from the moment its clock drifted. Time-based rules and"
+        " failure-timeout do not work as configured.",
+        node=node.name,
+    )
     return Finding(
         rule="clock-skew",
         severity="error" if abs(difference_s) >= _ERROR_S else "warning",
@@ -54,12 +54,10 @@ def _clock_finding(incident: Incident, node: CollectedNode, difference_s: float)
             "The clock on {node} is {duration} {direction} the clocks of the other nodes",
             node=node.name,
             duration=_duration(abs(difference_s)),
-            direction=direction,
+            direction=Phrase("ahead of") if difference_s > 0 else Phrase("behind"),
         ),
-        cause=Phrase(
-            "The clocks were compared when the logs were collected. The times in the logs from {node} are also wrong from the moment its clock drifted. Time-based rules and failure-timeout do not work as configured.",
-            node=node.name,
-        ),
+        cause="",
+        parts=(Part(Aspect.IMPACT, impact),),
         node=node.name,
         evidence=quotes(incident, [node.source]),
         remedy=(
@@ -101,12 +99,13 @@ def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
                 if middle < 0
                 else Phrase("The clock on {node} is {seconds} s ahead of the one on {dc}", **clocks),
                 cause=Phrase(
-                    "{dc} requested {operations} on {node}, which began that much {sooner} by the clock on {node}. Log lines of the two nodes are therefore in the wrong order.",
+                    "{dc} requested {operations} on {node}, which began that much {sooner} by the clock on {node}.",
                     operations=plural(len(of_pair), "operation"),
                     dc=dc,
                     node=node,
                     sooner=Phrase("earlier") if middle < 0 else Phrase("later"),
                 ),
+                parts=(Part(Aspect.IMPACT, Phrase("Log lines of the two nodes are therefore in the wrong order.")),),
                 node=node,
                 time=utc(lines[dc, node][0].time_us),
                 evidence=quotes(incident, lines[dc, node]),

@@ -9,9 +9,10 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import system, watch
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule import Rule
-from ha_report.incident.configuration import FileSystem, MachineFacts
+from ha_report.incident.configuration import FileSystem
+from ha_report.incident.configuration_lookups import machine_facts
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -30,15 +31,10 @@ def disk_full(incident: Incident) -> Iterator[Finding]:
     reported = {
         event.writer for problem in daemon_problems(incident) for event in problem.events if _OUT_OF_SPACE in event.text
     }
-    for file in incident.facts:
-        if isinstance(file.facts, MachineFacts):
-            for disk in file.facts.file_systems:
-                if (
-                    disk.used_percent >= _FULL_PERCENT
-                    and _is_written_by_cluster(disk.mount)
-                    and file.node not in reported
-                ):
-                    yield _disk_finding(incident, file.node, disk)
+    for node, facts in machine_facts(incident):
+        for disk in facts.file_systems:
+            if disk.used_percent >= _FULL_PERCENT and _is_written_by_cluster(disk.mount) and node not in reported:
+                yield _disk_finding(incident, node, disk)
 
 
 def _is_written_by_cluster(mount: str) -> bool:
@@ -48,6 +44,10 @@ def _is_written_by_cluster(mount: str) -> bool:
 
 def _disk_finding(incident: Incident, node: str | None, disk: FileSystem) -> Finding:
     what = Phrase("has no inodes left") if disk.of_inodes else Phrase("is full")
+    impact = Phrase(
+        "Pacemaker keeps its configuration and its logs in /var. After a failed write it no longer saves"
+        " configuration changes on that node, and they are lost when all nodes restart."
+    )
     return Finding(
         rule="disk-full",
         severity="error",
@@ -55,10 +55,8 @@ def _disk_finding(incident: Incident, node: str | None, disk: FileSystem) -> Fin
         title=Phrase(
             "The file system {mount} {state} on {node}", mount=disk.mount, state=what, node=node or Phrase("a node")
         ),
-        cause=Phrase(
-            "Pacemaker keeps its configuration and its logs in /var. After a failed write it no longer saves"
-            " configuration changes on that node, and they are lost when all nodes restart."
-        ),
+        cause="",
+        parts=(Part(Aspect.IMPACT, impact),),
         node=node,
         evidence=quotes(incident, [disk.source]),
         remedy=(

@@ -7,7 +7,7 @@ Pacemaker, for processes that survive SIGKILL.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import cluster_daemons, node_command, reset_hung_node, system, watch
@@ -17,7 +17,7 @@ from ha_report.diagnosis.symptom_search import symptom_of_failure
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim
 from ha_report.incident.event_lookups import between, events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.operations.failure import Failure
@@ -106,7 +106,8 @@ def _hung(incident: Incident, node: str, group: list[Failure], signs: list[Event
             time=clock(group[0].time_us),
             resources=listed(names),
         ),
-        cause=Phrase.joined([*_reasons(signs, frame), Phrase("So the resources themselves are not the cause.")]),
+        cause=Phrase.joined(_reasons(signs, frame)),
+        parts=(Part(Aspect.RULED_OUT, Phrase("The resources themselves are not the cause.")),),
         node=node,
         time=utc(group[0].time_us),
         evidence=joined(
@@ -115,33 +116,27 @@ def _hung(incident: Incident, node: str, group: list[Failure], signs: list[Event
             (frame.line,) if frame else (),
             quotes(incident, signs),
         ),
-        remedy=(
-            *(
-                Phrase(
-                    "First check whether the NFS server {server} is up, and whether {node} can reach it. Once it"
-                    " responds again, most processes resume.",
-                    server=server,
-                    node=node,
-                )
-                for server in dict.fromkeys(event.value for event in signs if event.kind == "server-silent")
-            ),
-            *reset_hung_node(incident, node),
-            Phrase("Then find out why {node} hung. Check whether its disks and their paths respond:", node=node),
-            system.DISK_PATHS.on(node),
-            system.DISK_LOAD.on(node),
-            cluster_daemons.LAST_BOOT_LOG.on(node),
-            *(
-                Phrase(
-                    "The processes are blocked in the kernel module {module}. If the disks are healthy, install a"
-                    " newer kernel.",
-                    module=frame.module,
-                )
-                for _ in [frame]
-                if frame
-            ),
-        ),
+        remedy=tuple(_remedy(incident, node, signs, frame)),
         verify=(Phrase("The node must be online, and all resources must be running:"), watch(incident)),
     )
+
+
+def _remedy(incident: Incident, node: str, signs: list[Event], frame: Frame | None) -> Iterator[str]:
+    for server in dict.fromkeys(event.value for event in signs if event.kind == "server-silent"):
+        yield Phrase(
+            "First check whether the NFS server {server} is up, and whether {node} can reach it. Once it responds"
+            " again, most processes resume.",
+            server=server,
+            node=node,
+        )
+    yield from reset_hung_node(incident, node)
+    yield Phrase("Then find out why {node} hung. Check whether its disks and their paths respond:", node=node)
+    yield from (command.on(node) for command in (system.DISK_PATHS, system.DISK_LOAD, cluster_daemons.LAST_BOOT_LOG))
+    if frame:
+        yield Phrase(
+            "The processes are blocked in the kernel module {module}. If the disks are healthy, install a newer kernel.",
+            module=frame.module,
+        )
 
 
 def _reasons(signs: list[Event], frame: Frame | None) -> Iterator[Phrase]:
@@ -168,14 +163,15 @@ def _reasons(signs: list[Event], frame: Frame | None) -> Iterator[Phrase]:
 
 def _waits_in(incident: Incident, signs: list[Event]) -> Frame | None:
     """Return the first function of a module in the traces of blocked processes."""
-    for event in [event for event in signs if event.kind == "task-blocked"][:_MOST_NAMED]:
-        frame = _frame(incident.quotes.around(Source(event.file, event.line), 0, _TRACE))
-        if frame is not None:
-            return frame
-    return None
+    blocked = [event for event in signs if event.kind == "task-blocked"][:_MOST_NAMED]
+    return _frame(line for event in blocked for line in _trace(incident, event))
 
 
-def _frame(lines: list[Evidence]) -> Frame | None:
+def _trace(incident: Incident, event: Event) -> list[Evidence]:
+    return incident.quotes.around(Source(event.file, event.line), 0, _TRACE)
+
+
+def _frame(lines: Iterable[Evidence]) -> Frame | None:
     found = ((line, _FUNCTION.search(line.text)) for line in lines)
     return next((Frame(match["function"], match["module"], line) for line, match in found if match), None)
 
@@ -193,9 +189,10 @@ def kernel_bug(incident: Incident) -> Iterator[Finding]:
 
 
 def _bug(incident: Incident, event: Event) -> Finding:
-    lines = incident.quotes.around(Source(event.file, event.line), 0, _TRACE)
+    lines = _trace(incident, event)
     place = next((match for line in lines if (match := _PLACE.search(line.text))), None)
-    process = next((match["name"] for line in lines if (match := _PROCESS.search(line.text))), None)
+    named = [line for line in lines if _PROCESS.search(line.text)]
+    process = next((match["name"] for line in named if (match := _PROCESS.search(line.text))), None)
     frame = _frame(lines)
     node = event.writer or Phrase("the node")
     part = Phrase("its module {module}", module=frame.module) if frame else Phrase("its own code")
@@ -205,6 +202,14 @@ def _bug(incident: Incident, event: Event) -> Finding:
         if fencing.done and event.time_us is not None and 0 <= event.time_us - fencing.end_us <= _JUST_BEFORE
     ]
     function = frame.function if frame else place["function"] if place else None
+    cause = [
+        Phrase("This is a fault in the kernel or a driver, not in the cluster or the service."),
+        Phrase("It happened in the function {function}.", function=function) if function else "",
+        *(
+            Phrase("{node} had been fenced just before, at {time}.", node=fencing.node, time=clock(fencing.end_us))
+            for fencing in fenced
+        ),
+    ]
     return Finding(
         rule="kernel-bug",
         severity="error",
@@ -213,25 +218,19 @@ def _bug(incident: Incident, event: Event) -> Finding:
             "The kernel on {node} hit a bug in {part} at {time}", node=node, part=part, time=clock(event.time_us)
         )
         + (Phrase(", in the process {process}", process=process) if process else ""),
-        cause=Phrase.joined(
-            [
-                Phrase("This is a fault in the kernel or a driver, not in the cluster or the service."),
-                *([Phrase("It happened in the function {function}.", function=function)] if function else []),
+        cause=Phrase.joined(cause),
+        parts=(
+            Part(
+                Aspect.IMPACT,
                 Phrase(
                     "Anything that uses the same part of the kernel on {node} may hang until the machine restarts.",
                     node=node,
                 ),
-                *(
-                    Phrase(
-                        "{node} had been fenced just before, at {time}.", node=fencing.node, time=clock(fencing.end_us)
-                    )
-                    for fencing in fenced
-                ),
-            ]
+            ),
         ),
         node=event.writer,
         time=utc(event.time_us),
-        evidence=joined(quotes(incident, [event]), (frame.line,) if frame else (), _named(lines)),
+        evidence=joined(quotes(incident, [event]), (frame.line,) if frame else (), named[:1]),
         remedy=(
             Phrase(
                 "Restart {node} at a quiet time. First move its resources away, which interrupts them briefly:",
@@ -243,14 +242,10 @@ def _bug(incident: Incident, event: Event) -> Finding:
                 "Install the distribution's latest kernel, and report the bug to the distribution with these lines."
                 " Check the running kernel:"
             ),
-            system.RUNNING_KERNEL.on(event.writer) if event.writer else system.RUNNING_KERNEL,
+            system.RUNNING_KERNEL.on(event.writer),
         ),
         verify=(watch(incident),),
     )
-
-
-def _named(lines: list[Evidence]) -> list[Evidence]:
-    return [line for line in lines if _PROCESS.search(line.text)][:1]
 
 
 RULES = (

@@ -6,30 +6,27 @@ Sources: `pe_create_node()` of the scheduler; `attrd_peer_remove()` of the attri
 from __future__ import annotations
 
 from collections.abc import Iterator
-from itertools import islice
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import cluster_daemons, remove_node_entry, watch
 from ha_report.diagnosis.rule import Rule
-from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration_lookups import node_list
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.leftover_nodes import LeftoverNode, leftover_nodes
+from ha_report.incident.status_lines import lines_marking
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-_LONGEST_STATUS = 400  # lines of a status in which the entry is searched
-_WORD = when_used(r"[\w.-]+")
-
 
 def node_listed_twice(incident: Incident) -> Iterator[Finding]:
     """Say that a node is listed twice: it is a member, and an old entry with another id is left over."""
     for node in leftover_nodes(incident):
+        risk = Phrase("The cluster wants to fence the old entry, and that can hit the running {name}.", name=node.name)
         yield Finding(
             rule="node-listed-twice",
             severity="warning",
@@ -41,7 +38,14 @@ def node_listed_twice(incident: Incident) -> Iterator[Finding]:
             )
             if node.id
             else Phrase("{name} is listed twice: it is a member, and an old entry is left over", name=node.name),
-            cause=Phrase.joined(_cause(incident, node)),
+            cause=Phrase(
+                "The node got a new id, most likely when nodeid was set or changed in corosync.conf. Without nodeid,"
+                " corosync derives the id from the node's address. Nothing is wrong with {name} itself.",
+                name=node.name,
+            ),
+            parts=(Part(Aspect.IMPACT, risk),)
+            if "unclean" in node.state.lower() and not fencing_is_off(incident)
+            else (),
             node=node.name,
             evidence=node.lines,
             remedy=tuple(_remedy(incident, node)),
@@ -53,10 +57,7 @@ def node_listed_twice(incident: Incident) -> Iterator[Finding]:
 def node_left_over(incident: Incident) -> Iterator[Finding]:
     """Say that the cluster lists a node that corosync.conf does not have, so that it stays offline forever."""
     ids = {name: number for snapshot in incident.snapshots for name, number in snapshot.node_ids.items()}
-    for name, source in incident.strangers.items():
-        shown = (
-            line for line in incident.quotes.around(source, 0, _LONGEST_STATUS) if name in _WORD.findall(line.text)
-        )
+    for name in incident.strangers:
         yield Finding(
             rule="node-left-over",
             severity="notice",
@@ -68,7 +69,10 @@ def node_left_over(incident: Incident) -> Iterator[Finding]:
                 "The entry is left over from an earlier configuration, such as the sample that Debian installs."
             ),
             node=name,
-            evidence=(*islice(shown, 1), *quotes(incident, (member.source for member in node_list(incident)[:3]))),
+            evidence=(
+                *lines_marking(incident, name, name)[:1],
+                *quotes(incident, (member.source for member in node_list(incident)[:3])),
+            ),
             remedy=(
                 *(
                     ()
@@ -79,18 +83,6 @@ def node_left_over(incident: Incident) -> Iterator[Finding]:
                 *remove_node_entry(incident, ids.get(name)),
             ),
             verify=(watch(incident),),
-        )
-
-
-def _cause(incident: Incident, node: LeftoverNode) -> Iterator[str]:
-    yield Phrase(
-        "The node got a new id, most likely when nodeid was set or changed in corosync.conf. Without nodeid, corosync"
-        " derives the id from the node's address. Nothing is wrong with {name} itself.",
-        name=node.name,
-    )
-    if "unclean" in node.state.lower() and not fencing_is_off(incident):
-        yield Phrase(
-            "But the cluster wants to fence the old entry, and that can hit the running {name}.", name=node.name
         )
 
 

@@ -9,7 +9,7 @@ from ha_report.diagnosis.advice import LINKS, QUORUM, networking
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim
 from ha_report.incident.event_lookups import between, events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.nodes.members_left import name_of
 from ha_report.incident.phrases import clock, listed
@@ -77,6 +77,11 @@ def cut_off(incident: Incident, lonely: Lonely) -> Finding:
         if _is_alone(incident, lonely)
         else Phrase("the network between the parts of the cluster failed, or these nodes went down together")
     )
+    impact = Phrase(
+        "Without quorum {node} starts nothing, and by default stops its resources. The other nodes may be healthy and"
+        " see each other.",
+        node=lonely.node,
+    )
     return Finding(
         rule="node-lost",
         severity="error",
@@ -88,11 +93,8 @@ def cut_off(incident: Incident, lonely: Lonely) -> Finding:
             time=clock(first.time_us),
             why=why,
         ),
-        cause=Phrase(
-            "It lost them all at the same moment. Without quorum {node} starts nothing, and by default stops its"
-            " resources. The other nodes may be healthy and see each other.",
-            node=lonely.node,
-        ),
+        cause=Phrase("It lost them all at the same moment."),
+        parts=(Part(Aspect.IMPACT, impact),),
         node=name_of(lonely.node),
         claim=Claim(includes_quorum=True),
         time=utc(first.time_us),

@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import (
-    is_1_0,
-    start_cluster,
-    watch,
-)
+from ha_report.diagnosis.advice import is_1_0, start_cluster, watch
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
 from ha_report.diagnosis.rule import Rule
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.event_lookups import END_OF_TIME, quotes
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.downtime import downtime_after_leaving
 from ha_report.incident.history.model import Membership
 from ha_report.incident.history.periods import history_of
@@ -37,17 +34,18 @@ def node_shutdown(incident: Incident) -> Iterator[Finding]:
 
 def _time_of_shutdown(incident: Incident, departure: Departure) -> int | None:
     """Return when the history has a node shut down: its own log can show that before the others notice."""
-    periods = reversed(history_of(incident).nodes.get(departure.node, ()))
-    last = next((period for period in periods if (period.begin_us or 0) <= departure.time_us), None)
+    periods = history_of(incident).nodes.get(departure.node, ())
+    before = bisect_right(periods, departure.time_us, key=lambda period: period.begin_us or END_OF_TIME)
+    last = periods[before - 1] if before else None
     return last.begin_us if last and last.state == Membership.SHUT_DOWN else departure.time_us
 
 
 def _shut(incident: Incident, departure: Departure) -> Finding:
     events = [event for event in departure.proof if event.kind in ("stack-stopping", "stack-stopped")]
-    back = Phrase(" It was back at {time}.", time=clock(departure.back_us)) if departure.back_us is not None else ""
+    back = Phrase("It was back at {time}.", time=clock(departure.back_us)) if departure.back_us is not None else ""
     program = "Heartbeat" if is_1_0(incident) or is_heartbeat(incident) else Phrase("Pacemaker and corosync")
     moved = [gap for gap in downtime_after_leaving(incident, departure.node, departure.time_us, _SOON) if gap.end_us]
-    went = Phrase(" {resources} moved.", resources=listed(gap.resource for gap in moved)) if moved else ""
+    went = Phrase("{resources} moved.", resources=listed(gap.resource for gap in moved)) if moved else ""
     return Finding(
         rule="node-shutdown",
         severity="notice",
@@ -57,12 +55,8 @@ def _shut(incident: Incident, departure: Departure) -> Finding:
             node=departure.node,
             time=clock(_time_of_shutdown(incident, departure)),
         ),
-        cause=Phrase(
-            "An administrator, or a system shutdown, stopped {program} on it.{went}{back}",
-            program=program,
-            went=went,
-            back=back,
-        ),
+        cause=Phrase("An administrator, or a system shutdown, stopped {program} on it.", program=program),
+        parts=(Part(Aspect.IMPACT, went), Part(Aspect.IMPACT, back)),
         node=departure.node,
         time=utc(departure.proof[0].time_us),
         evidence=quotes(incident, [*departure.proof[:4], departure.reports[0]]),

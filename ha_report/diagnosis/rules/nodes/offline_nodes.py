@@ -15,19 +15,19 @@ from ha_report.diagnosis.advice import (
     watch,
 )
 from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.impact.fenced_nodes import until_fenced
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.model import Event, Evidence, NodeState, Snapshot, Source
+from ha_report.incident.model import Evidence, NodeState, Snapshot
 from ha_report.incident.nodes.fence_devices import failed_devices, waiting_resources
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.members_left import other_names
 from ha_report.incident.phrases import clock, listed
-from ha_report.incident.resource_names import has_name
-from ha_report.incident.status_lines import line_of, unclean_nodes, warning_of_pcs
+from ha_report.incident.status_lines import line_of, lines_marking, unclean_nodes, warning_of_pcs
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -73,6 +73,10 @@ def _has_no_member(incident: Incident) -> bool:
 
 def _pending(incident: Incident, node: NodeState) -> Finding:
     """Return the finding that a node is a member of corosync only (`determine_online_status()` of the scheduler)."""
+    reasons = Phrase(
+        "This is normal for a few seconds after startup. If it persists, Pacemaker is not running there, it knows the"
+        " node by another name, or its large packets do not get through."
+    )
     return Finding(
         rule="node-lost",
         severity="warning",
@@ -80,11 +84,8 @@ def _pending(incident: Incident, node: NodeState) -> Finding:
         title=Phrase(
             "{name} is pending: corosync runs there, but Pacemaker has not joined the cluster", name=node.name
         ),
-        cause=Phrase(
-            "It runs no resources in this state. This is normal for a few seconds after startup. If it persists,"
-            " Pacemaker is not running there, it knows the node by another name, or its large packets do not get"
-            " through."
-        ),
+        cause="",
+        parts=(Part(Aspect.OPEN, reasons), Part(Aspect.IMPACT, Phrase("It runs no resources in this state."))),
         node=node.name,
         evidence=line_of(incident, node.name, "pending"),
         remedy=(
@@ -106,10 +107,9 @@ def _not_formed(incident: Incident) -> Finding:
             "No cluster has formed: {nodes} are all UNCLEAN (offline), and there is no DC", nodes=listed(nodes)
         ),
         cause=Phrase(
-            "Pacemaker is running on the node that reported this status, but the node has not joined a cluster. The"
-            " corosync and controller messages show why."
+            "Pacemaker is running on the node that reported this status, but the node has not joined a cluster."
         ),
-        evidence=_line_with(incident, incident.snapshots[-1], nodes[0]),
+        evidence=_shown_offline(incident, nodes[0]),
         claim=Claim(nodes=tuple(nodes)),
         remedy=(Phrase("Check whether corosync is running on each node and has quorum:"), QUORUM, LINKS),
         verify=(watch(incident),),
@@ -117,50 +117,51 @@ def _not_formed(incident: Incident) -> Finding:
 
 
 def _offline(incident: Incident, node: NodeState) -> Finding:
-    stopped = next(
-        (event for event in reversed(events_of(incident, "stack-stopped")) if event.writer == node.name), None
-    )
-    lost = [event for event in events_of(incident, "node-state") if event.node == node.name and event.value in _GONE]
-    silent = events_of(incident, "node-left-unclean") if lost else []
-    snapshot = next(
-        (
-            snapshot
-            for snapshot in reversed(incident.snapshots)
-            if any(shown.name == node.name for shown in snapshot.nodes)
-        ),
-        None,
-    )
-    shown = snapshot is not None and not (stopped or lost)
-    if shown and "unclean" in (node.state or "").lower():
-        return _unclean(incident, node, snapshot)
-    title, cause = _words(node, stopped, lost, silent)
-    return Finding(
+    name = node.name
+    stopped = [event for event in events_of(incident, "stack-stopped") if event.writer == name][-1:]
+    lost = [event for event in events_of(incident, "node-state") if event.node == name and event.value in _GONE][:1]
+    silent = events_of(incident, "node-left-unclean")[:1] if lost else []
+    shown = [snapshot for snapshot in incident.snapshots if any(state.name == name for state in snapshot.nodes)]
+    if shown and not (stopped or lost) and node in unclean_nodes(incident):
+        return _unclean(incident, node, shown[-1])
+    unknown = Phrase("These files do not show why. Look for the reason in the logs of {name} itself.", name=name)
+    finding = Finding(
         rule="node-lost",
-        severity="error" if silent or (stopped and stopped.reason) else "notice" if stopped else "warning",
-        confidence="certain"
-        if stopped and not stopped.reason
-        else OPEN_CAUSE
-        if stopped or silent
-        else "likely"
-        if lost
-        else "possible",
-        title=title,
-        cause=cause,
+        severity="warning",
+        confidence="likely" if lost else "possible",
+        title=Phrase("{name} was lost", name=name) if lost else Phrase("{name} is offline", name=name),
+        cause="",
+        parts=() if stopped or silent else (Part(Aspect.OPEN, unknown),),
         claim=Claim(depth=Depth.CAUSE if stopped else Depth.FAILURE if silent else Depth.STATE),
-        node=node.name,
-        time=utc(snapshot.time_us) if shown and snapshot else utc(stopped.time_us) if stopped else None,
-        evidence=quotes(incident, [stopped, *silent[:1], *lost[:1]]) or _line_with(incident, snapshot, node.name),
+        node=name,
+        time=utc(stopped[0].time_us if stopped else shown[-1].time_us if shown and not lost else None),
+        evidence=quotes(incident, [*stopped, *silent, *lost]) or _shown_offline(incident, name),
         remedy=(
-            Phrase("Check the state of {name} itself, and collect its logs.", name=node.name),
+            Phrase("Check the state of {name} itself, and collect its logs.", name=name),
             fencing_history(incident),
         ),
         verify=(watch(incident),),
     )
+    if stopped and stopped[0].reason:
+        words = {"name": name, "time": clock(stopped[0].time_us), "status": stopped[0].reason}
+        title = Phrase("corosync exited on {name} at {time} with status {status}", **words)
+        cause = Phrase("It exited because of an error, which the preceding log lines show.")
+    elif stopped:
+        title = Phrase("The cluster was stopped on {name} at {time}", name=name, time=clock(stopped[0].time_us))
+        cause = Phrase("Its own log shows the cluster daemons shutting down.")
+        return finding._replace(
+            severity="error" if silent else "notice", confidence="certain", title=title, cause=cause
+        )
+    elif silent:
+        title = Phrase("{name} was lost: it crashed, froze, or lost power or its network", name=name)
+        cause = Phrase("It did not send the leave message that a node sends when it shuts down.")
+    else:
+        return finding
+    return finding._replace(severity="error", confidence=OPEN_CAUSE, title=title, cause=cause)
 
 
-def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot | None) -> Finding:
+def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot) -> Finding:
     """Return the finding that a status shows a node that must be fenced, and was not."""
-    waiting = waiting_resources(incident, node.name)
     devices = failed_devices(incident)
     fault = (
         Phrase("the fence devices {devices} failed", devices=listed(devices))
@@ -175,28 +176,16 @@ def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot | None) -> 
         severity="error",
         confidence="certain" if devices and not is_member else OPEN_CAUSE,
         title=Phrase("{name} is {state} and not fenced yet: {fault}", name=node.name, state=node.state, fault=fault),
-        cause=Phrase.joined(
-            [
-                Phrase(
-                    "The node is reachable, but the cluster wants to fence it: either a failure there requires"
-                    " fencing, or an administrator requested it."
-                )
-                if is_member
-                else Phrase("The cluster lost contact with it."),
-                Phrase(
-                    "{resources} cannot be recovered until {name} is fenced or comes back.",
-                    resources=listed(waiting),
-                    name=node.name,
-                )
-                if waiting
-                else Phrase(
-                    "Its resources are not started elsewhere until {name} is fenced or comes back.", name=node.name
-                ),
-            ]
-        ),
+        cause=Phrase(
+            "The node is reachable, but the cluster wants to fence it: either a failure there requires fencing, or an"
+            " administrator requested it."
+        )
+        if is_member
+        else Phrase("The cluster lost contact with it."),
+        parts=(until_fenced(node.name, waiting_resources(incident, node.name)),),
         node=node.name,
-        time=utc(snapshot.time_us) if snapshot else None,
-        evidence=_line_with(incident, snapshot, node.name),
+        time=utc(snapshot.time_us),
+        evidence=_shown_offline(incident, node.name),
         remedy=(
             Phrase("Check whether fencing was attempted, and why it failed:"),
             fencing_history(incident),
@@ -208,38 +197,5 @@ def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot | None) -> 
     )
 
 
-def _words(node: NodeState, stopped: Event | None, lost: list[Event], silent: list[Event]) -> tuple[str, str]:
-    """Return title and cause for an offline node."""
-    if stopped is not None and stopped.reason:
-        return (
-            Phrase(
-                "corosync exited on {name} at {time} with status {status}",
-                name=node.name,
-                time=clock(stopped.time_us),
-                status=stopped.reason,
-            ),
-            Phrase("It exited because of an error, which the preceding log lines show."),
-        )
-    if stopped is not None:
-        return (
-            Phrase("The cluster was stopped on {name} at {time}", name=node.name, time=clock(stopped.time_us)),
-            Phrase("Its own log shows the cluster daemons shutting down."),
-        )
-    if silent:
-        return (
-            Phrase("{name} was lost: it crashed, froze, or lost power or its network", name=node.name),
-            Phrase("It did not send the leave message that a node sends when it shuts down."),
-        )
-    return (
-        Phrase("{name} was lost", name=node.name) if lost else Phrase("{name} is offline", name=node.name),
-        Phrase("These files do not show why. Look for the reason in the logs of {name} itself.", name=node.name),
-    )
-
-
-def _line_with(incident: Incident, snapshot: Snapshot | None, name: str) -> tuple[Evidence, ...]:
-    """Return the line of a snapshot that shows a node offline."""
-    lines = incident.quotes.around(Source(snapshot.file, 1), 0, 200) if snapshot else []
-    states = ("ffline", "OFFLINE", "UNCLEAN", 'online="false"')
-    return tuple(
-        line for line in lines if has_name(line.text, name, of_node=True) and any(word in line.text for word in states)
-    )[:1]
+def _shown_offline(incident: Incident, name: str) -> tuple[Evidence, ...]:
+    return lines_marking(incident, name, "ffline", "OFFLINE", "UNCLEAN", 'online="false"')[:1]

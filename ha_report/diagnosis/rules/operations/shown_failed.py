@@ -10,18 +10,15 @@ from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.impact.blocked_resources import blocked_nodes, held_up, until_clean_up
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.claim import Depth
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
-from ha_report.incident.model import Source
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
-from ha_report.incident.resource_names import base_name, has_name
+from ha_report.incident.resource_names import base_name
+from ha_report.incident.status_lines import lines_marking
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
-
-_STATUS_LINES = 400
 
 
 def shown_failed(incident: Incident) -> Iterator[Finding]:
@@ -32,9 +29,14 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
     """
     known = {failure.resource for failure in failures(incident)}
     marked = [state for state in incident.resources if state.failed and not known & {base_name(state.id), state.node}]
+    unknown = Phrase(
+        "The status marks it as FAILED. The failed operation and the agent's reason are in the list of failed actions,"
+        " which is not part of the input."
+    )
     for name in dict.fromkeys(base_name(state.id) for state in marked):
         nodes = [state.node for state in marked if base_name(state.id) == name and state.node]
         blocked = blocked_nodes(incident, name)
+        impact = (until_clean_up(blocked), *held_up(incident, name)) if blocked else ()
         where = Phrase(" on {nodes}", nodes=listed(nodes)) if nodes else ""
         yield Finding(
             rule="shown-failed",
@@ -45,18 +47,11 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
             )
             if blocked
             else Phrase("{resource} failed{where}; the reason is not in these files", resource=name, where=where),
-            cause=Phrase.joined(
-                [
-                    *((until_clean_up(blocked), *held_up(incident, name)) if blocked else ()),
-                    Phrase(
-                        "The status marks it as FAILED. The failed operation and the agent's reason are in the list of"
-                        " failed actions, which is not part of the input."
-                    ),
-                ]
-            ),
+            cause="",
+            parts=(Part(Aspect.OPEN, unknown), *(Part(Aspect.IMPACT, sentence) for sentence in impact)),
             resource=name,
             node=nodes[0] if nodes else None,
-            evidence=quotes(incident, _lines(incident, name)),
+            evidence=lines_marking(incident, name, "FAILED", 'failed="true"'),
             remedy=(
                 Phrase("Get the full status, and read the failed actions at its end:"),
                 watch(incident),
@@ -65,20 +60,6 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
             ),
             verify=(watch(incident),),
         )
-
-
-def _lines(incident: Incident, name: str) -> list[Source]:
-    """Return the lines of the last status that show the resource as failed."""
-    for snapshot in reversed(incident.snapshots):
-        near = incident.quotes.around(Source(snapshot.file, 1), 0, _STATUS_LINES)
-        found = [
-            line
-            for line in near
-            if has_name(line.text, name) and ("FAILED" in line.text or 'failed="true"' in line.text)
-        ]
-        if found:
-            return [Source(line.file, line.line) for line in found]
-    return []
 
 
 RULES = (

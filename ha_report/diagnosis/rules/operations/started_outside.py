@@ -11,7 +11,7 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.incident.addresses import ADDRESS_AGENTS
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of, states_of
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.operations.found_running import FoundRunning, found_running
 from ha_report.incident.phrases import listed
 from ha_report.incident.status_lines import line_of
@@ -47,18 +47,13 @@ def _finding(incident: Incident, found: FoundRunning) -> Finding:
             twice=Phrase(", so it was active on two nodes") if found.twice is not None else "",
         ),
         cause=Phrase(
-            "The address {address} is in the network configuration of {nodes} itself. When the cluster stops or moves the"
-            " resource, the node loses it.",
+            "The address {address} is in the network configuration of {nodes} itself.",
             address=address or found.resource,
             nodes=nodes,
         )
         if is_address
-        else Phrase(
-            "Another program starts it on {nodes}, most often systemd at boot. The cluster stops it on nodes where it"
-            " should not run. If it is active on two nodes, the cluster stops it everywhere and starts it again.",
-            nodes=nodes,
-        )
-        + (_wrong_status() if found.on_several else ""),
+        else Phrase("Another program starts it on {nodes}, most often systemd at boot.", nodes=nodes),
+        parts=tuple(_parts(found, is_address=is_address)),
         resource=found.resource,
         node=found.nodes[0],
         time=utc(found.probes[0].time_us),
@@ -81,10 +76,12 @@ def _left_running(incident: Incident, finding: Finding, resource: str, nodes: li
             resource=resource,
             nodes=listed(nodes),
         ),
-        cause=Phrase(
-            "It was started outside the cluster on {node}. The cluster does not manage it while it runs on two nodes."
-            " Shared data can be damaged.",
-            node=finding.node,
+        cause=Phrase("It was started outside the cluster on {node}.", node=finding.node),
+        parts=(
+            Part(
+                Aspect.IMPACT,
+                Phrase("The cluster does not manage it while it runs on two nodes. Shared data can be damaged."),
+            ),
         ),
         evidence=(*finding.evidence, *line_of(incident, resource, "blocked")),
         remedy=(
@@ -108,10 +105,19 @@ def _address_remedy(address: str | None, nodes: str) -> Iterator[str]:
     yield system.ADDRESS_AT_BOOT.given(ip=address or "ADDRESS")
 
 
-def _wrong_status() -> Phrase:
-    return Phrase(
-        " Alternatively, the service is not running there, and the agent's status action wrongly reports that it is. Then the state that the cluster shows is not reliable."
+def _parts(found: FoundRunning, *, is_address: bool) -> Iterator[Part]:
+    if is_address:
+        yield Part(Aspect.IMPACT, Phrase("When the cluster stops or moves the resource, the node loses it."))
+        return
+    impact = Phrase(
+        "The cluster stops it on nodes where it should not run. If it is active on two nodes, the cluster stops it"
+        " everywhere and starts it again."
     )
+    wrong_status = Phrase(
+        "Alternatively, the service is not running there, and the agent's status action wrongly reports that it is."
+        " Then the state that the cluster shows is not reliable."
+    )
+    yield from (Part(Aspect.OPEN, wrong_status if found.on_several else ""), Part(Aspect.IMPACT, impact))
 
 
 def _service_remedy(incident: Incident, found: FoundRunning, agent: str | None, nodes: str) -> Iterator[str]:

@@ -13,8 +13,8 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.incident.claim import Topic
 from ha_report.incident.configuration_lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
-from ha_report.incident.model import FailCount
+from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.stale_failures import StaleFailure, stale_failures
 from ha_report.incident.phrases import date_and_clock
 from ha_report.times import utc
@@ -49,7 +49,8 @@ def _finding(incident: Incident, stale: StaleFailure) -> Finding:
             operation=failure.operation,
             time=date_and_clock(stale.shown_us),
         ),
-        cause=Phrase.joined(_cause(incident, stale)),
+        cause=Phrase.joined(_cause(stale)),
+        parts=tuple(_impact(incident, failure)),
         resource=failure.first.resource,
         node=failure.node,
         time=utc(stale.shown_us),
@@ -60,7 +61,7 @@ def _finding(incident: Incident, stale: StaleFailure) -> Finding:
     )
 
 
-def _cause(incident: Incident, stale: StaleFailure) -> Iterator[str]:
+def _cause(stale: StaleFailure) -> Iterator[str]:
     if stale.failure.timed_out:
         yield Phrase("The {operation} timed out.", operation=stale.failure.operation)
     if stale.since is not None:
@@ -71,20 +72,17 @@ def _cause(incident: Incident, stale: StaleFailure) -> Iterator[str]:
         "The cluster keeps the last failure of an operation in its status until a clean-up, or until failure-timeout"
         " has passed. The entry does not describe the current state."
     )
-    count = _count(incident, stale)
-    if count is not None:
-        yield Phrase(
-            "Its fail count of {value} still counts towards migration-threshold {threshold}.",
-            value=count.value,
-            threshold=count.threshold,
-        )
 
 
-def _count(incident: Incident, stale: StaleFailure) -> FailCount | None:
-    key = (stale.failure.resource, stale.failure.node)
-    return next(
-        (count for count in incident.fail_counts if (count.resource, count.node) == key and count.threshold), None
-    )
+def _impact(incident: Incident, failure: Failure) -> Iterator[Part]:
+    for count in incident.fail_counts:
+        if (count.resource, count.node) == (failure.resource, failure.node) and count.threshold:
+            words = {"value": count.value, "threshold": count.threshold}
+            yield Part(
+                Aspect.IMPACT,
+                Phrase("Its fail count of {value} still counts towards migration-threshold {threshold}.", **words),
+            )
+            return
 
 
 def _remedy(incident: Incident, stale: StaleFailure) -> Iterator[str]:

@@ -18,7 +18,7 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration import VersionFacts
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.model import Evidence
 from ha_report.knowledge import base
 from ha_report.knowledge.model import KnownIssue
@@ -79,9 +79,8 @@ def _with_symptom(issue: KnownIssue, version: str, proof: tuple[Evidence, ...]) 
         severity="warning",
         confidence="possible" if issue.id in UNSPECIFIC else "likely",
         title=Phrase("{bug}: {what}", bug=bug, what=Phrase(issue.what)),
-        cause=Phrase.joined(
-            [Phrase("The quoted lines match this bug."), doubt if issue.id in UNSPECIFIC else "", _packages(version)]
-        ),
+        cause=Phrase("The quoted lines match this bug."),
+        parts=(Part(Aspect.OPEN, doubt if issue.id in UNSPECIFIC else ""), Part(Aspect.OPEN, _packages(version))),
         evidence=tuple(dict.fromkeys(proof)),
         remedy=(_update([issue], version),),
         references=(_reference(issue),),
@@ -89,14 +88,17 @@ def _with_symptom(issue: KnownIssue, version: str, proof: tuple[Evidence, ...]) 
 
 
 def _without_symptom(issues: Sequence[KnownIssue], version: str, source: tuple[Evidence, ...]) -> Finding:
-    sentences = [issue_sentence(issue, version) for issue in issues]
     return Finding(
         rule="known-issue",
         severity="notice",
         confidence="possible",
         title=_title(issues, version),
-        cause=Phrase.joined(
-            [*sentences, Phrase("Nothing in these files shows that it caused a problem."), _packages(version)]
+        cause=Phrase.joined(issue_sentence(issue, version) for issue in issues),
+        parts=(
+            Part(
+                Aspect.OPEN,
+                Phrase.joined([Phrase("Nothing in these files shows that it caused a problem."), _packages(version)]),
+            ),
         ),
         evidence=source,
         remedy=(_update(issues, version),),

@@ -10,7 +10,7 @@ from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.model import NOT_IN_BUNDLE, Event, InputFile
 from ha_report.incident.nodes.members_left import other_names
 from ha_report.incident.operations.failures import failures
@@ -47,9 +47,10 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
     if missing:
         yield _gap(
             Phrase("No logs from {missing} were read", missing=listed(missing)),
-            Phrase("What happened on {missing} is known only from the other nodes' logs.", missing=listed(missing)),
+            "",
             missing[0],
             (Phrase("Collect the logs from {missing} too, and analyze them all together.", missing=listed(missing)),),
+            Phrase("What happened on {missing} is known only from the other nodes' logs.", missing=listed(missing)),
         )
     for failure in failures(incident):
         files = logs.get(failure.node or "")
@@ -97,9 +98,9 @@ def _covers(files: list[InputFile], time_us: int) -> bool:
     )
 
 
-def _gap(title: str, cause: str, node: str | None, remedy: tuple[str, ...]) -> Finding:
+def _gap(title: str, cause: str, node: str | None, remedy: tuple[str, ...], impact: str = "") -> Finding:
     return Finding(
-        rule="log-gap", severity="notice", confidence="certain", title=title, cause=cause, node=node, remedy=remedy
+        "log-gap", "notice", "certain", title, cause, node=node, remedy=remedy, parts=(Part(Aspect.IMPACT, impact),)
     )
 
 
@@ -120,9 +121,12 @@ def rate_limited(incident: Incident) -> Iterator[Finding]:
                 node=node or Phrase("a node"),
                 time=clock(events[0].time_us),
             ),
-            cause=Phrase(
-                "The logging service applies a rate limit. Lines about a failure may be missing. The detail log"
-                " (pacemaker.log) is not limited."
+            cause=Phrase("The logging service applies a rate limit."),
+            parts=(
+                Part(
+                    Aspect.IMPACT,
+                    Phrase("Lines about a failure may be missing. The detail log (pacemaker.log) is not limited."),
+                ),
             ),
             node=node,
             time=utc(events[0].time_us),
