@@ -105,6 +105,31 @@ def _of_resources(incident: Incident) -> dict[tuple[str, str], list[Event]]:
     return dict(found)
 
 
+def first_about(
+    incident: Incident, resources: Iterable[str], kinds: tuple[str, ...], since_us: int | None, place: str | None = None
+) -> Event | None:
+    """Return the first event of `kinds` about `resources` from `since_us` on, in the most detailed log that has one.
+
+    `place` is the node or the value that it must have.
+    """
+    for events in _by_log(incident, frozenset(resources), kinds, place):
+        first = 0 if since_us is None else bisect_left(events, since_us - SECOND, key=_when)
+        if first < len(events):
+            return events[first]
+    return None
+
+
+@per_incident
+def _by_log(
+    incident: Incident, resources: frozenset[str], kinds: tuple[str, ...], place: str | None
+) -> list[list[Event]]:
+    by_rank: dict[int, list[Event]] = defaultdict(list)
+    for event in _events_about(incident, resources, kinds):
+        if place in (None, event.node, event.value):
+            by_rank[file_rank(event.file)].append(event)
+    return [by_rank[rank] for rank in sorted(by_rank)]
+
+
 def _when(event: Event) -> int:
     return END_OF_TIME if event.time_us is None else event.time_us
 

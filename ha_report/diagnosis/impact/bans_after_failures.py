@@ -2,20 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 from dataclasses import dataclass, field
-from itertools import takewhile
 from typing import TYPE_CHECKING
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import failure_timeout_of, parents_of
-from ha_report.incident.event_lookups import events_about, file_rank, results_of
+from ha_report.incident.event_lookups import first_about
+from ha_report.incident.history.model import Period
+from ha_report.incident.history.stays import next_start
 from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import later
 from ha_report.incident.phrases import clock, listed
 from ha_report.incident.resource_names import base_name
-from ha_report.times import SECOND, microseconds
+from ha_report.times import microseconds
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -29,7 +29,7 @@ class Aftermath:
     """The consequences of a failure as sentences, with the lines that prove them."""
 
     sentences: list[str] = field(default_factory=list)
-    sources: list[Source | Event] = field(default_factory=list)
+    sources: list[Source | Event | None] = field(default_factory=list)
     fenced: list[str] = field(default_factory=list)  # nodes that had to be fenced for it
     remedy: list[str] = field(default_factory=list)  # brings the resource back, though its cause remains
     also_on: Collection[str] = ()  # the nodes on which the same cause waits
@@ -38,13 +38,10 @@ class Aftermath:
 def add_bans(incident: Incident, failures: list[Failure], aftermath: Aftermath) -> None:
     """Add from which nodes the resource is banned."""
     names = {failures[0].resource, *(parent.id for parent in parents_of(incident, failures[0].resource))}
-    since = failures[0].time_us
-    fatal = earliest(
-        event for event in later(events_about(incident, names, "restart-prevented"), since) if event.value == "anywhere"
-    )
-    if fatal is not None or _is_fatal(failures):
+    fatal = first_about(incident, names, ("restart-prevented",), failures[0].time_us, "anywhere")
+    if fatal is not None or any(failure.rc == OcfRc.NOT_CONFIGURED for failure in failures):
         aftermath.sentences.append(Phrase("This error applies to the whole cluster: no other node is tried."))
-        aftermath.sources += [fatal] if fatal is not None else []
+        aftermath.sources.append(fatal)
         return
     _add_bans_from_nodes(incident, failures, names, aftermath)
 
@@ -88,19 +85,14 @@ def _add_bans_from_nodes(incident: Incident, failures: list[Failure], names: set
     for node, restart in restarts.items():
         if node not in often:
             aftermath.sentences.append(
-                Phrase("It was banned from {node} until {time}.", node=node, time=clock(restart.time_us))
+                Phrase("It was banned from {node} until {time}.", node=node, time=clock(restart.begin_us))
             )
-        aftermath.sources.append(restart)
-
-
-def _is_fatal(failures: list[Failure]) -> bool:
-    return any(failure.rc == OcfRc.NOT_CONFIGURED for failure in failures)
+        aftermath.sources.append(restart.source)
 
 
 def _was_banned(incident: Incident, names: set[str], node: str, since: int | None, aftermath: Aftermath) -> bool:
     """Say whether the resource was banned from `node`, and add the line that proves it."""
-    bans = later(events_about(incident, names, "banned-by-failures", "restart-prevented"), since)
-    line = earliest(event for event in bans if event.node == node)
+    line = first_about(incident, names, ("banned-by-failures", "restart-prevented"), since, node)
     if line is not None:
         aftermath.sources.append(line)
         return True
@@ -121,47 +113,8 @@ def _infinite_fail_counts(incident: Incident) -> frozenset[tuple[str, str]]:
     )
 
 
-def _restart(incident: Incident, failures: list[Failure], node: str) -> Event | None:
+def _restart(incident: Incident, failures: list[Failure], node: str) -> Period | None:
     """Return the first successful start on `node` after the last of the failures there."""
     ends = [failure.operations[-1].time for failure in failures if failure.node == node]
     last = max((microseconds(end) for end in ends if end is not None), default=None)
-    return None if last is None else start_since(incident, failures[0].resource, last + SECOND, node)
-
-
-def earliest(events: Iterable[Event]) -> Event | None:
-    """Return the earliest event of the most detailed log."""
-    return min(events, key=lambda event: (file_rank(event.file), event.time_us or 0, event.line), default=None)
-
-
-def last_start(incident: Incident, resource: str, since: int | None, node: str) -> Event | None:
-    """Return the last successful start on `node` after `since`, from the most detailed log."""
-    worked = later(_starts(incident, resource, node), since)
-    return _best_file(later(worked, worked[-1].time_us)) if worked else None
-
-
-@per_incident
-def _starts(incident: Incident, resource: str, node: str | None) -> list[Event]:
-    """Return the successful starts on `node`, or if that is None, on any node, in order of time."""
-    return [
-        event
-        for event in results_of(incident, resource)
-        if event.operation == "start"
-        and event.rc == OcfRc.OK
-        and node in (None, event.node)
-        and event.time_us is not None
-    ]
-
-
-def _best_file(events: Iterable[Event]) -> Event | None:
-    return min(events, key=lambda event: file_rank(event.file), default=None)
-
-
-def start_since(incident: Incident, resource: str, since: int | None, node: str | None) -> Event | None:
-    """Return the first successful start after `since` on `node`, or on any node, from the most detailed log."""
-    worked = iter(later(_starts(incident, resource, node), since))
-    first = next(worked, None)
-    if first is None:
-        return None
-    end = (first.time_us or 0) + SECOND
-    same = takewhile(lambda event: (event.time_us or 0) <= end, worked)
-    return _best_file((first, *same))
+    return None if last is None else next_start(incident, failures[0].resource, node, last)

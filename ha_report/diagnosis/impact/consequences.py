@@ -8,13 +8,13 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.impact.bans_after_failures import Aftermath, add_bans, earliest, last_start
+from ha_report.diagnosis.impact.bans_after_failures import Aftermath, add_bans
 from ha_report.diagnosis.impact.blocked_resources import blocked_nodes, stopped_with_it, until_clean_up
 from ha_report.diagnosis.impact.fenced_nodes import HAVE_OUTCOME, fenced_for
 from ha_report.diagnosis.impact.spare_nodes import end_of_standby, without_spare
 from ha_report.diagnosis.rules.held_back.scheduler_reasons import obstacles, why_no_failover
 from ha_report.incident.configuration_lookups import properties_of, resource_of, states_of
-from ha_report.incident.event_lookups import events_about
+from ha_report.incident.event_lookups import first_about
 from ha_report.incident.history.downtime import is_history
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.last_state import is_down_now, whereabouts
@@ -24,10 +24,9 @@ from ha_report.incident.history.waiting import waiting_for
 from ha_report.incident.model import PROMOTED, UNPROMOTED
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import later
 from ha_report.incident.operations.old_records import may_all_be_recovered
 from ha_report.incident.phrases import clock, listed
-from ha_report.times import microseconds
+from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -123,8 +122,9 @@ def _add_whereabouts(incident: Incident, failure: Failure, aftermath: Aftermath)
         return
     places = whereabouts(incident, failure.resource)
     if places.running:
-        started = last_start(incident, failure.resource, failure.time_us, places.running[0])
-        since = Phrase(" (since {time})", time=clock(started.time_us)) if started is not None else ""
+        last = history_of(incident).last(failure.resource)[places.running[0]]
+        is_new = last.operation == "start" and (last.begin_us or 0) > (failure.time_us or 0) - SECOND and last.begin_us
+        since = Phrase(" (since {time})", time=clock(last.begin_us)) if is_new else ""
         aftermath.sentences.append(
             Phrase(
                 "{resource} runs on {nodes}{since}.",
@@ -134,7 +134,7 @@ def _add_whereabouts(incident: Incident, failure: Failure, aftermath: Aftermath)
             )
         )
         aftermath.sentences += without_spare(incident, failure)
-        aftermath.sources += [started] if started is not None else []
+        aftermath.sources += [last.source] if is_new else []
     elif places.nowhere:
         aftermath.sentences.append(Phrase("{resource} is not running anywhere.", resource=failure.resource))
         _add_other_nodes(incident, failure, aftermath)
@@ -152,7 +152,7 @@ def _add_whereabouts(incident: Incident, failure: Failure, aftermath: Aftermath)
         aftermath.sentences.append(
             Phrase("{resource} may still be running on {node}.", resource=failure.resource, node=failure.node)
         )
-    elif nowhere := earliest(later(events_about(incident, [failure.resource], "cannot-run"), failure.time_us)):
+    elif nowhere := first_about(incident, [failure.resource], ("cannot-run",), failure.time_us):
         aftermath.sentences.append(Phrase("No node is eligible to run {resource}.", resource=failure.resource))
         aftermath.sources.append(nowhere)
 

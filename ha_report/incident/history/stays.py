@@ -12,7 +12,7 @@ from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.history.clones import multi_node_resources
-from ha_report.incident.history.model import ANY_NODE, Cause, Period, State
+from ha_report.incident.history.model import ANY_NODE, RUNS, Cause, Period, State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.model import Source
 from ha_report.times import SECOND, utc
@@ -83,6 +83,19 @@ def _on_node(periods: Sequence[Period]) -> Iterator[Stay]:
         if first.role and first.begin_us is not None and first.source is not None:
             end_us = None if after is None else run[-1].end_us or run[-1].confirmed_us or first.begin_us
             yield Stay(first.resource, first.node, first.role, first.begin_us, end_us, first.source, first, after)
+
+
+def next_start(incident: Incident, resource: str, node: str | None, time_us: int) -> Period | None:
+    """Return the first period after `time_us` that began with a successful start on `node`."""
+    starts = _starts(incident, resource, node)
+    first = bisect_right(starts, time_us, key=lambda period: period.begin_us or 0)
+    return starts[first] if first < len(starts) else None
+
+
+@per_incident
+def _starts(incident: Incident, resource: str, node: str | None) -> list[Period]:
+    periods = history_of(incident).periods.get(resource, {}).get(node or ANY_NODE, ())
+    return [period for period in periods if period.operation == "start" and period.state in RUNS and period.begin_us]
 
 
 def moves(incident: Incident, resource: str) -> list[tuple[Stay, Stay]]:

@@ -10,8 +10,9 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.configuration_lookups import resource_of, states_of
-from ha_report.incident.event_lookups import END_OF_TIME, between, file_rank, results_of
-from ha_report.incident.model import PROMOTED, RUNNING, Event, OcfRc, OperationRecord, Snapshot, Source
+from ha_report.incident.history.model import Period
+from ha_report.incident.history.stays import next_start
+from ha_report.incident.model import PROMOTED, RUNNING, OperationRecord, Snapshot, Source
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 from ha_report.times import SECOND
@@ -30,7 +31,7 @@ class StaleFailure(NamedTuple):
     failure: Failure
     shown: Source  # the line of the last crm_mon
     shown_us: int | None  # the time of the failure in that line
-    since: Event | None  # the successful start; None: only crm_mon shows that it runs
+    since: Period | None  # the successful start; None: only crm_mon shows that it runs
     only_shown: bool  # the failure is in no log
 
 
@@ -42,7 +43,7 @@ def stale_failures(incident: Incident) -> Iterator[StaleFailure]:
         place = min(failure.sources & shown.keys(), default=None)
         if place is None or not _runs(incident, failure):
             continue
-        since = _started_again(incident, failure, shown[place].time_us or 0)
+        since = next_start(incident, failure.resource, failure.node, shown[place].time_us or 0)
         if since is not None or _is_over(incident, failure):
             yield StaleFailure(
                 failure,
@@ -78,15 +79,6 @@ def _runs(incident: Incident, failure: Failure) -> bool:
         for instance in states_of(incident, failure.resource)
         if instance.node is not None and instance.node == failure.node
     )
-
-
-def _started_again(incident: Incident, failure: Failure, since_us: int) -> Event | None:
-    worked = [
-        event
-        for event in between(results_of(incident, failure.resource), since_us + 1, END_OF_TIME - 1)
-        if event.node == failure.node and event.operation == "start" and event.rc == OcfRc.OK
-    ]
-    return min(worked, key=lambda event: (file_rank(event.file), event.time_us or 0), default=None)
 
 
 def _is_over(incident: Incident, failure: Failure) -> bool:

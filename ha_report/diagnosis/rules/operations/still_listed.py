@@ -54,7 +54,7 @@ def _finding(incident: Incident, stale: StaleFailure) -> Finding:
         resource=failure.first.resource,
         node=failure.node,
         time=utc(stale.shown_us),
-        evidence=quotes(incident, [stale.shown, stale.since]),
+        evidence=quotes(incident, [stale.shown, stale.since.source if stale.since else None]),
         remedy=tuple(_remedy(incident, stale)),
         verify=(Phrase("The list of failed actions must be empty:"), watch(incident)),
         references=("Pacemaker Explained: failure-timeout",),
@@ -65,7 +65,7 @@ def _cause(stale: StaleFailure) -> Iterator[str]:
     if stale.failure.timed_out:
         yield Phrase("The {operation} timed out.", operation=stale.failure.operation)
     if stale.since is not None:
-        yield Phrase("It was restarted at {time} and is running.", time=date_and_clock(stale.since.time_us))
+        yield Phrase("It was restarted at {time} and is running.", time=date_and_clock(stale.since.begin_us))
     else:
         yield Phrase("It is shown as running on the node where it failed, so it has since been restarted.")
     yield Phrase(
