@@ -141,6 +141,11 @@ def group_of(incident: Incident, name: str) -> ConfiguredResource | None:
     return next((parent for parent in parents_of(incident, name) if parent.kind == "group"), None)
 
 
+def clone_of(incident: Incident, name: str) -> str:
+    """Return the clone or bundle that holds a resource; without one, the resource itself."""
+    return next((parent.id for parent in parents_of(incident, name) if parent.kind in CLONES), name)
+
+
 def members_in(incident: Incident, name: str) -> list[str]:
     """Return a resource and all that it holds, in order."""
     found: dict[str, None] = {}

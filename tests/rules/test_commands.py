@@ -81,7 +81,7 @@ def long_options(words):
 
 
 def test_every_function_of_the_advice_is_called_here():
-    functions = {name for name in advice.__all__ if callable(getattr(advice, name)) and name.islower()}
+    functions = {name for name in vars(advice) if callable(getattr(advice, name)) and name.islower()}
     assert functions - NO_COMMANDS == set(CALLS)
 
 

@@ -1,5 +1,7 @@
 """Commands that add constraints.  A constraint on a promotable clone is for its promoted instance.
 
+Constraints name the clone of a resource: pcs refuses a resource that is inside one.
+
 Sources: crm(8); pcs(8).
 """
 
@@ -11,19 +13,18 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.shell_syntax import for_each_shell
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version
-from ha_report.incident.configuration_lookups import is_promotable, parents_of
+from ha_report.incident.configuration_lookups import clone_of, is_promotable
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _PROMOTED = (0, 11)  # pcs: the role is "Promoted", and was "master"
-_CLONES = ("clone", "master", "bundle")
 
 
 def add_colocation(incident: Incident, resource: str, primary: str) -> tuple[Command, ...]:
     """Return the commands with which a resource runs only where `primary` does."""
-    resource, primary = _or_its_clone(incident, resource), _or_its_clone(incident, primary)
+    resource, primary = clone_of(incident, resource), clone_of(incident, primary)
     crm_role, pcs_role = "", ""
     if is_promotable(incident, primary):
         is_new, version = has_pacemaker(incident, 2, 1), package_version(incident, "pcs")
@@ -40,7 +41,7 @@ def add_colocation(incident: Incident, resource: str, primary: str) -> tuple[Com
 
 def add_order(incident: Incident, first: str, then: str) -> tuple[Command, ...]:
     """Return the commands with which a resource starts only after `first`."""
-    first, then = _or_its_clone(incident, first), _or_its_clone(incident, then)
+    first, then = clone_of(incident, first), clone_of(incident, then)
     action = "promote" if is_promotable(incident, first) else "start"
     name = quote(f"{first}-before-{then}")
     return for_each_shell(
@@ -54,8 +55,3 @@ def add_order(incident: Incident, first: str, then: str) -> tuple[Command, ...]:
 def start_after(incident: Incident, resource: str, needed: str, kind: str) -> tuple[Command, ...]:
     """Return the commands that add a constraint, of the kind "order" or "colocation", so that a resource follows another."""
     return add_order(incident, needed, resource) if kind == "order" else add_colocation(incident, resource, needed)
-
-
-def _or_its_clone(incident: Incident, resource: str) -> str:
-    """Return the name for a constraint: pcs refuses that of a resource inside a clone."""
-    return next((parent.id for parent in parents_of(incident, resource) if parent.kind in _CLONES), resource)

@@ -14,7 +14,8 @@ from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.nodes import set_property, watch
 from ha_report.diagnosis.advice.resources import show_resource
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_1_0, pacemaker_version
-from ha_report.incident.configuration_lookups import agent_of, configurations, parameters_of, properties_of
+from ha_report.incident.configuration_lookups import agent_of, parameters_of, properties_of
+from ha_report.incident.nodes.fence_devices import fence_devices
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -115,7 +116,7 @@ def fencing_property(incident: Incident) -> str:
 
 def turn_on_fencing(incident: Incident) -> Iterator[str]:
     """Yield how to turn fencing on, after adding a device: without one, the cluster then starts nothing."""
-    if not has_fence_device(incident):
+    if not fence_devices(incident):
         yield from add_fence_devices(incident)
     yield Phrase("Once each node has a working device, turn fencing on:")
     yield from set_property(incident, fencing_property(incident), "true")
@@ -127,12 +128,6 @@ def add_fence_devices(incident: Incident) -> Iterator[str]:
     yield installed_fence_agents(incident)
     yield Phrase("The devices that the cluster can use must be listed here:")
     yield fence_devices_now(incident)
-
-
-def has_fence_device(incident: Incident) -> bool:
-    """Say whether any fence device is configured."""
-    configured = [resource.agent for configuration in configurations(incident) for resource in configuration.resources]
-    return any((agent or "").startswith("stonith:") for agent in (*configured, *(r.agent for r in incident.resources)))
 
 
 def try_fence_device(incident: Incident, device: str, target: str | None = None) -> Iterator[str]:

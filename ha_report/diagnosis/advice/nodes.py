@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.fixed_commands import cluster, cluster_daemons, networking, repairs
+from ha_report.diagnosis.advice.shell_syntax import for_each_shell
 from ha_report.diagnosis.advice.tools_and_versions import (
     has_pacemaker,
     has_systemd,
@@ -175,8 +176,7 @@ def node_command(incident: Incident, verb: str, node: str) -> tuple[Command, ...
 def set_property(incident: Incident, name: str, value: str) -> tuple[Command, ...]:
     """Return the commands that set a property of the cluster, one for each shell."""
     setting = quote(f"{name}={value}")
-    texts = {"crm": f"crm configure property {setting}", "pcs": f"pcs property set {setting}"}
-    return tuple(Command(texts[shell], "changes") for shell in shells(incident))
+    return for_each_shell(incident, f"crm configure property {setting}", f"pcs property set {setting}")
 
 
 def require_quorum(incident: Incident) -> Iterator[str]:

@@ -14,7 +14,7 @@ from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.fixed_commands import databases
 from ha_report.diagnosis.advice.nodes import watch
 from ha_report.diagnosis.advice.resources import cleanup, locate, start, stop
-from ha_report.incident.configuration_lookups import parameters_of, parents_of
+from ha_report.incident.configuration_lookups import clone_of, parameters_of
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
 
@@ -32,15 +32,9 @@ class Step(NamedTuple):
 
 def _while_stopped(incident: Incident, resource: str, node: str | None, why: str, *steps: Step) -> Iterator[str]:
     """Yield the steps that stop the resource and check that, then `steps`, which must leave it stopped, then its start."""
-    whole = next(
-        (parent.id for parent in parents_of(incident, resource) if parent.kind in ("clone", "master")), resource
-    )
+    whole = clone_of(incident, resource)
     yield why
-    yield Phrase(
-        "This interrupts {resource} and everything that depends on it. Have the cluster stop it on all nodes:",
-        resource=resource,
-    )
-    yield from stop(incident, whole)
+    yield from _stop_everywhere(incident, resource)
     yield Phrase(
         "Continue only when this shows that {resource} is NOT running, and every other node is online or known to be off:",
         resource=resource,
@@ -52,6 +46,14 @@ def _while_stopped(incident: Incident, resource: str, node: str | None, why: str
         yield from (Command(text, step.effect, node) for text in step.texts)
     yield Phrase("Let the cluster run {resource} again:", resource=resource)
     yield from start(incident, whole)
+
+
+def _stop_everywhere(incident: Incident, resource: str) -> Iterator[str]:
+    yield Phrase(
+        "This interrupts {resource} and everything that depends on it. Have the cluster stop it on all nodes:",
+        resource=resource,
+    )
+    yield from stop(incident, clone_of(incident, resource))
 
 
 def repair_file_system(incident: Incident, resource: str, node: str, device: str) -> Iterator[str]:
@@ -91,17 +93,10 @@ def recover_crashed_primary(incident: Incident, resource: str, node: str) -> Ite
     """
     configured = parameters_of(incident, resource) or {}
     pgdata = configured.get("pgdata") or "PGDATA"
-    whole = next(
-        (parent.id for parent in parents_of(incident, resource) if parent.kind in ("clone", "master")), resource
-    )
     yield Phrase(
         "Only if no other node was promoted since the crash, let PostgreSQL recover once on {node}.", node=node
     )
-    yield Phrase(
-        "This interrupts {resource} and everything that depends on it. Have the cluster stop it on all nodes:",
-        resource=resource,
-    )
-    yield from stop(incident, whole)
+    yield from _stop_everywhere(incident, resource)
     yield Phrase(
         "The status may still show it, because its stop fails. Continue only when this lists no server on each node:",
     )
@@ -110,4 +105,4 @@ def recover_crashed_primary(incident: Incident, resource: str, node: str) -> Ite
     yield Command(f"runuser -u postgres -- postgres --single -D {quote(pgdata)} postgres </dev/null", "destroys", node)
     yield Phrase("Clean up, and let the cluster run {resource} again:", resource=resource)
     yield cleanup(incident, resource, node)
-    yield from start(incident, whole)
+    yield from start(incident, clone_of(incident, resource))

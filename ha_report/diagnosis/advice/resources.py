@@ -86,8 +86,9 @@ def clear_bans(incident: Incident, resource: str) -> Command:
 
 def remove_constraint(incident: Incident, constraint: str) -> tuple[Command, ...]:
     """Return the commands that remove a constraint, one for each shell; pcs knows `remove` in all versions."""
-    texts = {"crm": f"crm configure delete {quote(constraint)}", "pcs": f"pcs constraint remove {quote(constraint)}"}
-    return tuple(Command(texts[shell], "changes") for shell in shells(incident))
+    return for_each_shell(
+        incident, f"crm configure delete {quote(constraint)}", f"pcs constraint remove {quote(constraint)}"
+    )
 
 
 def set_parameter(incident: Incident, resource: str, name: str, value: str) -> tuple[Command, ...]:

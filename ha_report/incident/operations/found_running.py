@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration_lookups import parents_of
+from ha_report.incident.configuration_lookups import clone_of, parents_of
 from ha_report.incident.event_lookups import between, events_of, file_rank, results_of
 from ha_report.incident.model import Event, OcfRc
 from ha_report.incident.nodes.daemon_deaths import deaths
@@ -73,7 +73,7 @@ def _found(incident: Incident, name: str) -> FoundRunning | None:
     first, last = next(iter(probes.values())), [*probes.values()][-1]
     is_known = any(time_us < (first.time_us or 0) for time_us in started.values())
     is_elsewhere = len(probes) > 1 or bool(started.keys() - probes.keys())
-    is_single = not _is_clone(incident, name)
+    is_single = clone_of(incident, name) == name
     return FoundRunning(
         name,
         tuple(probes.values()),
@@ -89,10 +89,6 @@ def _was_started(incident: Incident, probe: Event, started_us: int | None) -> bo
         return False
     began = between(events_of(incident, "stack-started"), started_us, probe.time_us or 0)
     return not any(event.writer == probe.node for event in began)
-
-
-def _is_clone(incident: Incident, name: str) -> bool:
-    return any(resource.kind in ("clone", "master", "bundle") for resource in parents_of(incident, name))
 
 
 def _created(incident: Incident, name: str, time_us: int) -> Event | None:
