@@ -25,10 +25,11 @@ from ha_report.diagnosis.rules.fencing.fencing_by_others import (
     PASSES_ON,
     broken_handlers,
     handlers_alone,
+    is_stranger,
+    no_such_node,
     repair_handler,
     why_broken,
 )
-from ha_report.diagnosis.rules.fencing.fencing_of_strangers import is_stranger, no_such_node
 from ha_report.diagnosis.rules.fencing.not_unfenced import not_unfenced
 from ha_report.diagnosis.rules.held_back.start_refused import named
 from ha_report.incident.claim import Topic

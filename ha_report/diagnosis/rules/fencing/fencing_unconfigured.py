@@ -1,21 +1,25 @@
-"""Fencing that was needed but not configured: turned off, or on without a fence device.
+"""Fencing that was needed but not configured: turned off, or on without a fence device for the node.
 
 Sources: `unpack_status()` and `pcmk__order_stops_before_fencing()` of the scheduler; `finalize_op()` of the fencer, with the
-result "No such device" (1.1 to 2.1) or "No fence device" (2.1.3 and later).
+result "No such device" (1.1 to 2.1) or "No fence device" (2.1.3 and later); `register_if_fencing_device()` and
+`can_fence_host_with_device()` in daemons/fenced.
 """
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import (
     CHECK_CONFIGURATION,
     add_fence_devices,
     confirm_off,
+    enable_fence_device,
     fence_devices_now,
     fencing_history,
     set_parameter,
+    show_resource,
     turn_on_fencing,
 )
 from ha_report.diagnosis.build_finding import joined
@@ -23,12 +27,13 @@ from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.impact.fenced_nodes import until_fenced
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.fencing.locks_without_fencing import locks_without_fencing
-from ha_report.diagnosis.rules.fencing.unusable_fence_devices import UnusableDevice, unusable_devices
 from ha_report.incident.claim import Claim
-from ha_report.incident.configuration_lookups import configurations, property_source
+from ha_report.incident.configuration_lookups import configurations, known_nodes, property_source, resource_of
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.history.intentions import DISABLED
 from ha_report.incident.history.last_state import is_left_alone, stopped_everywhere
+from ha_report.incident.history.periods import history_of
 from ha_report.incident.model import Event, Evidence
 from ha_report.incident.nodes.fence_devices import fence_devices, fences_by_watchdog, fencing_is_off, waiting_resources
 from ha_report.incident.nodes.fencing import Fencing, fencings
@@ -36,7 +41,7 @@ from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import clock, listed, some
 from ha_report.incident.resource_names import base_name
-from ha_report.incident.status_lines import line_of, unclean_nodes, warning_of_pcs
+from ha_report.incident.status_lines import line_of, lines_marking, unclean_nodes, warning_of_pcs
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -44,6 +49,15 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _MOST_DEVICES = 3  # that a finding names
+_NAMES = {"pcmk_host_list": re.compile(r"[^\s,;]+"), "pcmk_host_map": re.compile(r"(?:^|[\s;])([^\s;:=]+)[:=]")}
+
+
+class UnusableDevice(NamedTuple):
+    """A fence device that the cluster does not use for a node."""
+
+    why: str
+    evidence: tuple[Evidence, ...]
+    remedy: tuple[str, ...]  # none: it is rightly for another node
 
 
 def fencing_unconfigured(incident: Incident) -> Iterator[Finding]:
@@ -97,7 +111,7 @@ def _cannot_fence(
     # By hand, of a node that nobody lost.
     tested_with = refused.client if refused and departure is None and not is_unclean else None
     shown_us = incident.snapshots[-1].time_us if is_unclean and incident.snapshots else None
-    unusable = unusable_devices(incident, node)[:_MOST_DEVICES]
+    unusable = _unusable_devices(incident, node)[:_MOST_DEVICES]
     corrections = [step for device in unusable for step in device.remedy]
     return Finding(
         rule="fencing-unconfigured",
@@ -221,6 +235,50 @@ def _nothing_starts(incident: Incident, stopped: list[str], proof: tuple[Evidenc
         evidence=joined(proof, quotes(incident, [source])),
         remedy=(*add_fence_devices(incident),),
         verify=(CHECK_CONFIGURATION,),
+    )
+
+
+def _unusable_devices(incident: Incident, node: str) -> list[UnusableDevice]:
+    """Return why each device cannot fence `node`, those to be corrected first; nothing if any may be able to."""
+    found = [_for_others(incident, name, node) or _disabled(incident, name, node) for name in fence_devices(incident)]
+    return sorted(filter(None, found), key=lambda device: not device.remedy) if all(found) else []
+
+
+def _disabled(incident: Incident, name: str, node: str) -> UnusableDevice | None:
+    if history_of(incident).unwanted_now(name) != DISABLED:
+        return None
+    return UnusableDevice(
+        Phrase("{resource} is disabled (target-role=Stopped)", resource=name),
+        lines_marking(incident, name, "disabled", "Stopped")[:1],
+        (
+            Phrase("Enable the device. The cluster then powers {node} off or resets it:", node=node),
+            enable_fence_device(incident, name),
+        ),
+    )
+
+
+def _for_others(incident: Incident, name: str, node: str) -> UnusableDevice | None:
+    device = resource_of(incident, name)
+    if device is None or device.parameters.get("pcmk_host_check", "static-list") != "static-list":
+        return None
+    lists = [parameter for parameter in _NAMES if parameter in device.parameters]
+    hosts = [host for parameter in lists for host in _NAMES[parameter].findall(device.parameters[parameter])]
+    if not hosts or node.lower() in map(str.lower, hosts):
+        return None
+    correction = (
+        Phrase(
+            "Correct {parameter} of {device}: it needs the names that the cluster uses. The cluster can then fence"
+            " {node} at once. Check its current value:",
+            parameter=lists[0],
+            device=name,
+            node=node,
+        ),
+        show_resource(incident, name),
+    )
+    return UnusableDevice(
+        Phrase("{parameter} of {device} lists only {hosts}", parameter=listed(lists), device=name, hosts=listed(hosts)),
+        quotes(incident, [device.parameter_sources.get(parameter) for parameter in lists]),
+        () if set(hosts) <= set(known_nodes(incident)) else correction,
     )
 
 

@@ -1,4 +1,4 @@
-"""Failures that are over but still listed in the status.
+"""Failures that only a status shows: without the operation that failed, or long after they were over.
 
 Sources: Pacemaker Explained, failure-timeout and "Cleaning up" of crm_resource(8).
 """
@@ -8,15 +8,20 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import CLEAN_UP, cleanup, forget_failures, watch
+from ha_report.diagnosis.advice import CLEAN_UP, cleanup, forget_failures, look_closer, watch
+from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.impact.blocked_resources import blocked_nodes, held_up, until_clean_up
 from ha_report.diagnosis.rule import Rule
-from ha_report.incident.claim import Topic
+from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration_lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.stale_failures import StaleFailure, stale_failures
-from ha_report.incident.phrases import date_and_clock
+from ha_report.incident.phrases import date_and_clock, listed
+from ha_report.incident.resource_names import base_name
+from ha_report.incident.status_lines import lines_marking
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -94,6 +99,47 @@ def _remedy(incident: Incident, stale: StaleFailure) -> Iterator[str]:
         yield from forget_failures(incident, failure.resource)
 
 
+def shown_failed(incident: Incident) -> Iterator[Finding]:
+    """Say that a status shows a resource as FAILED, if nothing shows which operation failed and why.
+
+    The list of failed actions at the end of a status has both.  People often leave it out when they copy.  What ran on
+    a remote node fails with the connection to it.
+    """
+    known = {failure.resource for failure in failures(incident)}
+    marked = [state for state in incident.resources if state.failed and not known & {base_name(state.id), state.node}]
+    unknown = Phrase(
+        "The status marks it as FAILED. The failed operation and the agent's reason are in the list of failed actions,"
+        " which is not part of the input."
+    )
+    for name in dict.fromkeys(base_name(state.id) for state in marked):
+        nodes = [state.node for state in marked if base_name(state.id) == name and state.node]
+        blocked = blocked_nodes(incident, name)
+        impact = (until_clean_up(blocked), *held_up(incident, name)) if blocked else ()
+        where = Phrase(" on {nodes}", nodes=listed(nodes)) if nodes else ""
+        yield Finding(
+            rule="shown-failed",
+            severity="error",
+            confidence=OPEN_CAUSE,
+            title=Phrase(
+                "{resource} failed{where} and is blocked; the reason is not in these files", resource=name, where=where
+            )
+            if blocked
+            else Phrase("{resource} failed{where}; the reason is not in these files", resource=name, where=where),
+            cause="",
+            parts=(Part(Aspect.OPEN, unknown), *(Part(Aspect.IMPACT, sentence) for sentence in impact)),
+            resource=name,
+            node=nodes[0] if nodes else None,
+            evidence=lines_marking(incident, name, "FAILED", 'failed="true"'),
+            remedy=(
+                Phrase("Get the full status, and read the failed actions at its end:"),
+                watch(incident),
+                *look_closer(incident, name, nodes[0] if nodes else None, None),
+                *((CLEAN_UP, *(cleanup(incident, name, node) for node in blocked)) if blocked else ()),
+            ),
+            verify=(watch(incident),),
+        )
+
+
 RULES = (
     Rule(
         id="failure-still-listed",
@@ -105,5 +151,15 @@ RULES = (
             "the successful start since then",
         ),
         example="  * r_app 5s-interval monitor on node01 returned 'not running' at Mon Nov 23 14:10:24 2026",
+    ),
+    Rule(
+        id="shown-failed",
+        find=shown_failed,
+        depth=Depth.STATE,
+        looks_at=(
+            "resources that a status output marks as FAILED",
+            "that no failed operation of theirs is known",
+        ),
+        example="     pgsqld\t(ocf::heartbeat:pgsqlms):\tFAILED node01",
     ),
 )

@@ -1,6 +1,6 @@
-"""Fenced nodes whose slot on the sbd disk still holds the message, which can keep them out of the cluster.
+"""Fencings that only a record shows: the history in a status, or the node's slot on the sbd disk.
 
-Source: sbd(8), SBD_STARTMODE; servant_md() in src/sbd-md.c.
+Sources: crm_mon(8), --fence-history; sbd(8), SBD_STARTMODE; servant_md() in src/sbd-md.c.
 """
 
 from __future__ import annotations
@@ -9,13 +9,17 @@ from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import boot_history, cluster_daemons, fence_devices, look_for_node, watch
+from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.rule import Rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import SbdSetting, SbdSlot
 from ha_report.incident.configuration_lookups import machine_facts, sbd_settings
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.last_state import is_node_up
+from ha_report.incident.nodes.fencing import Fencing, fencings
+from ha_report.incident.phrases import clock
+from ha_report.times import utc
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -98,6 +102,43 @@ def _remedy(incident: Incident, node: str, sender: str | None, *, refuses: bool 
     yield from fence_devices.CLEAR_SBD_SLOT.for_each_disk({"target": node, "devices": disks.value if disks else ""})
 
 
+def fenced_without_log(incident: Incident) -> Iterator[Finding]:
+    """Say that a node that is back up was fenced in the period that the files cover, and no log shows why.
+
+    The history keeps a fencing until the whole cluster is stopped, so earlier ones are left out.
+    """
+    begin_us, end_us = incident.window_us
+    for fencing in fencings(incident):
+        is_recent = begin_us is not None and end_us is not None and begin_us <= fencing.end_us <= end_us
+        is_unlogged = fencing.only_listed and not any(file.logs(fencing.end_us) for file in incident.inputs)
+        if fencing.done and is_recent and is_unlogged and is_node_up(incident, fencing.node):
+            yield _only_listed(incident, fencing)
+
+
+def _only_listed(incident: Incident, fencing: Fencing) -> Finding:
+    return Finding(
+        rule="fenced-without-log",
+        severity="notice" if fencing.client else "warning",
+        confidence=OPEN_CAUSE,
+        title=Phrase("{node} was fenced at {time}", node=fencing.node, time=clock(fencing.end_us)),
+        cause="",
+        parts=(
+            Part(
+                Aspect.OPEN,
+                Phrase("The fencing history lists it. No logs from that time were read, so the reason is not known."),
+            ),
+        ),
+        node=fencing.node,
+        time=utc(fencing.end_us),
+        evidence=quotes(incident, fencing.results[:1]),
+        remedy=(
+            Phrase("Provide the cluster logs for that time from all nodes."),
+            Phrase("On {node}:", node=fencing.node),
+            boot_history(incident),
+        ),
+    )
+
+
 RULES = (
     Rule(
         id="sbd-slot-not-clear",
@@ -109,5 +150,14 @@ RULES = (
         ),
         example="1\tnode02\treset\tnode01",
         until_node_returns=True,
+    ),
+    Rule(
+        id="fenced-without-log",
+        find=fenced_without_log,
+        looks_at=(
+            "a successful fencing in the history of a status, between the first and the last time in the files",
+            "that no log of the cluster covers that time; with one, the finding is node-lost",
+        ),
+        example="* reboot of node02 successful: delegate=node01, client=pacemaker-controld.96, origin=node01",
     ),
 )
