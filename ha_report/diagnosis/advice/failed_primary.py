@@ -11,8 +11,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.fixed_commands import databases
 from ha_report.incident.configuration_lookups import parameters_of, states_of
-from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.history.periods import history_of
+from ha_report.incident.event_lookups import END_OF_TIME, between, results_of
 from ha_report.incident.model import PROMOTED, OcfRc
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
@@ -56,11 +55,15 @@ def steps_for_data(incident: Incident, failure: Failure) -> Iterator[str]:
 
 
 def _was_promoted(incident: Incident, failure: Failure) -> bool:
-    """Say whether the failed instance was the promoted one: by its answer, the status, or the history."""
+    """Say whether the failed instance was the promoted one: by its answer, the status, or its last promotion."""
     if failure.rc in (OcfRc.RUNNING_PROMOTED, OcfRc.FAILED_PROMOTED):
         return True
     shown = states_of(incident, failure.resource)
     if any(instance.role in PROMOTED and instance.failed and instance.node == failure.node for instance in shown):
         return True
-    before = history_of(incident).at(failure.resource, failure.time_us or END_OF_TIME).get(failure.node or "")
-    return before is not None and before.role in PROMOTED
+    changes = [
+        event.operation
+        for event in between(results_of(incident, failure.resource), 0, failure.time_us or END_OF_TIME)
+        if event.node == failure.node and event.operation in ("start", "promote", "demote") and event.rc == OcfRc.OK
+    ]
+    return changes[-1:] == ["promote"]

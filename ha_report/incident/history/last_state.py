@@ -6,7 +6,7 @@ from itertools import takewhile
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.configuration import StackFacts
-from ha_report.incident.configuration_lookups import configurations, known_nodes, states_of
+from ha_report.incident.configuration_lookups import configurations, known_nodes, parents_of, resource_of, states_of
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.model import ANY_NODE, AWAY, DOES_NOT_RUN, RUNS, Membership, NodePeriod, State
 from ha_report.incident.history.periods import history_of
@@ -159,5 +159,9 @@ def is_stopped_on_all_nodes(incident: Incident) -> bool:
 
 def is_left_alone(incident: Incident, resource: str) -> bool:
     """Say whether an administrator has disabled, deleted or unmanaged a resource, so that the cluster does not start it."""
-    unmanaged = any(state.managed is False for state in states_of(incident, resource))
-    return unmanaged or history_of(incident).unwanted_now(resource) is not None
+    levels = filter(None, (resource_of(incident, resource), *parents_of(incident, resource)))
+    return (
+        history_of(incident).unwanted_now(resource) is not None
+        or any(state.managed is False for state in states_of(incident, resource))
+        or any(level.meta.get("is-managed", "").lower() in ("false", "off", "no", "0") for level in levels)
+    )

@@ -31,7 +31,6 @@ from ha_report.diagnosis.rules.fencing.fencing_by_others import (
     why_broken,
 )
 from ha_report.diagnosis.rules.fencing.not_unfenced import not_unfenced
-from ha_report.diagnosis.rules.held_back.start_refused import named
 from ha_report.incident.claim import Topic
 from ha_report.incident.configuration_lookups import fencing_option
 from ha_report.incident.event_lookups import between, events_of, quotes
@@ -47,7 +46,7 @@ from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, result_lines
-from ha_report.incident.phrases import clock, listed
+from ha_report.incident.phrases import clock, listed, some
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
@@ -327,7 +326,7 @@ def _state_after(incident: Incident, attempt: _Attempt) -> Iterator[str]:
         yield Phrase("{node} stays UNCLEAN, and its resources are not started elsewhere.", node=fencing.node)
         waiting = waiting_resources(incident, fencing.node)
         if waiting:
-            yield Phrase("Until it is fenced, {resources} cannot be recovered.", resources=named(waiting))
+            yield Phrase("Until it is fenced, {resources} cannot be recovered.", resources=some(waiting))
 
 
 def _remedy(incident: Incident, attempt: _Attempt) -> Iterator[str]:

@@ -28,7 +28,13 @@ from ha_report.diagnosis.impact.fenced_nodes import until_fenced
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.fencing.locks_without_fencing import locks_without_fencing
 from ha_report.incident.claim import Claim
-from ha_report.incident.configuration_lookups import configurations, known_nodes, property_source, resource_of
+from ha_report.incident.configuration_lookups import (
+    configurations,
+    is_disabled,
+    known_nodes,
+    property_source,
+    resource_of,
+)
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.intentions import DISABLED
@@ -48,6 +54,7 @@ from ha_report.translation import Phrase
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
+_DEFINITION = 60  # lines of a resource in a configuration
 _MOST_DEVICES = 3  # that a finding names
 _NAMES = {"pcmk_host_list": re.compile(r"[^\s,;]+"), "pcmk_host_map": re.compile(r"(?:^|[\s;])([^\s;:=]+)[:=]")}
 
@@ -245,11 +252,14 @@ def _unusable_devices(incident: Incident, node: str) -> list[UnusableDevice]:
 
 
 def _disabled(incident: Incident, name: str, node: str) -> UnusableDevice | None:
-    if history_of(incident).unwanted_now(name) != DISABLED:
+    if not is_disabled(incident, name) and history_of(incident).unwanted_now(name) != DISABLED:
         return None
+    device = resource_of(incident, name)
+    configured = incident.quotes.around(device.source, 0, _DEFINITION) if device else []
     return UnusableDevice(
         Phrase("{resource} is disabled (target-role=Stopped)", resource=name),
-        lines_marking(incident, name, "disabled", "Stopped")[:1],
+        tuple(line for line in configured if "target-role" in line.text)[:1]
+        or lines_marking(incident, name, "disabled")[:1],
         (
             Phrase("Enable the device. The cluster then powers {node} off or resets it:", node=node),
             enable_fence_device(incident, name),

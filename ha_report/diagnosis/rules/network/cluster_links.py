@@ -156,8 +156,8 @@ def _lost_token(incident: Incident, event: Event) -> Finding:
         time=utc(event.time_us),
         evidence=joined(card.lines if card else (), quotes(incident, [event])),
         parts=(
-            *(() if card else (*deciding_timeout(incident, event.writer), unknown)),
-            *(was_fenced(incident, fencing) for fencing in fenced),
+            *(() if card else deciding_timeout(incident, event.writer)),
+            *([was_fenced(incident, each) for each in fenced] or [unknown]),
         ),
         remedy=(*(card.remedy if card else ()), Phrase("Check which nodes and links are up:"), LINKS),
         verify=(LINKS,),
