@@ -5,6 +5,7 @@ from __future__ import annotations
 import getpass
 import os
 
+from collectors.node.machine_items import SERVICE_CONFIG
 from ha_report.files.bundle import Manifest
 
 FORM = """\
@@ -26,6 +27,7 @@ What was gathered
   window:  {begin} to {end}
   cluster: {cluster}
 {nodes}
+  configuration files of services: {service_config}
 {missing}"""
 
 
@@ -41,7 +43,19 @@ def description(manifest: Manifest) -> str:
         end=manifest.end.isoformat(sep=" ", timespec="seconds"),
         cluster=manifest.cluster or "unnamed",
         nodes="\n".join(f"  node:    {node.name}, {node.state}" for node in manifest.nodes),
+        service_config=_service_config(manifest),
         missing="".join(f"  missing: {line}\n" for line in missing),
+    )
+
+
+def _service_config(manifest: Manifest) -> str:
+    choice = manifest.asked.get("service_config", "none")
+    if choice == "none":
+        return SERVICE_CONFIG[choice]
+    secrets = "masked" if manifest.asked.get("sanitize", True) else "NOT masked"
+    return (
+        f"{SERVICE_CONFIG[choice]}.\n    They are in NODE/service_config.txt, without comments and key files; secrets are {secrets}."
+        "\n    Read them before you share the bundle; `--service-config none` leaves them out."
     )
 
 

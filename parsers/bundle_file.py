@@ -28,7 +28,7 @@ from parsers.recognise import (
     xml_format,
 )
 from parsers.status.recognise import looks_like
-from parsers.system.formats import SYSTEM_READERS, system_format
+from parsers.system.formats import SYSTEM_READERS, TITLE, system_format
 from parsers.text import journal_file
 from parsers.text.dates import latest_date, utc_offset
 from parsers.text.file_head import BINARY, read_head
@@ -115,7 +115,14 @@ def _read_head(file: BundleFile, scratch: Path | None) -> str | None:
         file.head = read_head(text)[0].decode("utf-8", "replace")
         return None
     reason = OWN_REPORT if reason is None and is_own_report(head) else reason
-    if scratch and head and reason in (None, BINARY) and (restored := restore(path, head, scratch)):
+    is_as_written = head.startswith(TITLE)  # the pages and JSON in a service's configuration are not its form
+    if (
+        scratch
+        and head
+        and not is_as_written
+        and reason in (None, BINARY)
+        and (restored := restore(path, head, scratch))
+    ):
         file.restored, file.found = restored, file.found._replace(path=restored.path)
         head, reason = read_head(restored.path)
         reason = reason if head else "contains only NUL bytes"

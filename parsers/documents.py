@@ -43,7 +43,7 @@ from parsers.status import text as crm_mon_text
 from parsers.status import xml as crm_mon_xml
 from parsers.status.recognise import looks_like
 from parsers.system import tables
-from parsers.system.formats import SYSTEM_READERS
+from parsers.system.formats import SYSTEM_READERS, UNITS
 from parsers.system.local_times import NodeTime
 from parsers.text import xml_tree
 from parsers.text.file_head import read_beginning
@@ -125,11 +125,12 @@ def _sections(text: str, document: Document) -> Iterator[tuple[str, str]]:
     """Yield each section that is about the cluster, with empty lines in place of the text before it, and what it is."""
     headings = list(HEADING.finditer(text))
     ends = [*[found.start() for found in headings[1:]], len(text)]
-    lines, counted, empty = 0, 0, 0
+    lines, counted, empty, has_units = 0, 0, 0, False
     for heading, end in zip(headings, ends, strict=True):
         begin = heading.end()
         kind = kind_of_section(text[begin + 1 : min(end, begin + LONGEST)].partition("\n")[0])
-        if kind == UNRELATED:
+        has_units |= kind == UNITS
+        if kind in (UNRELATED, UNITS):
             continue
         lines += text.count("\n", counted, begin)
         counted, empty = begin, empty + lines
@@ -137,6 +138,8 @@ def _sections(text: str, document: Document) -> Iterator[tuple[str, str]]:
             document.damage = f"it has too many sections; the unread part begins on line {lines + 1}"
             return
         yield "\n" * lines + text[begin:end], kind
+    if has_units:  # hundreds of sections, which their reader finds by itself
+        yield text, UNITS
 
 
 def _read_section(text: str, kind: str | None, file: str, time: NodeTime, document: Document) -> None:

@@ -55,10 +55,14 @@ class Layout:
 
 
 _SERVICES = r"postgresql|pgsql|mysql|mariadb|redis|tomcat[^/]*|haproxy|named|rabbitmq|libvirt/qemu|ctdb"
+_CONFIGURED = r"apache2|bind|haproxy|httpd|my|my\.cnf\.d|mysql|named|nginx|postfix|postgresql|redis|samba|squid"
 # Outputs that consist of messages, often without a time: of the kernel, of daemons, and of the scheduler on the CIB.
 _WITH_MESSAGES = r"[^/]*(?:dmesg|blackbox|crm_verify|dlm_[a-z_]*dump|(?:log|debug|messages|extract)\.txt)[^/]*"
 _SOS: Rows = (
     (r"(?:proc/drbd|sos_commands/drbd/drbd(?:setup|adm)_status.*)", "drbd"),
+    (r"proc/net/bonding/[^/]+", "system-bonds"),
+    # The kernel's last messages before a crash have no time, and may be years old: they make no events.
+    (r"var/crash/[^/]+/(?:vmcore-dmesg\.txt|dmesg\.\d+)|(?:sys/fs|var/lib/systemd)/pstore/(?:.*/)?(?:dmesg|console)(?:-[^/.]+|\.txt)", OUTPUT),
     (r"(?:proc|sys)/.*", UNRELATED),
     (r"hostname|etc/hostname|sos_commands/(?:host|general)/hostname", HOST),
     (r"uname|sos_commands/kernel/uname_-a", UNAME),
@@ -88,7 +92,14 @@ _SOS: Rows = (
     (r"sos_commands/systemd/systemctl_list-unit-files", "system-unit-files"),
     (r"sos_commands/(?:logs|postgresql|libvirt)/ls_-\w*R\w*_.*", "system-listing"),
     (r"var/log/(?:dpkg\.log|apt/history\.log|dnf\.rpm\.log|yum\.log|zypp/history)(?:\.1)?", "system-package-log"),
-    (r"var/log/(?:auth\.log|secure)(?:\.1)?", "system-sudo-log"),
+    (r"var/log/(?:auth\.log|secure)(?:[-.]\d[^/]*)?", "system-sudo-log"),
+    (r"sos_commands/systemd/systemctl_show_service_--all|etc/systemd/system/[^/]+\.service\.d/[^/]+\.conf", "system-units"),
+    (r"sos_commands/systemd/journalctl_--list-boots", "system-boots"),
+    (r"sos_commands/(?:selinux/sestatus|apparmor/apparmor_status)", "system-security"),
+    (r"var/log/audit/audit\.log(?:\.1)?", "system-denials"),
+    (r"(?:sos_commands/sar|var/log/(?:sa|sysstat))/sar\d+", "system-sar"),
+    (r"sos_commands/systemd/systemctl_list-timers_--all|var/log/cron(?:\.log)?", "system-jobs"),
+    (rf"(?!.*-available/)(?:etc/(?:{_CONFIGURED})|var/lib/pgsql)(?:/.*)?\.(?:conf|cfg|cnf|cf)", "system-service-config"),
     (r"sos_commands/(?:logs/journalctl_--no-pager.*|kernel/dmesg)", LOG),
     (r"(?:var|run)/log/journal/[^/]+/system[^/]*", LOG),
     # Of a file or an output that is too large, the end is kept here, and a link stands in its place.
@@ -104,7 +115,7 @@ _SOS: Rows = (
 )  # fmt: skip
 
 _OTHER_TOPICS = (
-    "bpf|cimom|crash|cron|dbus|dhcp|dns|docker|email|etc|fs-[a-z0-9-]+|hardware|ib|ldap|livepatch|memory|messages_config"
+    "bpf|cimom|cron|dbus|dhcp|dns|docker|email|etc|fs-[a-z0-9-]+|hardware|ib|ldap|livepatch|memory|messages_config"
     "|messages_localwarn|modules|mpio|network-.+|nfs|ntp|nvme|ocfs2|plymouth|print|proc|rpm-verify|samba|sar|security-[a-z]+"
     "|shell_history|slert|slp|smt|ssh|sssd|supportconfig|sysconfig|sysfs|transactional-update|tuned|udev|x|y2log"
 )
@@ -113,7 +124,9 @@ _SUPPORTCONFIG: Rows = (
         r"(?:basic-environment|basic-health-check|env|fs-diskio|lvm|network|open-files|rpm|systemd|updates)\.txt",
         SECTIONS,
     ),
+    (r"(?:crash|security-(?:apparmor|audit|selinux))\.txt", SECTIONS),
     (r"pam\.txt", "system-passwd"),
+    (r"sar/sar\d+", "system-sar"),
     (r"(?:messages(?:-\d+)?|boot)\.txt", LOG),
     (r"(?:ha|drbd|haproxy|web|plugin-.*(?:ha|sap|pacemaker).*)\.txt", BY_CONTENT),
     (rf"(?:{_OTHER_TOPICS}|plugin-.*)\.txt|summary\.xml|(?:docker|podman|sar)/.*", UNRELATED),
@@ -122,7 +135,12 @@ _OUTPUTS: Rows = (
     (rf"(?:[^/]+/)?(?:{_WITH_MESSAGES})", BY_CONTENT),
     (r"(?:[^/]+/)?[^/]+\.(?:txt|conf|cf|env|dump)", OUTPUT),
 )
-_OWN: Rows = ((r"[^/]+/hosts", "hosts"), (r"[^/]+/permissions\.txt", "system-listing"), *_OUTPUTS)
+_OWN: Rows = (
+    (r"[^/]+/hosts", "hosts"),
+    (r"[^/]+/permissions\.txt", "system-listing"),
+    (r"[^/]+/vmcore-dmesg\.txt", OUTPUT),
+    *_OUTPUTS,
+)
 # The scheduler's graphs as pictures, the number of its last input, and the script that gathered.
 _REPORTS: Rows = ((r"(?:.*/)?pengine/[^/]*\.(?:dot|png|last)|collector|\.env", UNRELATED), *_OUTPUTS)
 
@@ -148,6 +166,10 @@ _SECTIONS: Rows = (
     (r"/etc/sysconfig/sbd", "sbd-settings"),
     (r"sbd -d \S+ (?:list|dump)", "sbd-slots"),
     (r"(?:cat )?/proc/drbd", "drbd"),
+    (r"drbdadm dump|/etc/drbd\.(?:conf|d/[^/]+\.(?:conf|res))", "drbd.conf"),
+    (r"systemctl show '[^']+\.service'.*", "system-units"),
+    (r"sestatus|aa-status", "system-security"),
+    (r"/var/log/audit/audit\.log(?: - Last \d+ Lines)?", "system-denials"),
     (r"systemctl status (?:pacemaker|corosync|sbd)\b.*", "units"),
     (r"rpm -q(?:a|a --last|a \| e?grep .*| \w.*)", "versions"),
     (r"ip (?:addr|-stats link)", "ip-addr"),

@@ -22,19 +22,9 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from collectors.node.item import NOTHING, Item
+from collectors.node.machine_items import MACHINE, SERVICES
 
-class Item(NamedTuple):
-    """One file of the bundle, and the command whose output it keeps."""
-
-    file: str  # inside the node's folder of the bundle
-    command: str
-    touches: str = ""  # what the command may change or start on the node; NOTHING where it reads only
-    limit_s: int = 10  # a hanging command is ended then; limits.sh says what hangs
-    slow: bool = False  # left out with -Q/--quick
-    needs: str = ""  # programs and paths; if none exists, the command is not run
-
-
-NOTHING = "nothing"
 # corosync logs an error when others than root ask it (exec/ipc_glue.c), so they do not.
 ASKS_COROSYNC = "nothing; users whom corosync would refuse do not ask it, as it logs that"
 # crm_log_args in lib/common/logging.c; later versions do so for commands that change something.
@@ -254,8 +244,8 @@ PHASES = {
     "journal": JOURNAL,  # its newest entries
     "logs": (),  # the newest lines of each
     "cluster": CLUSTER,
-    "node": (*SYSTEM, *NETWORK, *CONFIGURATION),
-    "needs": NEEDS,
+    "node": (*SYSTEM, *MACHINE, *NETWORK, *CONFIGURATION),
+    "needs": (*NEEDS, *SERVICES),
     "folders": (),
     "older": (),  # the rest of the journal and of the logs
     "extras": EXTRAS,

@@ -9,7 +9,9 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from collectors.node import collected_items
-from collectors.node.collected_items import Folder, Item
+from collectors.node.collected_items import Folder
+from collectors.node.item import Item
+from collectors.node.machine_items import UNIT_SETTINGS
 from ha_report.files import sudo_programs
 
 HERE = Path(__file__).parent
@@ -25,6 +27,10 @@ SCRIPTS = (
     "paths.sh",
     "failures.sh",
     "changes.sh",
+    "units.sh",
+    "machine.sh",
+    "service_files.sh",
+    "service_config.sh",
     "processes.sh",
     "limits.sh",
     "node.sh",
@@ -46,6 +52,7 @@ class Window:
     nodes: tuple[str, ...] = ()  # all nodes that are collected from; output that is the same on all comes from the DC
     wait_s: int = 0  # wait at most so long for a running transition to finish
     cap_bytes: int = CAP_BYTES  # of one log
+    service_config: str = "failed"  # a key of machine_items.SERVICE_CONFIG
     item_timeout_s: int = ITEM_TIMEOUT_S  # all limits grow with it
     login_s: int = 0  # the program may begin so long after `asked_s`
 
@@ -138,6 +145,7 @@ def _settings(window: Window, key: str) -> list[str]:
             [
                 f"from={window.begin_s} to={window.end_s} asked={window.asked_s} cap={window.cap_bytes}",
                 f"item_timeout={window.item_timeout_s} login_s={window.login_s}",
+                f"service_config={shlex.quote(window.service_config)} unit_settings={','.join(UNIT_SETTINGS)}",
                 f"nodes={shlex.quote(' '.join(window.nodes))}",
                 f"ha_logs={shlex.quote(chr(10).join(window.ha_logs))}",
                 f"extra_logs={shlex.quote(chr(10).join(window.extra_logs))}",

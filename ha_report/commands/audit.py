@@ -113,7 +113,7 @@ def _given_or_gathered(sources: Sequence[str], access: list[str]) -> Iterator[tu
 
     with temporary_folder() as folder:
         try:
-            manifest = gather_quickly(folder / "cluster", access)
+            manifest = gather_quickly(folder / "cluster", ["--service-config", "readable", *access])
         except NotANode as error:
             raise NotANode(
                 "This machine is not a node of a cluster.\n"

@@ -51,6 +51,7 @@ class Job:
             ha_logs=tuple(self.asked["ha_logs"]),
             extra_logs=tuple(self.asked["extra_logs"]),
             quick=self.asked["quick"],
+            service_config=self.asked.get("service_config", "failed"),
             nodes=tuple(self.wanted),
             wait_s=self.wait_s,
             cap_bytes=self.asked["log_limit"] << 20,
@@ -78,6 +79,7 @@ def fresh_job(options: Options, access: Access) -> Job:
     asked = {
         "ha_logs": list(options.ha_logs), "extra_logs": list(options.extra_logs), "quick": options.quick,
         "log_limit": options.log_limit, "secrets": list(options.secrets), "sanitize": options.sanitize,
+        "service_config": options.service_config,
     }  # fmt: skip
     manifest = Manifest(__version__, options.cluster or cluster, begin, end, now, asked)
     return Job(

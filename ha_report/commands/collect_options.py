@@ -9,6 +9,7 @@ from typing import NamedTuple
 import click
 
 from collectors.node import collected_items
+from collectors.node.machine_items import SERVICE_CONFIG
 from collectors.node.program import ITEM_TIMEOUT_S
 from collectors.node.ssh import PATIENCE
 from ha_report.commands.options import language, quiet, timezone, together
@@ -39,6 +40,7 @@ class Options(NamedTuple):
     extra_logs: tuple[str, ...]
     log_limit: int
     node_limit: int
+    service_config: str
     quick: bool
     wait: int | None
     secrets: tuple[str, ...]
@@ -109,6 +111,9 @@ options = together(
                  help="Gather at most this much from the end of each log."),
     click.option("--node-limit", default=4096, show_default=True, type=click.IntRange(1), metavar="MB",
                  help="Gather at most this much from each node, uncompressed."),
+    click.option("--service-config", type=click.Choice(list(SERVICE_CONFIG)), default="failed", show_default=True,
+                 help="Which configuration files of services to gather: the world-readable ones of failed resources, those of all"
+                 " resources, protected files too, or none. Never keys."),
     click.option("-Q", "--quick", is_flag=True, help="Skip slow items: package verification, backtraces, blackbox."),
     click.option("--wait", is_flag=False, flag_value=WAIT_S, type=click.IntRange(1, 3600), metavar="[SECONDS]",
                  help=f"First wait up to this long for the cluster to become idle. [default: {WAIT_S}]"),

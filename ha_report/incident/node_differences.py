@@ -58,6 +58,8 @@ KINDS = {
     "lvm": Phrase("setting in lvm.conf"),
     "fstab": Phrase("entry in /etc/fstab"),
     "unit": Phrase("unit"),
+    "unit setting": Phrase("setting of a unit"),
+    "security": Phrase("security module"),
     "system": Phrase("operating system"),
     "package": Phrase("package"),
 }
@@ -181,6 +183,8 @@ _READERS: dict[str, tuple[Callable[[Incident, str], _Rows], bool]] = {
     "lvm": (lambda incident, node: system_of(incident, node).lvm_settings, True),
     "fstab": (_fstab, True),
     "unit": (lambda incident, node: system_of(incident, node).unit_files, False),
+    "unit setting": (lambda incident, node: system_of(incident, node).unit_settings, False),
+    "security": (lambda incident, node: system_of(incident, node).security_modes, False),
     "system": (_system, False),
     "package": (lambda incident, node: system_of(incident, node).packages, True),
 }

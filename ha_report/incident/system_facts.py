@@ -91,6 +91,14 @@ class SudoCommand(NamedTuple):
     source: Source
 
 
+class Denial(NamedTuple):
+    """An access that SELinux or AppArmor denied, from the log of auditd."""
+
+    time_us: int
+    text: str  # the whole record
+    source: Source
+
+
 class AgentParameter(NamedTuple):
     """A parameter as the meta-data of its agent describes it."""
 
@@ -134,4 +142,7 @@ class SystemFacts(NamedTuple):
     package_changes: tuple[PackageChange, ...] = ()
     sudo_commands: tuple[SudoCommand, ...] = ()
     agents: tuple[Agent, ...] = ()
+    unit_settings: tuple[Setting, ...] = ()  # "nginx.service Restart"
+    security_modes: tuple[Setting, ...] = ()  # "SELinux", "AppArmor", "AppArmor /usr/sbin/named"
+    denials: tuple[Denial, ...] = ()
     undecoded: tuple[Source, ...] = ()

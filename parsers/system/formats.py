@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.system_facts import SystemFacts
-from parsers.system import package_logs, paths, resource_needs, sudo_lines, tables
+from parsers.system import package_logs, paths, resource_needs, security, sudo_lines, tables, unit_settings
 from parsers.system.local_times import NodeTime
 
 _Reader = Callable[[Sequence[str], str, NodeTime], SystemFacts]
@@ -19,7 +19,13 @@ def _timeless(reader: Callable[[Sequence[str], str], SystemFacts]) -> _Reader:
     return lambda lines, file, _: reader(lines, file)
 
 
+def _no_facts(*_: object) -> SystemFacts:
+    return SystemFacts()
+
+
 PACKAGE_LOG = "system-package-log"
+UNITS = "system-units"
+TITLE = b"# ha-report: "  # and the name of the format, in the first line of a file that our collector wrote
 SYSTEM_READERS: dict[str, _Reader] = {
     PACKAGE_LOG: package_logs.read,
     "system-sudo-log": sudo_lines.read,
@@ -34,6 +40,11 @@ SYSTEM_READERS: dict[str, _Reader] = {
     "system-sysctl": _timeless(tables.sysctls),
     "system-lvm": _timeless(tables.lvm_settings),
     "system-unit-files": _timeless(tables.unit_files),
+    UNITS: _timeless(unit_settings.read),
+    "system-security": _timeless(security.modes),
+    "system-denials": _timeless(security.denials),
+    # These are for people to read.  They are no logs, whatever their lines say.
+    **{f"system-{name}": _no_facts for name in ("boots", "bonds", "sar", "jobs", "data-folders", "service-config")},
 }
 _FIRST_LINE = when_used(rf"# ha-report: (?P<name>[a-z-]+)$|{package_logs.FIRST_LINE}")
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from collectors.node import collected_items, ssh
-from collectors.node.collected_items import Item
+from collectors.node.item import Item
 from collectors.node.program import Window, assembled, program
 from tests.collectors.conftest import ALL_SHELLS, left_of, nothing_is_left, start, statuses
 

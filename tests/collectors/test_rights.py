@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 import pytest
 
-from collectors.node.collected_items import Item
+from collectors.node.item import Item
 from collectors.node.program import Window, assembled
 from ha_report.errors import PARTIAL
 from tests.collectors.conftest import ALL_SHELLS, nodes_of

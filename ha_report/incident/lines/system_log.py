@@ -18,6 +18,7 @@ from ha_report.incident.lines.quotes import NEARBY_LINES
 from ha_report.incident.lines.service_logs import errors_in_service_log
 from ha_report.incident.model import Event, Evidence, InputFile, Source
 from ha_report.incident.nodes.lost_nodes import departures
+from ha_report.incident.nodes.node_system import denials_near
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, lines_of_agent
 from ha_report.incident.operations.run_periods import good_periods, period_of
@@ -71,7 +72,7 @@ def system_lines(incident: Incident, node: str | None, time_us: int | None, patt
     for anchor in _anchors(incident, node, time_us):
         for line in _near(incident, anchor, pattern):
             found.setdefault(line.text, line)
-    return list(found.values())
+    return [*found.values(), *(line for line in denials_near(incident, node, time_us) if pattern.search(line.text))]
 
 
 def lines_between(incident: Incident, node: str | None, begin_us: int, end_us: int) -> list[tuple[int, Evidence]]:

@@ -8,12 +8,14 @@ from itertools import chain
 from typing import TYPE_CHECKING
 
 from ha_report.incident.cache import per_incident
+from ha_report.incident.model import Evidence
 from ha_report.incident.system_facts import PackageChange, PathStatus, SudoCommand, SystemFacts
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
+_NEAR_US = 30 * SECOND
 _LONGEST_RUN_US = 3 * 3600 * SECOND  # of apt, which logs only when it began
 
 
@@ -31,6 +33,14 @@ def system_of(incident: Incident, node: str) -> SystemFacts:
         package_changes=tuple(_changes_once(joined.package_changes)),
         sudo_commands=tuple(sorted(_commands_once(joined.sudo_commands), key=lambda row: row.time_us or 0)),
     )
+
+
+def denials_near(incident: Incident, node: str | None, time_us: int | None) -> list[Evidence]:
+    """Return what auditd logged as denied on a node about that time."""
+    if node is None or time_us is None:
+        return []
+    near = (row for row in system_of(incident, node).denials if abs(row.time_us - time_us) <= _NEAR_US)
+    return [Evidence(*row.source, row.text) for row in near]
 
 
 @per_incident

@@ -1,0 +1,19 @@
+"""The row that describes one item to collect."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+
+class Item(NamedTuple):
+    """One file of the bundle, and the command whose output it keeps."""
+
+    file: str  # inside the node's folder of the bundle
+    command: str
+    touches: str = ""  # what the command may change or start on the node; NOTHING where it reads only
+    limit_s: int = 10  # a hanging command is ended then; limits.sh says what hangs
+    slow: bool = False  # left out with -Q/--quick
+    needs: str = ""  # programs and paths; if none exists, the command is not run
+
+
+NOTHING = "nothing"

@@ -1,0 +1,210 @@
+#!/bin/sh
+# Prints what happened to the machine in the window: boots, crashes, denials, load, cron jobs and timers; and the state of
+# its security modules and bonds.  A part of the program that runs on a cluster node; see node.sh.  It uses logs.sh,
+# window.sh, changes.sh and rights.sh.
+#
+# Sources: journalctl(1), systemd-pstore(8), sar(1), auditd.conf(5), sestatus(8); sos's plugins kdump, kernel and sar.
+
+: "${from:=0}" "${to:=0}" "${at:=0}" "${work=}" "${box=}"
+
+most_boots=10     # whose last lines are printed
+most_jobs=3000
+most_denials=1000
+most_sar_days=7
+
+# ---- boots
+
+# Prints the last 100 boots that the journal has, with times in UTC.  journalctl is asked once, as it opens every file.
+journal_boots() {
+    if [ -s "$work/boots" ]; then cat "$work/boots"; return; fi
+    ! have journalctl || TZ=UTC journalctl -q --no-pager --list-boots | tail -n 100 | tee "$work/boots.new"
+    [ ! -s "$work/boots.new" ] || mv "$work/boots.new" "$work/boots"
+} 2>/dev/null
+
+# Prints the boots of the journal; those of wtmp, too, if the journal is lost at each boot.
+boots() {
+    boots_listed=$(journal_boots)
+    [ -z "$boots_listed" ] || printf '$ journalctl --list-boots\n%s\n\n' "$boots_listed"
+    case $boots_listed in *' -1 '* | '-1 '* | *'
+-1 '*) return ;; esac
+    [ ! -s /var/log/wtmp ] || ! have last ||
+        { echo '$ last -x -F reboot shutdown'; read_file /var/log/wtmp last -x -F -n 100 -f /proc/self/fd/0 reboot shutdown; }
+}
+
+# Prints the IDs of the boots that ended in the window, which is some time between their last entry and the next boot.
+boots_that_ended() {
+    journal_boots | {
+        # shellcheck disable=SC2034  # for time_of
+        zone=0 ended_id=''
+        while read -r _ ended_next ended_times; do
+            case $ended_next in '' | *[!0-9a-f]*) continue ;; esac
+            time_of "$ended_times" || continue
+            [ -z "$ended_id" ] || [ "$at" -lt "$from" ] || echo "$ended_id"
+            ended_id=''
+            time_of "${ended_times#*:[0-6][0-9] }" && [ "$at" -le "$to" ] && ended_id=$ended_next
+        done
+    }
+}
+
+# Prints the last lines of each of them.  systemd before 234 knows no microseconds in ISO 8601.
+boot_ends() {
+    # shellcheck disable=SC2046  # IDs
+    set -- $(boots_that_ended)
+    [ $# -le $most_boots ] || shift $(($# - most_boots))
+    for ends_id; do
+        echo "\$ journalctl -b $ends_id -n 100"
+        journalctl -q --no-pager -b "$ends_id" -n 100 -o short-iso-precise 2>/dev/null ||
+            journalctl -q --no-pager -b "$ends_id" -n 100 -o short-iso
+        echo
+    done
+}
+
+# Prints the end of the newest $1 of the files $2..., if they were written since the window began, each below its time.
+recent_ends() {
+    recent_most=$1
+    shift
+    for recent_file; do
+        [ ! -f "$recent_file" ] || ! is_one_line "$recent_file" || set -- "$@" "$recent_file"
+        shift
+    done
+    [ $# = 0 ] || stat -c '%Y %n' -- "$@" | sort -rn | head -n "$recent_most" | while read -r recent_time recent_file; do
+        [ "$recent_time" -ge "$from" ] || break
+        recent_text=$(show_file "$recent_file" tail -c 65536 </dev/null) || continue
+        printf '# written at %s\n%s\n\n' "$(date -d "@$recent_time" +%Y-%m-%dT%H:%M:%S%z)" "$recent_text"
+    done
+}
+
+# Prints the kernel's last messages before a crash, as kdump saved them on Red Hat, Debian and SUSE.
+crash_messages() {
+    crash_folder=/var/crash
+    [ ! -f /etc/kdump.conf ] || crash_folder=$(lines_with '^path' /etc/kdump.conf | while read -r crash_key crash_value _; do
+        [ "$crash_key" != path ] || echo "/${crash_value#/}"
+    done)
+    recent_ends 5 "${crash_folder:-/var/crash}"/*/vmcore-dmesg.txt /var/crash/*/dmesg /var/crash/*/dmesg.*
+}
+
+# Prints those that the firmware kept; systemd moves them to the disk at the next boot, and joins their parts.
+pstore_messages() {
+    recent_ends 20 /sys/fs/pstore/dmesg-*[0-9] /sys/fs/pstore/console-* /var/lib/systemd/pstore/dmesg-*[0-9] \
+        /var/lib/systemd/pstore/console-* /var/lib/systemd/pstore/dmesg.txt /var/lib/systemd/pstore/*/dmesg.txt \
+        /var/lib/systemd/pstore/*/*/dmesg.txt
+}
+
+# ---- SELinux and AppArmor
+
+# Prints the mode of SELinux in the words of sestatus, and the profiles of AppArmor with their modes.
+security_modes() {
+    security_value=''
+    { read -r security_value </sys/fs/selinux/enforce; } 2>/dev/null
+    case $security_value in
+    1) printf 'SELinux status: enabled\nCurrent mode: enforcing\n' ;;
+    0) printf 'SELinux status: enabled\nCurrent mode: permissive\n' ;;
+    *) [ ! -f /etc/selinux/config ] || echo 'SELinux status: disabled' ;;
+    esac
+    [ ! -f /etc/selinux/config ] || lines_with '^SELINUX=' /etc/selinux/config | while read -r security_value _; do
+        case $security_value in SELINUX=*) echo "Mode from config file: ${security_value#*=}" ;; esac
+    done
+    { read -r security_value </sys/module/apparmor/parameters/enabled; } 2>/dev/null || return 0
+    [ "$security_value" = Y ] || { echo 'apparmor module is disabled.'; return; }
+    echo 'apparmor module is loaded.'
+    head -n 500 /sys/kernel/security/apparmor/profiles 2>/dev/null
+}
+
+# Prints the denials in the logs of auditd.  Where that does not run, the kernel writes them to the journal or to syslog.
+denials() {
+    denials_log=$(lines_with '^log_file' /etc/audit/auditd.conf | while IFS=' =' read -r denials_key denials_value; do
+        [ "$denials_key" != log_file ] || echo "$denials_value"
+    done)
+    ! hidden "${denials_log:=/var/log/audit/audit.log}" || echo 'only root may read the log of auditd' >&2
+    printf '%s\n' "$denials_log" | log_facts | sort -n -k 2 | while read -r _ denials_changed _ denials_path; do
+        [ "$denials_changed" -lt "$from" ] || read_file "$denials_path" tail -c 16777216 </dev/null
+    done | matching 'avc: *denied\|apparmor="DENIED"\|apparmor="ALLOWED"' | denials_in_window | tail -n $most_denials
+}
+
+# Other records of the audit log have command lines and what was typed.
+denials_in_window() {
+    while IFS= read -r denial; do
+        case ${denial%%audit(*} in *type=AVC\ * | *type=USER_AVC\ *) ;; *) continue ;; esac
+        case $denial in *avc:*denied* | *'apparmor="DENIED"'* | *'apparmor="ALLOWED"'*) ;; *) continue ;; esac
+        denial_time=${denial#*audit(} denial_time=${denial_time%%.*}
+        case $denial_time in '' | *[!0-9]* | ????????????*) continue ;; esac
+        [ "$denial_time" -lt "$from" ] || [ "$denial_time" -gt "$to" ] || printf '%s\n' "$denial"
+    done
+}
+
+# ---- load
+
+# Prints what sysstat recorded of processors, load, memory, swapping, disks and the network, for each day of the window.
+# The first sample is not printed, so sar begins a quarter of an hour earlier.
+sar_reports() {
+    sar_time=$((from - 900))
+    [ $sar_time -ge $((to - most_sar_days * 86400)) ] || sar_time=$((to - most_sar_days * 86400))
+    sar_last=$(date -d "@$to" '+%Y%m%d %H:%M:%S')
+    while [ $sar_time -le "$to" ]; do
+        # shellcheck disable=SC2046  # day and time
+        set -- $(date -d "@$sar_time" '+%Y%m%d %H:%M:%S') 23:59:59
+        [ "$1" != "${sar_last% *}" ] || set -- "$1" "$2" "${sar_last#* }"
+        sar_of_day "$@"
+        clock_of "$2"
+        sar_time=$((sar_time + 86400 - ${clock:-0}))
+    done
+}
+
+# Prints the samples of the day $1 from $2 to $3.  A file that is named after the day alone may be of an earlier month.
+sar_of_day() {
+    for sar_file in "/var/log/sa/sa$1" "/var/log/sysstat/sa$1" "/var/log/sa/sa${1#??????}" "/var/log/sysstat/sa${1#??????}"; do
+        [ -f "$sar_file" ] || continue
+        [ "$(stat -c %Y -- "$sar_file")" -ge "$sar_time" ] || continue
+        show_file "$sar_file" env S_TIME_FORMAT=ISO sar -u -q -r -W -b -d -p -n DEV,EDEV -s "$2" -e "$3" -f /proc/self/fd/0 |
+            head -c 1048576
+        return
+    done
+}
+
+# ---- cron jobs and timers
+
+# Prints the timers, then the runs of cron jobs and of the timers' services in the window.
+jobs_that_ran() {
+    set --
+    if [ -d /run/systemd/system ]; then
+        jobs_timers=$(systemctl --no-pager --full --all list-timers)
+        printf '$ systemctl list-timers --all\n%s\n\n' "$jobs_timers"
+        set -f
+        for jobs_word in $jobs_timers; do
+            case $jobs_word in *.service) set -- "$@" "UNIT=$jobs_word" ;; esac
+        done
+        set +f
+    fi
+    if [ -r /var/log/cron ] || [ -r /var/log/cron.log ]; then
+        recent_lines ' CMD (\|run-parts.* starting \|Job .* started' $most_jobs "$(one_a_line /var/log/cron /var/log/cron.log)" |
+            without_arguments
+    else
+        set -- SYSLOG_IDENTIFIER=CRON SYSLOG_IDENTIFIER=CROND SYSLOG_IDENTIFIER=anacron ${1:++} "$@"
+    fi
+    [ $# = 0 ] || ! have journalctl ||
+        journalctl -q --no-pager -r -o short-iso --since "@$from" --until "@$((to + 1))" "$@" 2>/dev/null |
+        head -n $most_jobs | tac | without_arguments
+}
+
+# Passes on the lines that tell of a run.  Of a cron job's command, the programs and paths are kept; "..." replaces the rest.
+without_arguments() {
+    set -f
+    while IFS= read -r job_line; do
+        case $job_line in
+        *' CMD ('*) ;;
+        *' CMDOUT '* | *' CMDEND '*) continue ;;
+        *' systemd[1]: '* | *run-parts*' starting '* | *': Job '*' started') printf '%s\n' "$job_line"; continue ;;
+        *) continue ;;
+        esac
+        job_words=${job_line#* CMD (} job_kept='' job_begins=yes
+        for job_word in ${job_words%)}; do
+            case $job_begins:$job_word in
+            *:'&&' | *:'||' | *:'|' | *:';' | *:'{' | *:'(') job_kept="$job_kept $job_word" job_begins=yes; continue ;;
+            *:*[!A-Za-z0-9._/-]* | no:[!/]* | no:/[!a-z]*) job_kept="${job_kept% ...} ..." ;;
+            *) job_kept="$job_kept $job_word" ;;
+            esac
+            case $job_word in *[\'\"]*) job_kept="${job_kept% ...} ..."; break ;; *=*) ;; *) job_begins=no ;; esac
+        done
+        printf '%s CMD (%s)\n' "${job_line%% CMD (*}" "${job_kept# }"
+    done
+}

@@ -1,0 +1,51 @@
+"""The items on the machine and its services that support engineers ask for; collected_items.py says how a row is written.
+
+Their commands are in units.sh, machine.sh, service_files.sh and service_config.sh.
+"""
+
+from __future__ import annotations
+
+from collectors.node.item import NOTHING, Item
+
+# What --service-config gathers, and how description.txt says it.
+SERVICE_CONFIG = {
+    "failed": "of resources that failed, the files that every account on the node may read",
+    "readable": "of all resources, the files that every account on the node may read",
+    "all": "of all resources, also the files that only some accounts may read",
+    "none": "none",
+}
+# Never Environment: people put passwords there.
+UNIT_SETTINGS = """
+Id LoadState LoadError ActiveState SubState Result StatusText UnitFileState FragmentPath DropInPaths NeedDaemonReload
+MainPID ExecMainCode ExecMainStatus ExecMainStartTimestamp ExecMainExitTimestamp ActiveEnterTimestamp InactiveEnterTimestamp
+ConditionResult ConditionTimestamp AssertResult Job Requires Requisite BindsTo PartOf Conflicts Wants After WantedBy TriggeredBy
+Type User Group DynamicUser SupplementaryGroups UMask WorkingDirectory RootDirectory PIDFile EnvironmentFile EnvironmentFiles
+ExecCondition ExecStartPre ExecStart ExecStartPost ExecStop KillMode
+Restart RestartUSec NRestarts StartLimitBurst StartLimitInterval StartLimitIntervalUSec TimeoutStartUSec TimeoutStopUSec
+RuntimeMaxUSec WatchdogUSec LimitNOFILE LimitNOFILESoft LimitNPROC LimitMEMLOCK LimitAS LimitFSIZE LimitCORE LimitRTPRIO
+Slice MemoryLimit MemoryHigh MemoryMax MemorySwapMax MemoryCurrent MemoryPeak TasksMax TasksCurrent CPUQuotaPerSecUSec
+OOMPolicy OOMScoreAdjust ProtectSystem ProtectHome PrivateTmp PrivateDevices PrivateNetwork PrivateUsers ProtectKernelTunables
+ReadWritePaths ReadOnlyPaths InaccessiblePaths ReadWriteDirectories ReadOnlyDirectories InaccessibleDirectories
+StateDirectory RuntimeDirectory LogsDirectory NoNewPrivileges CapabilityBoundingSet AmbientCapabilities MemoryDenyWriteExecute
+RestrictAddressFamilies RestrictRealtime IPAddressAllow IPAddressDeny DevicePolicy SELinuxContext AppArmorProfile
+""".split()
+_LOADS_UNITS = "systemd reads the files of a unit that it has not loaded"
+
+MACHINE = (
+    Item("units.txt", "units", _LOADS_UNITS, needs="systemctl"),
+    Item("boots.txt", "boots | titled boots", NOTHING, 20),
+    Item("vmcore-dmesg.txt", "crash_messages", NOTHING, needs="/var/crash /etc/kdump.conf"),
+    Item("pstore.txt", "pstore_messages", NOTHING, needs="/sys/fs/pstore /var/lib/systemd/pstore"),
+    Item("security.txt", "security_modes | titled security", NOTHING, needs="/etc/selinux/config /sys/fs/selinux/enforce /sys/module/apparmor"),
+    Item("denials.txt", "denials | titled denials", NOTHING, needs="/var/log/audit /etc/audit/auditd.conf"),
+    Item("bonds.txt", "head -v -n 500 /proc/net/bonding/* 2>/dev/null | titled bonds", NOTHING, needs="/proc/net/bonding"),
+)  # fmt: skip
+
+# These read what boots.txt and agents.txt had, so they come in a later phase.
+SERVICES = (
+    Item("service_config.txt", "service_configurations | titled service-config", _LOADS_UNITS, 15),
+    Item("boot_ends.txt", "boot_ends", NOTHING, 20, needs="journalctl"),
+    Item("jobs.txt", "jobs_that_ran | titled jobs", NOTHING, 20),
+    Item("sar.txt", "sar_reports | titled sar", NOTHING, needs="sar"),
+    Item("data_folders.txt", "data_folders | titled data-folders", _LOADS_UNITS, 15),
+)

@@ -1,0 +1,256 @@
+#!/bin/sh
+# Prints the text of the services' configurations.  A part of the program that runs on a cluster node; see node.sh.  It
+# uses service_files.sh, resources.sh, paths.sh and rights.sh.
+#
+# Given is service_config: "failed" and "readable" for the files that every account may read, of the resources that failed
+# or of all; "all" for the other files, too; or "none".  A file of keys is never printed.
+#
+# A comment becomes an empty line, so that the line N of a file stands N lines below its name.
+
+: "${service_config:=failed}" "${work=}" "${agent_file=}" "${account=}" "${link=}" "${automatic_folders=}"
+
+most_configurations=100  # files
+deepest_include=5
+largest_configuration=65536  # bytes, without its comments
+
+# Prints the paths at which the services on standard input may have configuration files, or folders of them.
+configuration_candidates() {
+    while read -r candidate_kind candidate_key candidate_value; do
+        case $candidate_kind:$candidate_key in
+        agent:*)
+            candidate_type=${candidate_value#* }
+            find_agent "$candidate_key" "${candidate_value% *}" "$candidate_type"
+            case $candidate_key:$candidate_value:$agent_file in
+            systemd:* | service:*:) unit_configurations "$candidate_type" ;;
+            ocf:heartbeat\ * | ocf:pacemaker\ * | *:) ;;
+            *) lines_with '^[^#]*/' "$agent_file" | head -n 200 | like_configurations ;;
+            esac
+            usual_configuration "$candidate_type" ;;
+        parameter:*key* | parameter:*pass* | parameter:*secret* | parameter:*cert* | parameter:*cred* | parameter:*token*) ;;
+        parameter:*conf* | parameter:*cfg* | parameter:pgdata)
+            case $candidate_value in /*) printf '%s\n' "$candidate_value" ;; esac ;;
+        parameter:*) case $candidate_value in */*) printf '%s\n' "$candidate_value" | like_configurations ;; esac ;;
+        esac
+    done
+}
+
+unit_configurations() {
+    unit_properties "$1" EnvironmentFile EnvironmentFiles Environment ExecStartPre ExecStart | while IFS= read -r unit_setting; do
+        case $unit_setting in
+        EnvironmentFile*=/*) unit_setting=${unit_setting#*=}; printf '%s\n' "${unit_setting% (*}" ;;
+        Environment=*) printf '%s\n' "$unit_setting" | like_configurations by-ending ;;
+        *) printf '%s\n' "$unit_setting" | like_configurations ;;
+        esac
+    done
+}
+
+# Prints the paths among the words of standard input that end like a configuration, or, without $1, are below /etc.
+like_configurations() {
+    paths_among '' | while IFS= read -r like_path; do
+        case $like_path in
+        *.conf | *.cfg | *.cnf | *.cf | *.ini | *.xml | *.yml | *.yaml | *.toml | *.json | *.properties | *.env | *.ora) ;;
+        /etc/init.d/* | /etc/rc.d/*) continue ;;
+        /etc/?*) [ -z "${1-}" ] || continue ;;
+        *) continue ;;
+        esac
+        printf '%s\n' "$like_path"
+    done
+}
+
+# Prints the owner of the file on standard input, "shared" if others may write it, and then its text.  The file that is open
+# is checked, not its name.  Exit status: 70 for keys, 71 if $1 is empty and not every account may read it.
+# shellcheck disable=SC2016  # for another shell
+text_of_configuration='real=$(readlink /proc/self/fd/0) || exit
+case $real in /proc/* | /sys/* | /dev/* | */private/* | */.ssh/* | */keys/* | */secrets/*) exit 70 ;; esac
+case ${real##*/} in
+*key | *keys | *.key.* | *.pem | *.crt | *.der | *.p12 | *.pfx | *.jks | *keystore* | *keytab* | *.private | *.gpg | id_*) exit 70 ;;
+*shadow* | *passw* | *pgpass* | *secret* | *credential* | *token* | *.pass | *.pw | *.psk | *cookie) exit 70 ;;
+esac
+protected=$1
+set -- /proc/self/fd/0
+while real=${real%/*}; [ -n "$real" ] && [ -z "$protected" ]; do set -- "$@" "$real"; done
+modes=$(stat -L -c "%A %u" -- "$@") || exit 71
+set -- $modes
+owner=$2
+case $1 in ?????w* | ????????w*) owner=shared ;; esac
+[ -n "$protected" ] || for mode; do
+    case $mode in -??????r?? | d????????[xt] | [0-9]*) ;; *) exit 71 ;; esac
+done
+echo "$owner"
+exec head -c 1048576'
+
+# Prints the account that can change the file $1, "0" for root alone, and then its text; or else why it is not gathered.  $2
+# is the account that named the file, which gets no file into the bundle that it could not read itself.
+# shellcheck disable=SC2030  # nothing is noted as left out: the line says it
+read_configuration() (
+    work=''
+    reach "$1" || exit
+    read_protected=''
+    [ "$service_config" != all ] || case $2 in 0 | "$account") read_protected=yes ;; esac
+    read_text=$(opened /bin/sh -c "$text_of_configuration" sh "$read_protected")
+    case $?:$read_text in
+    70:* | 0:*'PRIVATE KEY'*'-----'* | 0:*'-----BEGIN OpenVPN'*) read_text='it may contain keys' ;;
+    71:*) read_text='not every account may read it' ;;
+    0:*["$no_text"]*) read_text='it is not text' ;;
+    0:*) printf '%s %s\n' "${account:-${strict:+shared}}" "$read_text"; exit ;;
+    *) read_text='it may not be read' ;;
+    esac
+    # Behind a link, and where another account chose the pattern, even the names may be secret.
+    case $link:$2 in :0 | ":$account") ;; *) set -- "$3" ;; esac
+    printf '==> %s (not gathered: %s)\n' "$1" "$read_text"
+    exit 1
+) 2>/dev/null
+
+# Prints the file $1 and those that it includes.  $2 is the account that named it, $3 how it did, and $4 the depth.
+# shellcheck disable=SC2031  # see read_configuration
+configuration_file() {
+    case $1 in *[[:cntrl:]]*) return ;; esac
+    case $config_seen in *"<$1>"*) return ;; esac
+    [ -f "$1" ] || return 0
+    config_seen="$config_seen<$1>"
+    if [ $((config_count += 1)) -gt $most_configurations ]; then
+        [ "$config_count" != $((most_configurations + 1)) ] || echo '==> (there are more files than are gathered)'
+        return
+    fi
+    config_text=$(read_configuration "$@" </dev/null) || { printf '%s\n\n' "${config_text:-==> $3 (not gathered: it may not be read)}"; return; }
+    config_writers=${config_text%%"$newline"*} config_text=${config_text#"$config_writers"} config_writer=$2
+    for config_account in $config_writers; do
+        case $config_account:$config_writer in 0:* | "$config_writer":*) ;; *:0) config_writer=$config_account ;; *) config_writer=shared ;; esac
+    done
+    printf '==> %s\n' "$1"
+    printf '%s\n' "${config_text#"$newline"}" | without_comments 4>"$work/includes"
+    echo
+    [ "$4" -lt $deepest_include ] || return 0
+    set -- "$1" "$config_writer" $(($4 + 1))
+    while IFS= read -r config_include; do set -- "$@" "$config_include"; done <"$work/includes"
+    included_files "$@"
+}
+
+# Prints what the file $1 includes by the patterns $4...; $2 can change that file, and $3 is the depth.  A relative name is
+# looked for next to that file, next to the first one (nginx), and one folder above (httpd's ServerRoot).
+included_files() {
+    while [ $# -gt 3 ]; do
+        case $4 in
+        /*) configurations_at "$4" "$2" "$3" ;;
+        *) configurations_at "${1%/*}/$4" "$2" "$3" || configurations_at "$config_top/$4" "$2" "$3" ||
+            configurations_at "${config_top%/*}/$4" "$2" "$3" ;;
+        esac
+        included_from=$1 included_by=$2 included_depth=$3
+        shift 4
+        set -- "$included_from" "$included_by" "$included_depth" "$@"
+    done
+}
+
+# Prints the files that fit the pattern $1, and those in folders that do; fails if nothing fits.  $2 and $3 are as above.
+configurations_at() {
+    # shellcheck disable=SC2086  # a list of folders
+    ! is_below "$1" $automatic_folders || return 0
+    at_separators=$IFS IFS=$newline
+    # shellcheck disable=SC2086  # a pattern
+    set -- "$@" $1
+    IFS=$at_separators
+    [ -e "$4" ] || return 1
+    while [ $# -gt 3 ] && [ "$config_count" -le $most_configurations ]; do
+        if [ -d "$4" ]; then configurations_in "$4" "$2" "$1" "$3"; else configuration_file "$4" "$2" "$1" "$3"; fi
+        at_pattern=$1 at_account=$2 at_depth=$3
+        shift 4
+        set -- "$at_pattern" "$at_account" "$at_depth" "$@"
+    done
+}
+
+# Prints the configuration files of the folder $1; $2... are as for `configuration_file`.  Debian has a folder for each
+# instance of PostgreSQL.
+configurations_in() {
+    for in_file in "$1"/*.conf "$1"/*.cfg "$1"/*.cnf "$1"/*.cf "$1"/*.ini "$1"/*.y*ml "$1"/*.toml "$1"/server.xml "$1"/conf/*.conf \
+        "$1"/*/*/postgresql.conf; do
+        [ "$4" != 0 ] || config_top=${in_file%/*}
+        configuration_file "$in_file" "$2" "$3" "$4"
+    done
+}
+
+# Passes on a configuration without its comments, up to its limit, and prints what it includes on descriptor 4.
+without_comments() {
+    comment_end='' text_size=0 text_empty=''
+    while IFS= read -r text_line; do
+        cut_comments
+        case $text_line in *[![:space:]]*) ;; *) text_empty=$text_empty$newline; continue ;; esac
+        if [ $((text_size += ${#text_empty} + ${#text_line} + 1)) -gt $largest_configuration ]; then
+            echo '# ha-report: the rest is left out'
+            break
+        fi
+        printf '%s%s\n' "$text_empty" "$text_line"
+        text_empty=''
+        case $text_line in *[Ii]nclude* | *conf-* | *_file*) note_include ;; esac
+    done
+}
+
+# Removes the comments from text_line; comment_end is what ends a comment that goes on from the line before.
+cut_comments() {
+    cut_kept=''
+    while :; do
+        case $comment_end:$text_line in
+        :*'<!--'*) cut_kept=$cut_kept${text_line%%'<!--'*} text_line=${text_line#*'<!--'} comment_end='-->' ;;
+        :*[\;{}]\ /\**) cut_kept=$cut_kept${text_line%% /\**} text_line=${text_line#* /\*} comment_end='*/' ;;
+        :*)
+            case ${text_line#"${text_line%%[![:space:]]*}"} in
+            '/*'*) text_line=${text_line#*/\*} comment_end='*/' ;;
+            '#'* | ';'* | '//'*) text_line=''; break ;;
+            *) break ;;
+            esac ;;
+        *)
+            case $text_line in *"$comment_end"*) ;; *) text_line=''; break ;; esac
+            text_line=${text_line#*"$comment_end"} comment_end='' ;;
+        esac
+    done
+    text_line=$cut_kept$text_line
+    case $text_line in *[[:blank:]\;]'#'* | *[\;{}]*[[:blank:]]//*) cut_last_comment ;; esac
+}
+
+# Removes the comment at the end of text_line; what stands in quotes is none.
+cut_last_comment() {
+    last_rest=$text_line text_line=''
+    while :; do
+        last_word=${last_rest%%[\"\'#/]*}
+        text_line=$text_line$last_word last_rest=${last_rest#"$last_word"}
+        case $last_rest in
+        '') return ;;
+        \"*\"*) last_word=${last_rest#?} last_word=\"${last_word%%\"*}\" ;;
+        \'*\'*) last_word=${last_rest#?} last_word=\'${last_word%%\'*}\' ;;
+        '#'* | //*) case $text_line in *[[:blank:]\;]) text_line=${text_line%"${text_line##*[![:blank:]]}"}; return ;; esac
+            last_word=${last_rest%"${last_rest#?}"} ;;
+        *) last_word=${last_rest%"${last_rest#?}"} ;;
+        esac
+        text_line=$text_line$last_word last_rest=${last_rest#"$last_word"}
+    done
+}
+
+# Prints what text_line includes, in the words of nginx, httpd, PostgreSQL, MySQL, BIND, Samba, dnsmasq and their like.
+note_include() {
+    include_rest=${text_line#"${text_line%%[![:space:]]*}"}
+    case ${include_rest%%[[:space:]=:]*} in
+    [Ii]nclude | [.@!]include | '!includedir' | includedir | [Ii]nclude[Oo]ptional | include_dir | include_if_exists) ;;
+    conf-file | conf-dir | hba_file | ident_file) ;;
+    *) return ;;
+    esac
+    include_rest=${include_rest#*[[:space:]=:]} include_rest=${include_rest#"${include_rest%%[![:space:]=]*}"}
+    case $include_rest in
+    [\"\']*) include_rest=${include_rest#?} include_rest=${include_rest%%[\"\']*} ;;
+    *) include_rest=${include_rest%%[[:space:];,]*} ;;
+    esac
+    # A pattern with many stars could make the shell walk the whole disk.
+    case $include_rest in '' | *[*?[]*/*[*?[]*/*) ;; *) printf '%s\n' "${include_rest%/}" >&4 ;; esac
+}
+
+service_configurations() {
+    case $service_config in none) return 0 ;; failed) config_wanted=$(failed_resources) ;; *) config_wanted='*' ;; esac
+    [ -n "$config_wanted" ] || return 0
+    newline='
+' no_text=$(printf '\001\002\003\004\005\006\007\010\016\017\020\021\022\023\024\025\026\027\030\031\032') config_seen='' config_count=0
+    note_mounts
+    services_named "$config_wanted" | with_defaults | configuration_candidates | local_first | while IFS= read -r config_path; do
+        config_top=${config_path%/*}
+        if [ -d "$config_path" ]; then configurations_in "${config_path%/}" 0 "$config_path" 0
+        else configuration_file "$config_path" 0 "$config_path" 0
+        fi
+    done
+}

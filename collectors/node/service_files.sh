@@ -1,0 +1,172 @@
+#!/bin/sh
+# Finds the resources that failed, and the files and folders of their services; prints who owns what in these folders.  A
+# part of the program that runs on a cluster node; see node.sh.  It uses resources.sh, paths.sh, changes.sh and rights.sh.
+#
+# Sources: "Failure Counts" and "Operation History" of Pacemaker Explained; systemd.exec(5).
+
+: "${work=}" "${value=}" "${agent_file=}" "${link=}" "${automatic_folders=}"
+
+most_data_folders=10
+
+# Prints the names of the resources that have a failure in the CIB, or had one in the window and were cleaned up since.
+failed_resources() {
+    if [ -e "$work/failed-resources" ]; then cat "$work/failed-resources"; return; fi
+    failed_names=$({
+        the_cib | matching 'fail-count-\|_last_failure_0'
+        recent_lines 'Setting fail-count-\|for: fail-count-' 300 "$(one_a_line /var/log/pacemaker/pacemaker.log \
+            /var/log/pacemaker.log /var/log/cluster/corosync.log /var/log/ha-log)"
+    } | while IFS= read -r failed_line; do
+        case $failed_line in
+        *'<lrm_rsc_op '*'_last_failure_0"'*)
+            # A probe that finds the resource running is recorded as a failure, too.
+            case $failed_line in *' rc-code="'[08]'"'*) continue ;; esac
+            attribute id "$failed_line"
+            failed_name=${value%_last_failure_0} ;;
+        *'<nvpair '*' value="0"'*) continue ;;
+        *' name="fail-count-'*) failed_name=${failed_line#*' name="fail-count-'} ;;
+        *'Setting fail-count-'* | *'for: fail-count-'*) failed_name=${failed_line#*fail-count-} ;;
+        *) continue ;;
+        esac
+        printf '%s ' "${failed_name%%[!A-Za-z0-9._-]*}"
+    done)
+    printf %s "$failed_names" >"$work/failed.${lane-}" && mv "$work/failed.${lane-}" "$work/failed-resources"
+    printf %s "$failed_names"
+} 2>/dev/null
+
+# Prints "agent CLASS PROVIDER TYPE" and "parameter NAME VALUE" of the resources $1, or of all for "*", and of the templates
+# that they refer to.  Fence devices are no services, and those in containers have their files there.
+services_named() {
+    [ -n "$1" ] || return 0
+    named_lines=$(the_cib | matching '<primitive \|<template \|<nvpair \|</primitive>\|</template>\|bundle\|<status')
+    named_templates=$(printf '%s\n' "$named_lines" | services_among "$1" | tee "$work/services.${lane-}" | while read -r named_kind named_id; do
+        [ "$named_kind" != template ] || printf '%s ' "$named_id"
+    done)
+    cat "$work/services.${lane-}"
+    [ -z "$named_templates" ] || printf '%s\n' "$named_lines" | services_among "$named_templates"
+}
+
+services_among() {
+    among_class='' among_is_inside=''
+    while IFS= read -r among_line; do
+        case $among_is_inside$among_line in
+        *'<status'*) break ;;
+        *'</bundle>'*) among_is_inside= ;;
+        yes* | *'<bundle '*) among_is_inside=yes ;;
+        *'<primitive '* | *'<template '*)
+            attribute id "$among_line"
+            among_class=''
+            case " $1 " in ' * ' | *" $value "*) ;; *) continue ;; esac
+            case $among_line in *' class="stonith"'*) continue ;; esac
+            attribute template "$among_line"
+            [ -z "$value" ] || [ "$1" = '*' ] || printf 'template %s\n' "$value"
+            resource_begins "$among_line"
+            among_class=${resource_class-} ;;
+        *'</primitive>'* | *'</template>'*) among_class= ;;
+        *'<nvpair '*)
+            attribute name "$among_line"
+            among_name=$value
+            attribute value "$among_line"
+            [ -z "$among_class" ] || printf 'parameter %s %s\n' "$among_name" "$value" ;;
+        esac
+    done
+}
+
+# Passes on the lines of `services_named`, and adds those defaults of each agent that no parameter replaces.
+with_defaults() {
+    defaults_agent='' defaults_set=' '
+    while read -r defaults_kind defaults_key defaults_value; do
+        case $defaults_kind in
+        agent) unset_defaults; defaults_agent=$defaults_key:${defaults_value% *}:${defaults_value#* } defaults_set=' ' ;;
+        parameter) defaults_set="$defaults_set$defaults_key " ;;
+        esac
+        printf '%s %s %s\n' "$defaults_kind" "$defaults_key" "$defaults_value"
+    done
+    unset_defaults
+}
+
+unset_defaults() {
+    case $defaults_agent in ocf:*) [ -s "$work/agents.txt" ] || return 0 ;; *) return 0 ;; esac
+    matching '^[a-z]\|<parameter \|default="/' <"$work/agents.txt" | while IFS= read -r unset_line; do
+        case $unset_line in
+        [a-z]*) unset_agent=${unset_line% *} ;;
+        *'<parameter '*) attribute name "$unset_line"; unset_name=$value ;;
+        *'<content'*' default="/'*)
+            [ "$unset_agent" = "$defaults_agent" ] || continue
+            attribute default "$unset_line"
+            case $defaults_set in *" $unset_name "*) ;; *) printf 'parameter %s %s\n' "$unset_name" "$value" ;; esac ;;
+        esac
+    done
+}
+
+# Prints where the services on standard input may keep their data.
+data_paths() {
+    while read -r data_kind data_key data_value; do
+        case $data_kind:$data_key in
+        parameter:*bin* | parameter:*conf* | parameter:*lib* | parameter:tmpdir) ;;
+        parameter:*data* | parameter:*dir* | parameter:*home* | parameter:*spool*) printf '%s\n' "$data_value" ;;
+        agent:*)
+            data_type=${data_value#* } data_type=${data_type%%[@.]*}
+            case $data_type in */*) continue ;; mariadb | mysqld | galera) data_type=mysql ;; redis-server) data_type=redis ;; esac
+            case $data_key in systemd | service) unit_data_paths "${data_value#* }" ;; esac
+            printf '%s\n' "/var/lib/$data_type" "/var/spool/$data_type" ;;
+        esac
+    done
+}
+
+unit_data_paths() {
+    unit_properties "$1" StateDirectory WorkingDirectory ReadWritePaths | while IFS='=' read -r data_setting data_words; do
+        set -f
+        for data_word in $data_words; do
+            case $data_setting in StateDirectory) echo "/var/lib/${data_word%%:*}" ;; *) printf '%s\n' "${data_word#[!/]}" ;; esac
+        done
+    done
+}
+
+# Counts the entries below the current folder by mode, owner and group.  du lists them, as it stays on one file system and
+# follows no link, and is stopped after 5,000; those directly in the folder are added, as du names them last.
+# shellcheck disable=SC2016  # for another shell
+count_owners='form="%A	uid=%u(%U)	gid=%g(%G)" IFS="
+"
+stat -c "itself	$form" . && [ -r . ] && [ -x . ] || exit
+set -f
+set -- $({ ls -A | head -n 1000; du -a -x . | head -n 5000 | cut -f 2- | cut -c 3-; } | head -c 1000000 | sort -u)
+[ $# = 0 ] || stat -c "$form" -- "$@" | sort | uniq -c | sort -rn | head -n 50 | while IFS=" " read -r count rest; do
+    echo "$count	$rest"
+done
+[ $# -lt 5000 ] || echo "there are more entries than were counted"'
+
+# Prints a summary of each data folder of the resources that failed; it has no names of files.
+data_folders() {
+    folders_failed=$(failed_resources)
+    [ -n "$folders_failed" ] || return 0
+    note_mounts
+    services_named "$folders_failed" | with_defaults | data_paths | sort -u | local_first | {
+        folders_count=0
+        while IFS= read -r folders_path && [ $folders_count -lt $most_data_folders ]; do
+            case ${folders_path%/}/ in
+            [!/]* | / | /var/ | /var/lib/ | /home/ | /root/ | /tmp/ | /run/ | /var/run/ | /usr/ | /etc/ | /proc/* | /sys/* | /dev/*) continue ;;
+            esac
+            [ -d "$folders_path" ] || continue
+            folders_count=$((folders_count + 1))
+            printf '==> %s\n' "$folders_path"
+            # shellcheck disable=SC2030  # nothing is noted as left out: the summary says it
+            (work='' && reach "$folders_path/." && [ -z "$link" ] && [ "${leaf-}" = ./. ] && as_account /bin/sh -c "$count_owners") \
+                </dev/null 2>/dev/null || echo 'its entries were not counted: a link of another account leads to it, or it may not be read'
+            echo
+        done
+    }
+}
+
+# Passes on the paths, those on network file systems last, as their server may be down; none that would be mounted for it.
+local_first() {
+    first_later=''
+    while IFS= read -r first_path; do
+        # shellcheck disable=SC2086  # a list of folders
+        if is_below "$first_path" $automatic_folders; then continue
+        elif is_remote "$first_path"; then first_later="$first_later$first_path
+"
+        else printf '%s\n' "$first_path"
+        fi
+    done
+    printf %s "$first_later"
+}

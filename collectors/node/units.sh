@@ -1,0 +1,70 @@
+#!/bin/sh
+# Prints the state and the settings of the units that the cluster uses, and of its own.  A part of the program that runs on
+# a cluster node; see node.sh.  It uses resources.sh and rights.sh.
+#
+# Given is unit_settings, the properties to ask for, separated by commas.  systemd passes over those that it does not have.
+#
+# Sources: systemctl(1), systemd.syntax(7), systemd.exec(5), org.freedesktop.systemd1(5).
+
+: "${unit_settings=}"
+
+# Prints the units of the resources.  Pacemaker takes a name without the type of a unit for a service.
+units_in_use() {
+    agents_in_use | while read -r used_class _ used_type; do
+        case $used_class:$used_type in
+        *:*/*) ;;
+        systemd:*.service | systemd:*.socket | systemd:*.mount | systemd:*.timer | systemd:*.path) echo "$used_type" ;;
+        systemd:* | service:* | lsb:*) echo "$used_type.service" ;;
+        esac
+    done
+}
+
+# Prints the properties of each unit, then the files of the resources' units and all drop-ins: only these show conditions.
+units() {
+    [ -d /run/systemd/system ] || return 127
+    units_used=$(units_in_use) units_own=''
+    for units_name in corosync pacemaker pacemaker_remote corosync-qdevice sbd heartbeat dlm drbd; do
+        ! any_there "/usr/lib/systemd/system/$units_name.service" "/lib/systemd/system/$units_name.service" \
+            "/etc/systemd/system/$units_name.service" || units_own="$units_own $units_name.service"
+    done
+    [ -n "$units_used$units_own" ] || return 127
+    # shellcheck disable=SC2086  # lists of names
+    units_shown=$(systemctl --no-pager -p "$unit_settings" show -- $units_used $units_own)
+    units_rc=$?
+    [ -n "$units_shown" ] || return $units_rc
+    printf '# ha-report: units\n%s\n\n' "$units_shown"
+    printf '%s\n' "$units_shown" | unit_texts
+    return $units_rc
+}
+
+# Prints the files that the properties on standard input name, each once.  services.txt has those of the cluster's own units.
+unit_texts() {
+    set -f
+    texts_seen=' '
+    while IFS= read -r texts_line; do
+        case $texts_line in FragmentPath=/* | DropInPaths=/*) ;; *) continue ;; esac
+        for texts_path in ${texts_line#*=}; do
+            case "$texts_seen$units_own " in *" $texts_path "* | *" ${texts_path##*/} "*) continue ;; esac
+            texts_seen="$texts_seen$texts_path "
+            [ ! -f "$texts_path" ] || show_file "$texts_path" head -c 65536 </dev/null | without_environment
+        done
+    done
+}
+
+# Passes on the lines of unit files without comments, and without the values of variables, credentials and standard input.
+without_environment() {
+    unit_hides=''
+    while read -r unit_line || [ -n "$unit_line" ]; do
+        case $unit_line in
+        [!\#\;]* | '' | '# /'*.service | '# /'*.conf) ;;  # `systemctl cat` names each file so
+        *) continue ;;
+        esac
+        [ -n "$unit_hides" ] || case $unit_line in
+        Environment[\ \	=]* | SetCredential* | StandardInputText* | StandardInputData*)
+            unit_hides=yes
+            printf '%s=...\n' "${unit_line%%[ 	=]*}" ;;
+        *) printf '%s\n' "$unit_line" ;;
+        esac
+        case $unit_line in *\\) ;; *) unit_hides='' ;; esac
+    done
+}

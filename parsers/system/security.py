@@ -1,0 +1,53 @@
+"""Reads the modes of SELinux and AppArmor, and what they denied.
+
+Sources: sestatus(8), aa-status(8), and the kernel's list of profiles; the records of auditd's log.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.model import Source
+from ha_report.incident.system_facts import Denial, Setting, SystemFacts
+from ha_report.times import SECOND
+
+_MOST_DENIALS = 5000  # of a file, its last ones
+_LONGEST = 2000  # characters of a line
+_SELINUX = when_used(r"(?:Current mode|SELinux status): +(enforcing|permissive|disabled)")
+_APPARMOR = when_used(r"apparmor module is (loaded|disabled)\.")
+_PROFILE = when_used(r"(\S.*) \((enforce|complain|kill|unconfined)\)")
+_HEADING = when_used(r"\d+ (?:profiles are in (\w+) mode|process).*")
+_RECORD = when_used(r"(?:node=\S+ )?type=(?:USER_)?AVC msg=audit\((\d{1,10})\.(\d{3}):\d+\): (.*)")
+_DENIED = when_used(r'avc: +denied|apparmor="DENIED"')
+
+
+def modes(lines: Sequence[str], file: str) -> SystemFacts:
+    """Return the mode of SELinux, whether AppArmor is on, and the mode of each of its profiles."""
+    return SystemFacts(security_modes=tuple(_modes(lines, file)))
+
+
+def _modes(lines: Sequence[str], file: str) -> Iterator[Setting]:
+    listed_mode = None  # of the profiles that aa-status lists below a heading
+    for number, whole in enumerate(lines, start=1):
+        line, source = whole[:_LONGEST].rstrip(), Source(file, number)
+        if match := _SELINUX.fullmatch(line):
+            yield Setting("SELinux", match[1], source)
+        elif match := _APPARMOR.fullmatch(line):
+            yield Setting("AppArmor", "enabled" if match[1] == "loaded" else "disabled", source)
+        elif match := _HEADING.fullmatch(line):
+            listed_mode = match[1]
+        elif listed_mode and line.startswith(" "):
+            yield Setting(f"AppArmor {line.strip()}", listed_mode, source)
+        elif match := _PROFILE.fullmatch(line):
+            yield Setting(f"AppArmor {match[1]}", match[2], source)
+
+
+def denials(lines: Sequence[str], file: str) -> SystemFacts:
+    """Return the denials among the records of auditd."""
+    found = [
+        Denial(int(match[1]) * SECOND + int(match[2]) * 1000, match[0], Source(file, number))
+        for number, line in enumerate(lines, start=1)
+        if "AVC " in line and (match := _RECORD.match(line[:_LONGEST])) and _DENIED.search(match[3])
+    ]
+    return SystemFacts(denials=tuple(found[-_MOST_DENIALS:]))
