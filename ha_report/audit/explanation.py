@@ -95,8 +95,6 @@ def absent_nodes(incident: Incident, file: str, moment: Moment) -> list[Cause]:
 
 def _cause(incident: Incident, file: str, reason: Reason) -> Cause:
     lines, fix = in_cib(file, reason.line), remedies(incident, reason)
-    if reason.kind == "left-by-move":
-        fix = Phrase("When the node may run it again, remove the constraint:"), *fix
     return Cause(
         reason.kind,
         Phrase("{sentence}.", sentence=reason.text),

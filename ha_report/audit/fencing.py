@@ -19,16 +19,18 @@ from ha_report.diagnosis.advice import (
     show_resource,
     try_fence_device,
 )
+from ha_report.diagnosis.checks.cluster import allowed_nodes
+from ha_report.diagnosis.checks.fencing import HOST_LISTS
 from ha_report.incident.audit_result import Holds, Precondition
 from ha_report.incident.nodes.fence_devices import fences_by_watchdog
-from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.nodes.node_lookups import agent_on
 from ha_report.incident.phrases import listed
 from ha_report.placement.cib.elements import children
 from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.resources import parameters_on, target_role
-from ha_report.placement.cib.values import INFINITY, line_of, total
-from ha_report.placement.model import Node, Resource, Role
+from ha_report.placement.cib.values import INFINITY, line_of
+from ha_report.placement.model import Node, Role
 from ha_report.placement.reasons.limits import locations_of
 from ha_report.placement.reasons.reason import shown_name
 from ha_report.translation import Phrase
@@ -38,7 +40,6 @@ if TYPE_CHECKING:
     from ha_report.incident.cib_tree import Element
     from ha_report.incident.incident import Incident
 
-_HOSTS = {"pcmk_host_list": re.compile(r"[^\s,;]+"), "pcmk_host_map": re.compile(r"(?:^|[\s;])([^\s;:=]+)[:=]")}
 _OF_PLUGINS = ("hostlist", "hostname")  # parameters from which the plugins of cluster-glue make their list
 
 
@@ -98,9 +99,9 @@ class Fencing:
     def _device(self, name: str, lost: Node, survivors: list[Node]) -> Device:
         device = self._devices[name]
         parameters = parameters_on(self._stage.moment, device, survivors[0])
-        lists = [parameter for parameter in _HOSTS if parameter in parameters]
+        lists = [parameter for parameter in HOST_LISTS if parameter in parameters]
         check = parameters.get("pcmk_host_check", "static-list" if lists else "").lower()
-        hosts = [host for parameter in lists for host in _HOSTS[parameter].findall(parameters[parameter])]
+        hosts = [host for parameter in lists for host in HOST_LISTS[parameter].findall(parameters[parameter])]
         if check == "static-list" and lost.key not in map(str.lower, hosts):
             return Device(name, covers=False, fault=None, hosts=self._hosts(name, parameters, lists, lost))
         named = (host for key in _OF_PLUGINS for host in parameters.get(key, "").lower().replace(",", " ").split())
@@ -126,7 +127,7 @@ class Fencing:
             fix = Phrase("Enable the device:"), enable_fence_device(incident, name)
             lines = in_cib(self._file, line_of(device.meta.get("target-role")))
             yield Cause("device-disabled", sentence, lines, fix, resource=name)
-        allowed = [node for node in survivors if self._may_use(device, node)]
+        allowed = [node for node in survivors if node.name in allowed_nodes(incident, device)]
         if not allowed:
             sentence = Phrase(
                 "No node other than {node} may use the fence device {device}.", node=lost.name, device=name
@@ -146,16 +147,9 @@ class Fencing:
             steps = tuple(try_fence_device(incident, name, lost.name))
             yield Cause("device-failed", sentence, lines, steps, is_certain=False, resource=name)
 
-    def _may_use(self, device: Resource, node: Node) -> bool:
-        scores = [score for _, location, score in locations_of(device, node) if location.id != "node-health"]
-        return total(scores) >= 0 if scores else is_on(self._stage.moment.options, "symmetric-cluster")
-
     def _not_installed(self, name: str, nodes: list[Node]) -> Iterator[Cause]:
         program = self._devices[name].element.attrib.get("type", "")
-        rows = [
-            next((row for row in system_of(self._incident, node.name).agents if row.name == f"stonith:{program}"), None)
-            for node in nodes
-        ]
+        rows = [agent_on(self._incident, node.name, f"stonith:{program}") for node in nodes]
         if all(row is not None and not row.installed for row in rows):
             names = listed(node.name for node in nodes)
             sentence = Phrase("The agent {agent} is not installed on {node}.", agent=program, node=names)

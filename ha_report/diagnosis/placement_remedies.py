@@ -66,6 +66,10 @@ def _after_failure(incident: Incident, reason: Reason) -> Iterable[str]:
     return CLEAN_UP, cleanup(incident, _resource(reason), reason.node)
 
 
+def _left_by_move(incident: Incident, reason: Reason) -> Iterable[str]:
+    return Phrase("When the node may run it again, remove the constraint:"), clear_bans(incident, _resource(reason))
+
+
 def _constraint(incident: Incident, reason: Reason) -> Iterable[str]:
     return (
         Phrase(
@@ -188,7 +192,7 @@ _REMEDIES: dict[str, _Remedy] = {
     "unmanaged": lambda incident, reason: manage(incident, _resource(reason)),
     "ticket": lambda incident, reason: grant_ticket(incident, reason.name or ""),
     "no-quorum": _without_quorum,
-    "left-by-move": lambda incident, reason: (Phrase("Remove the bans:"), clear_bans(incident, _resource(reason))),
+    "left-by-move": _left_by_move,
     "location": _constraint,
     "discovery": _constraint,
     "anti-colocation": _constraint,

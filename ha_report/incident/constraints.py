@@ -25,6 +25,7 @@ MINUS_INFINITY = ("-INFINITY", "-1000000")
 _OPTIONAL = ("Optional", "Serialize", "0")
 _STOPS_OR_UNORDERED = when_used(r":(?:stop|demote)\b|\b(?:stop|demote) |(?:^| )[\[(] ")
 _ROLE = when_used(r"(?i)(?:Master|Promoted|Slave)\b")
+_OF_PROMOTED = when_used(r"(?i)role[=:]? ?['\"]?(?:Master|Promoted)")
 _PROMOTES = when_used(r":promote\b|\bpromote (?:resource )?\S+ then")
 
 
@@ -49,6 +50,11 @@ def constraints_on(incident: Incident, name: str, kind: str | None = None) -> li
     """Return the constraints that name a resource, or the group or clone that holds it."""
     names = holder_names(incident, name)
     return [row for row in constraints(incident, kind) if not names.isdisjoint(row.resources)]
+
+
+def is_of_promotion(constraint: Constraint) -> bool:
+    """Say whether a location constraint concerns only the promoted role."""
+    return _OF_PROMOTED.search(constraint.text) is not None
 
 
 def holder_names(incident: Incident, name: str) -> set[str]:

@@ -27,10 +27,9 @@ from ha_report.diagnosis.checks.cluster import (
     services,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, failing_if
-from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Constraint
 from ha_report.incident.configuration_lookups import primitives_in, properties_of, property_source, states_of
-from ha_report.incident.constraints import LEFT_BY_MOVES
+from ha_report.incident.constraints import LEFT_BY_MOVES, is_of_promotion
 from ha_report.incident.model import Source
 from ha_report.incident.phrases import listed
 from ha_report.incident.status_lines import line_of as status_line
@@ -43,8 +42,6 @@ from ha_report.placement.moments import Scheduled, scheduled
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
-
-_OF_PROMOTED = when_used(r"role[=:] ?(?:Master|Promoted)\b")
 
 
 @needs_configuration
@@ -64,7 +61,7 @@ def _leftover(incident: Incident, constraint: Constraint, name: str) -> Verdicts
     is_lasting = "date" not in constraint.text.split()  # one with a lifetime ends by itself
     if (constraint.id or "").startswith("cli-prefer-"):
         kind, is_proven = "preference", False
-    elif _OF_PROMOTED.search(constraint.text):
+    elif is_of_promotion(constraint):
         kind, is_proven = "promotion", nodes == TWO
     else:
         is_proven = resource is not None and (nodes or 0) < TWO <= len(allowed_nodes(incident, resource, LEFT_BY_MOVES))

@@ -58,7 +58,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _NAME = re.compile(r"[^\s,;]+")
-_HOST_LISTS = {"pcmk_host_list": _NAME, "pcmk_host_map": re.compile(r"(?:^|[\s;])([^\s;:=]+)[:=]")}
+HOST_LISTS = {"pcmk_host_list": _NAME, "pcmk_host_map": re.compile(r"(?:^|[\s;])([^\s;:=]+)[:=]")}
 _PLUGIN_LISTS = {"hostname": _NAME}  # the node of a management board, for the plugins of cluster-glue
 _RANDOM_DELAY = "15s"
 
@@ -107,7 +107,7 @@ def _targets(incident: Incident) -> dict[str, set[str] | None]:
 
 
 def _host_lists(device: ConfiguredResource) -> dict[str, re.Pattern[str]]:
-    lists = {name: regex for name, regex in _HOST_LISTS.items() if name in device.parameters}
+    lists = {name: regex for name, regex in HOST_LISTS.items() if name in device.parameters}
     is_board = device.agent == "stonith:external/ipmi" and "hostname" in device.parameters
     return lists or (_PLUGIN_LISTS if is_board else {})
 

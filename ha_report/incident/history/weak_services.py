@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.configuration_lookups import (
     CLONES,
-    configurations,
     parents_of,
     properties_of,
     serves,
     states_of,
 )
+from ha_report.incident.constraints import constraints, holder_names
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.model import RUNS, Cause
@@ -82,13 +82,8 @@ def _may_run_everywhere(incident: Incident, name: str) -> bool:
         return not is_bundled and any(not row.runs for row in rows)
     if holders[-1].kind == "bundle" or properties_of(incident).get("symmetric-cluster", "").lower() in _FALSE:
         return False
-    names = {name, *(holder.id for holder in holders)}
-    constraints = next(configurations(incident)).constraints
-    return not any(
-        constraint.kind in ("location", "colocation", "ticket")
-        and not names.isdisjoint(constraint.resources[:1] or names)
-        for constraint in constraints
-    )
+    names = holder_names(incident, name)
+    return all(row.kind == "order" or names.isdisjoint(row.resources[:1] or names) for row in constraints(incident))
 
 
 def flapping_services(incident: Incident) -> tuple[Flapping, ...]:

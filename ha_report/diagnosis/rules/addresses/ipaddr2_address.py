@@ -5,7 +5,6 @@ Sources: heartbeat/IPaddr2 of resource-agents; sysctl net.ipv4.conf.*.promote_se
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
@@ -18,7 +17,8 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.model import Evidence, ResourceState, Snapshot, Source
 from ha_report.incident.nodes.node_network import Ip, NodeNetwork, bare_name, ip_of, last_networks, networks_of
 from ha_report.incident.phrases import listed
-from ha_report.incident.resource_names import base_name, has_name
+from ha_report.incident.resource_names import base_name
+from ha_report.incident.status_lines import line_of
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
@@ -171,7 +171,7 @@ def _unreachable(
         resource=resource.id,
         node=node,
         time=utc(snapshot.time_us),
-        evidence=(*_shown(incident, snapshot, resource, node), *quotes(incident, [interface.source, held.source])),
+        evidence=(*line_of(incident, resource.id, node), *quotes(incident, [interface.source, held.source])),
         remedy=(
             Phrase("On {node}:", node=node),
             *(
@@ -186,15 +186,6 @@ def _unreachable(
         ),
         verify=(Phrase("On {node} it must show UP and LOWER_UP:", node=node), networking.INTERFACE.given(nic=name)),
     )
-
-
-def _shown(incident: Incident, snapshot: Snapshot, resource: ConfiguredResource, node: str) -> tuple[Evidence, ...]:
-    """Return the line of the snapshot that shows the resource on `node`."""
-    lines = incident.quotes.around(Source(snapshot.file, 1), 0, 400)
-    name = re.compile(rf"\b{re.escape(resource.id)}\b")
-    return tuple(line for line in lines if name.search(line.text) and node and has_name(line.text, node, of_node=True))[
-        :1
-    ]
 
 
 def _network_with(incident: Incident, snapshot: Snapshot, node: str) -> NodeNetwork | None:
@@ -217,7 +208,7 @@ def _disagreement(
     elsewhere = [
         network.node for network in last_networks(incident) if network.holds(address) and network.node != state.node
     ]
-    shown = _shown(incident, snapshot, resource, state.node or "")
+    shown = line_of(incident, resource.id, state.node or "")
     network = _network_with(incident, snapshot, state.node or "")
     lines = (
         quotes(incident, [held.source for held in network.addresses if held.scope in ("global", None)][:3])

@@ -13,7 +13,7 @@ from ha_report.diagnosis.rules.held_back.start_refused import TRUE, state_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import known_nodes, properties_of, property_source
-from ha_report.incident.constraints import MINUS_INFINITY, constraints, constraints_on, holder_names
+from ha_report.incident.constraints import MINUS_INFINITY, constraints, constraints_on, holder_names, is_of_promotion
 from ha_report.incident.event_lookups import distinct_events, events_of
 from ha_report.incident.model import Source
 from ha_report.incident.resource_names import base_name
@@ -36,7 +36,6 @@ _EXPRESSION = when_used(
     r"(?:(?P<type>integer|number|string|version)[: ]\s*)?'?(?P<value>[\w.-]+)"
 )
 _ALL = when_used(r"\band\b|boolean-op=and")
-_OF_PROMOTED = when_used(r"(?i)role[=:]? ?['\"]?(?:Master|Promoted)")
 
 
 def shown_reasons(incident: Incident, name: str) -> list[Reason]:
@@ -73,11 +72,6 @@ def bans_on(incident: Incident, name: str, node: str) -> Iterator[Reason]:
         if ban.score in MINUS_INFINITY and not is_of_promotion(ban) and _applies(incident, ban, node):
             holder = next(resource for resource in ban.resources if resource in names)
             yield _at(ban_reason(ban.id, holder, node, None), ban.source)
-
-
-def is_of_promotion(constraint: Constraint) -> bool:
-    """Say whether a location constraint concerns only the promoted role."""
-    return _OF_PROMOTED.search(constraint.text) is not None
 
 
 def _applies(incident: Incident, constraint: Constraint, node: str) -> bool:

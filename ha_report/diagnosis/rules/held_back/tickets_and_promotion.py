@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, watch_attributes
 from ha_report.diagnosis.rules.held_back.scheduler_reasons import not_listed, promotion_obstacles
-from ha_report.diagnosis.rules.held_back.shown_reasons import is_of_promotion
 from ha_report.diagnosis.rules.held_back.start_refused import RULE
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim
@@ -22,7 +21,15 @@ from ha_report.incident.configuration_lookups import (
     parents_of,
     primitives_in,
 )
-from ha_report.incident.constraints import BY_DRBD, MINUS_INFINITY, constraints, constraints_on, holder_names, ties
+from ha_report.incident.constraints import (
+    BY_DRBD,
+    MINUS_INFINITY,
+    constraints,
+    constraints_on,
+    holder_names,
+    is_of_promotion,
+    ties,
+)
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import is_down_now
