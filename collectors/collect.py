@@ -58,15 +58,17 @@ class Gathering:
     # For the checksums of files.  It goes to the nodes on standard input, and is written nowhere.
     key: str = field(default_factory=lambda: secrets.token_hex(32), repr=False)
 
-    def run(self, wanted: Mapping[str, Collection[str] | None], folder: Path) -> list[NodeRecord]:
+    def run(
+        self, wanted: Mapping[str, Collection[str] | None], folder: Path, meanwhile: Callable[[], object] = lambda: None
+    ) -> list[NodeRecord]:
         """Return a record for each node of `wanted`, in its order; the files are in `folder`/NODE.
 
         `wanted` maps a node to the items to collect, None for all.  After `stop`, the files that came before are kept, and
-        the records say so.
+        the records say so.  `meanwhile` is called while the nodes work.
         """
         with closing(BlockStore(folder)) as store:
             receivers = {node: self.new_receiver(node, folder / node, store) for node in wanted}
-            self.on_all(self.collect_node, [(receivers[node], only) for node, only in wanted.items()])
+            self.on_all(self.collect_node, [(receivers[node], only) for node, only in wanted.items()], meanwhile)
             known = {node: paths for node, receiver in receivers.items() if (paths := _paths_of(receiver))}
             self.on_all(
                 self.add_paths, [(receivers[node], paths) for node, paths in shared_paths.lacking(known).items()]
@@ -77,12 +79,16 @@ class Gathering:
         return [receiver.record for receiver in receivers.values()]
 
     def on_all(
-        self, work: Callable[[NodeReceiver, _Asked], None], nodes: Iterable[tuple[NodeReceiver, _Asked]]
+        self,
+        work: Callable[[NodeReceiver, _Asked], None],
+        nodes: Iterable[tuple[NodeReceiver, _Asked]],
+        meanwhile: Callable[[], object] = lambda: None,
     ) -> None:
         """Work on all nodes at the same time, and wait for them."""
         with ThreadPoolExecutor(AT_ONCE) as pool:
             futures = [pool.submit(work, receiver, asked) for receiver, asked in nodes]
             try:
+                meanwhile()
                 for future in futures:
                     future.result()
             except BaseException:

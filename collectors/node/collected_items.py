@@ -6,10 +6,10 @@ show something may load kernel modules, wait for locks, repair metadata, start s
 
 Commands may use the functions of node.sh (`copy PATH...`, `copy_all PATH...` with names, `run_installed COMMAND...`,
 `have PROGRAM`, `runs PROGRAM...`, `on_dc`, `unless_slow`), of limits.sh (`step COMMAND`, for one that may hang among
-others) and of read_only.sh (`loaded MODULE...`, `as_root`, `corosync_answers` and
-others).  They read files through `copy`, `copy_all`, `show_file PATH PROGRAM...` or `read_file PATH PROGRAM...` alone, which
-keep to the rights of whoever can write the folder (rights.sh).  Each may fail: a node without crm_mon still gives its logs, and the manifest says what is missing.  Exit status
-127 says that the node does not have it.  Logs are not here: logs.sh finds them.
+others) and of read_only.sh (`loaded MODULE...`, `as_root`, `corosync_answers` and others).  They read files through `copy`,
+`copy_all`, `show_file PATH PROGRAM...` or `read_file PATH PROGRAM...` alone, which keep to the rights of whoever can write
+the folder (rights.sh).  Each may fail: a node without crm_mon still gives its logs, and the manifest says what is missing.
+Exit status 127 says that the node does not have it.  Logs are not here: logs.sh finds them.
 
 Sources for what to collect: hb_report, crm report, crm_report and sos; crm_mon(8), cibadmin(8), corosync-quorumtool(8),
 stonith_admin(8), cl_status(1), sbd(8), coredumpctl(1).  For what it touches: in pacemaker tools/crm_simulate.c and

@@ -68,6 +68,8 @@ class Conversation:
                 stream.Frames(wire, self.greeting.compressor, begun, self.access.patience_s)
             ):
                 self.receive(arrival)
+        except stream.Trickling:
+            return f"it had sent only {wire.received_bytes // 1000} kB after {self.limits.grace_s // 60:.0f} minutes"
         except stream.Stalled:
             return self._silence()
         except stream.TooMuch as error:
@@ -91,9 +93,7 @@ class Conversation:
     def _silence(self) -> str:
         if self.greeting is None:
             return ssh.no_answer(self.access, self.node)
-        return (
-            f"it stopped responding, and was given up after {self.access.patience_s} s (see --ssh-timeout) at {_now()}"
-        )
+        return f"it was given up at {_now()}, after {self.access.patience_s} s without progress (see --ssh-timeout)"
 
 
 def _now() -> str:

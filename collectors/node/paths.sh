@@ -19,7 +19,8 @@ smallest_measured=128   # the size of a smaller file could be the length of a pa
 # Of a path with a variable or a pattern, only the folder before that is known.
 paths_among() {
     tr -cs "A-Za-z0-9._@+~/&#%!\$*?{$2\\200-\\377-" '\n' | while IFS= read -r among_word; do
-        among_word=${among_word%%&&*} among_word=${among_word%%#0[01][0-9]*}
+        among_word=${among_word%%&&*} among_word=${among_word%&quot} among_word=${among_word%&apos}
+        among_word=${among_word%%#0[01][0-9]*}  # syslog's form of a line break or a tab
         case $among_word in
         /*/*[\$*?\{]* | /*/*%[!0-9]*) among_word=${among_word%%[\$*?\{%]*}; printf '?%s\n' "${among_word%/*}" ;;
         /*[\$*?\{]*) ;;

@@ -54,6 +54,10 @@ class Stalled(Exception):
     """The node sent nothing for too long."""
 
 
+class Trickling(Stalled):
+    """The node still sends, but would never finish."""
+
+
 class Garbled(Exception):
     """The stream is damaged, or not from node.sh."""
 
@@ -163,7 +167,7 @@ class Wire:
             ready, _, _ = select.select([self.descriptor], [], [], min(1.0, patience_s))
             now = time.monotonic()
             if (now - self.begin - self.limits.grace_s) * self.limits.slowest_bytes_s > self.received_bytes:
-                raise Stalled
+                raise Trickling
             if ready:
                 break
             if self.gets_on(last_data):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import shlex
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
@@ -22,7 +22,7 @@ from collectors.node.stream import Limits
 from collectors.redaction.clean_bundle import Cleaning
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
-from ha_report.commands import collect_options, collect_result
+from ha_report.commands import collect_options
 from ha_report.commands.collect_configuration import write_configuration
 from ha_report.commands.collect_differences import write_differences
 from ha_report.commands.collect_job import Job, fresh_job, retry_job
@@ -149,8 +149,15 @@ def _gather(options: Options, job: Job, access: Access) -> Manifest:
             click.echo(f"Stopped by Ctrl-C. The files received so far will be in {job.dest}.", err=True)
         if options.anonymize:
             folder = _with_pseudonyms(redactor, scratch, folder, job)
-        collect_result.finish(options, folder, job.dest, job.manifest)
+        _load_finish()(options, folder, job.dest, job.manifest)
     return job.manifest
+
+
+def _load_finish() -> Callable[[Options, Path, Path, Manifest], None]:
+    """Return what makes the report.  Its modules are two thirds of the start, so they load while the nodes work."""
+    from ha_report.commands.collect_result import finish  # noqa: PLC0415 - see above
+
+    return finish
 
 
 def _with_pseudonyms(redactor: Redactor | None, scratch: Path, folder: Path, job: Job) -> Path:
@@ -173,7 +180,7 @@ def _fill(job: Job, gathering: Gathering, scratch: Path, folder: Path) -> None:
     came = scratch / "came"
     completing = bool(job.manifest.nodes)
     try:
-        records = gathering.run(job.wanted, came)
+        records = gathering.run(job.wanted, came, meanwhile=_load_finish)
         if all(record.state == bundle.UNREACHABLE for record in records):
             _nothing_came(records, completing)
         if completing:

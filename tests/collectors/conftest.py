@@ -30,6 +30,7 @@ ALL_SHELLS = first_is_quick(SHELLS)
 FAKE_SSH = """#!/bin/sh
 ulimit -S -f unlimited
 echo "$@" >>"$FAKE/arguments"
+options=$*
 while [ "$1" != -- ]; do shift; done
 node=$2; shift 2
 [ ! -e "$FAKE/mended" ] || node=node01
@@ -39,6 +40,10 @@ nokey) echo "root@nokey: Permission denied (publickey,password)." >&2; exit 255 
 changed) echo "@ WARNING: REMOTE HOST IDENTIFICATION HAS CHANGED! @" >&2; exit 255 ;;
 nosudo) echo "sudo: a password is required" >&2; exit 1 ;;
 silent) exec sleep 300 ;;
+late) sleep 12; exec sh -c "$*" ;;
+busy) case $options in *ConnectTimeout=90*) exec sh -c "$*" ;; esac
+    echo "Connection timed out during banner exchange" >&2; exit 255 ;;
+off) echo "ssh: connect to host off port 22: Connection timed out" >&2; exit 255 ;;
 garbage) echo welcome; exec cat /dev/urandom ;;
 greets) echo "Welcome to greets!"; cat /etc/passwd; exec sh -c "$*" ;;
 dies) exec sh -c "$*" | head -c 3000 ;;

@@ -50,6 +50,13 @@ def test_progress_is_a_line_at_the_begin_and_end_and_verbose_one_for_each_item(c
     assert capsys.readouterr().err.splitlines() == lines
 
 
+def test_a_long_wait_is_told_now_and_then(capsys):
+    board = Board(["node01"], terminal=False, quiet=False, verbose=0)
+    for seconds in range(3, 30):
+        board.tell(Progress("node01", "", 0, seconds, waits_for="the login"))
+    assert capsys.readouterr().err.splitlines() == [f"node01: waiting for the login, 0 kB, {at}.0 s" for at in (3, 18)]
+
+
 @pytest.mark.parametrize(
     ("stopped", "log", "beginnings"),
     [

@@ -12,6 +12,7 @@ import pytest
 from collectors.node import shared_paths
 from collectors.node.program import Window, assembled, for_paths
 from collectors.redaction.mask_file import Redactor
+from ha_report.diagnosis.investigation.faults.named import _PATH
 from parsers.documents import read_document
 from parsers.system.formats import system_format
 from tests.collectors.conftest import ALL_SHELLS
@@ -111,6 +112,26 @@ def test_paths_of_parameters_configurations_and_failures_come_with_their_folders
     }  # fmt: skip
 
 
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+def test_no_path_is_cut_and_then_called_missing(shell, node):
+    root = node.root
+    named = node.write("R&D/orders.conf", "x")
+    node.write("my data/a.conf", "x")
+    said = f"{root}/Q&A/gone.conf, {root}/my data/a.conf, {root}/app-$NAME.pid; {root}/run&&ls {root}/next#012"
+    node.write("var/log/pacemaker.log", f"{ago(60)} ledger(r)[1]: ERROR: cannot open {said}\n")
+    status = f'<lrm_rsc_op exit-reason="no &quot;{root}/B&amp;B&quot;"/>'
+    node.configure('class="stonith" type="none"', status, config=str(named).replace("&", "&amp;"))
+    paths = node.paths(shell)
+    assert paths[str(named)].exists
+    missing = {path.removeprefix(f"{root}/") for path, row in paths.items() if not row.exists}
+    assert missing == {"Q&A/gone.conf", "Q&A", "B&B", "run", "next"}
+
+
+def test_a_message_names_the_whole_path_with_an_ampersand():
+    words = "cannot open /srv/R&D/orders.conf: cd /srv/a&&ls &quot;/srv/b&quot;"
+    assert _PATH.findall(words) == ["/srv/R&D/orders.conf", "/srv/a", "/srv/b"]
+
+
 def test_a_checksum_shows_a_difference_and_nothing_else(node):
     secret, copy = node.write("app/secret", "hunter2"), node.write("app/copy", "hunter2")
     node.configure(passwd_file=secret, other_file=copy, api_Secret="/Hunter/2")  # noqa: S106
@@ -175,7 +196,9 @@ def test_of_logs_that_a_failure_names_come_only_those_of_services_below_var_log(
         node.write(name, f"in {name}\n")
     (node.root / "var/log/out.log").symlink_to(node.root / "srv/outside.log")
     (node.root / "var/log/login.log").symlink_to("auth.log")
-    names = "app/boot.log auth.log audit/audit.log out.log login.log ../../srv/outside.log".split()
+    node.write("var/log/app/customers.csv", "Ann,4111\n")
+    (node.root / "var/log/export.log").symlink_to("app/customers.csv")
+    names = "app/customers.csv export.log app/boot.log auth.log audit/audit.log out.log login.log ../../srv/outside.log".split()
     said = " ".join(f"{node.root}/var/log/{name}" for name in names)
     node.write(
         "var/log/pacemaker.log",
@@ -207,7 +230,19 @@ def test_packages_come_within_the_window_and_without_command_lines(shell, node):
 
 SUDO = {
     "/usr/bin/systemctl stop ledger": "/usr/bin/systemctl stop ledger",
+    "/usr/bin/apt-get -y install php8.2-fpm": "/usr/bin/apt-get -y install php8.2-fpm",
+    "/usr/sbin/ip addr del 10.0.0.5/24 dev eth1": "/usr/sbin/ip addr del 10.0.0.5/24 dev eth1",
+    "/usr/bin/kill -KILL 4711": "/usr/bin/kill -KILL 4711",
+    "/usr/sbin/crm resource stop rsc_DB1": "/usr/sbin/crm resource stop rsc_DB1",
+    "/usr/sbin/pcs resource update r passwd=hunter2 port=80": "/usr/sbin/pcs resource update r passwd=... port=80",
+    "/usr/sbin/pcs host auth node01 -p hunter2": "/usr/sbin/pcs host auth ...",
+    "/usr/sbin/crm_resource -r r -p passwd -v hunter2": "/usr/sbin/crm_resource -r r -p passwd ...",
+    "/usr/sbin/ip xfrm state add enc aes 0xfeed hunter2": "/usr/sbin/ip xfrm ...",
+    "/usr/bin/zypper ar https://example.com/x?hunter2 repo": "/usr/bin/zypper ar ... repo",
+    '/usr/sbin/cibadmin --modify --xml-text <nvpair value="hunter2"/>': "/usr/sbin/cibadmin --modify --xml-text ...",
+    "/usr/bin/mount -o user=a,pass=hunter2 /srv/ledger": "/usr/bin/mount -o user=... /srv/ledger",
     "/opt/bin/ledger --stop": "/opt/bin/ledger --stop",
+    "/opt/bin/ledger restart --as admin hunter2 -phunter2": "/opt/bin/ledger restart --as ...",
     "/usr/bin/chown root /srv/ledger/data": "/usr/bin/chown root /srv/ledger/data",
     "/usr/bin/chown root /home/bob/hunter2": "/usr/bin/chown ...",
     "/usr/bin/sed -i s/a/hunter2/ /etc/hosts *": "/usr/bin/sed ... /etc/hosts ...",
@@ -216,14 +251,29 @@ SUDO = {
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
 def test_sudo_s_commands_keep_only_the_arguments_that_concern_the_cluster(shell, node):
-    node.configure(directory="/srv/ledger")
+    node.configure(directory="/srv/ledger", status='<primitive id="rsc_DB1" class="lsb" type="db"/>')
     line = "{} node01 sudo:    alice : {}TTY=pts/0 ; PWD=/hunter2 ; USER=root ; ENV=A=hunter2 ; COMMAND={}\n".format
     now, earlier = (ago(seconds, "%Y-%m-%dT%H:%M:%S+00:00") for seconds in (60, 9000))
     lines = [line(earlier, "", "/sbin/reboot"), *(line(now, "", command) for command in SUDO)]
     node.write("var/log/auth.log", "".join([*lines, line(now, "command not allowed ; ", "/sbin/halt")]))
     text = node.run("sudo_commands | titled sudo", shell)
-    assert [row[1:3] for row in facts(text).sudo_commands] == [("alice", command) for command in SUDO.values()]
+    assert [line.partition("COMMAND=")[2] for line in text.splitlines()[1:]] == list(SUDO.values())
+    assert [row.user for row in facts(text).sudo_commands] == ["alice"] * len(SUDO)
     assert "hunter2" not in text
+
+
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+def test_monitoring_does_not_push_an_administrator_s_commands_out_of_sudo_s(shell, node):
+    def line(age_s, command):
+        return f"{ago(age_s, '%Y-%m-%dT%H:%M:%S+00:00')} node01 sudo: bot : PWD=/ ; USER=root ; COMMAND={command}\n"
+
+    rare = ["/usr/bin/systemctl stop ledger", "/usr/sbin/crm_resource -r r --move", "/usr/bin/systemctl stop ledger"]
+    noise = ["/usr/sbin/crm_mon -1", "/usr/sbin/crm_resource -r r"] * 1100
+    lines = [line(9000, "/sbin/reboot"), *(line(600, command) for command in rare), *(line(60, each) for each in noise)]
+    node.write("var/log/auth.log", "".join([*lines, *[line(-900, "/sbin/after the window")] * 2200]))
+    commands = [line.partition("COMMAND=")[2] for line in node.run("sudo_commands", shell).splitlines()]
+    assert commands[:3] == rare
+    assert set(commands[3:]) == set(noise)
 
 
 def test_accounts_are_those_that_resources_run_under(node):

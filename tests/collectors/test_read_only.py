@@ -67,6 +67,27 @@ def test_lvm_takes_no_lock_and_repairs_nothing_however_old_it_is(shell, node):
     assert "$ vgs\nVG data\n" in output
 
 
+@pytest.mark.parametrize("has_devices_file", [True, False])
+def test_lvm_runs_in_test_mode_where_it_could_rewrite_its_devices_file(has_devices_file, node, tmp_path):
+    (tmp_path / "devices").mkdir()
+    if has_devices_file:
+        (tmp_path / "devices/system.devices").touch()
+    _, calls = node(["dash"], f"LVM_SYSTEM_DIR={tmp_path}; lvm_reports", dict.fromkeys(["pvs", "vgs", "lvs"], RECORDS))
+    assert ["--test" in call.split() for call in calls] == [has_devices_file] * 3
+
+
+def test_systemd_is_asked_only_about_units_that_matter(node, tmp_path):
+    (tmp_path / "cib.xml").write_text('<primitive id="a" class="systemd" type="ledger@eu"/>\n')
+    (tmp_path / "units").mkdir()
+    (tmp_path / "units/sbd.service").touch()
+    functions = (program.HERE / "read_only.sh").read_text().replace("/etc/systemd/system", f"{tmp_path}/units")
+    for folder in ("/usr/lib/systemd/system", "/lib/systemd/system", "/etc/init.d"):
+        functions = functions.replace(folder, "/none")
+    _, calls = node(["dash"], f"{functions}\nwork={tmp_path}; cluster_services; unit_files", {"systemctl": RECORDS})
+    assert calls[0].startswith("systemctl --no-pager --full --lines=0 status sbd PROC")
+    assert {"list-unit-files", "pacemaker*", "ledger*"} <= set(calls[-1].split())
+
+
 @pytest.mark.parametrize("shell", ALL_SHELLS)
 def test_a_watchdog_is_read_and_never_opened(shell, node, tmp_path):
     """To open /dev/watchdog0 starts it, and a node whose watchdog cannot be stopped then resets."""

@@ -26,6 +26,7 @@ def receive(tmp_path):
             receiver.record.state, receiver.record.problem = "complete", problem
             for kind, name, text in sent:
                 receiver.receive(Arrival(kind, name, io.BytesIO(text.encode()).read, 1_795_399_295))
+            receiver.end()
             if settled:
                 receiver.write_files(only)
             gathering.close(receiver, only, settled=settled)
@@ -137,3 +138,27 @@ def test_slow_items_are_not_missed_where_they_were_not_asked_for(receive, quick,
 def test_a_cib_that_came_only_to_tell_the_secrets_is_not_written(receive, tmp_path, only, files):
     receive(("out", "cib.xml", "<cib/>"), status("cib.xml 0"), only=only)
     assert files_below(tmp_path / "node02") == files
+
+
+def test_a_program_that_gave_up_waiting_has_timed_out_though_a_pipe_hid_its_status(receive):
+    said = ("err", "unit_files.txt", "Failed to list unit files: Connection timed out\n")
+    assert statuses(receive(said, status("unit_files.txt 0"))) == [("unit_files.txt", "timed-out")]
+
+
+@pytest.mark.parametrize(
+    ("kind", "pieces"),
+    [
+        ("old", ["ter22\nthird\n", "first\nsecond password=hun"]),
+        ("rev", ["third\nsecond password=hun", "ter22\nfirst\n"]),
+    ],
+)
+class TestALogInPieces:
+    def test_it_is_put_in_order_before_it_is_masked(self, receive, tmp_path, kind, pieces):
+        record = receive(*((kind, "a.log", piece) for piece in pieces), status("a.log 0"))
+        assert (tmp_path / "node02/a.log").read_text() == "first\nsecond password=******\nthird\n"
+        assert statuses(record) == [("a.log", "ok")]
+
+    def test_its_newest_whole_lines_are_kept_if_no_more_comes(self, receive, tmp_path, kind, pieces):
+        record = receive((kind, "a.log", pieces[0]))
+        assert (tmp_path / "node02/a.log").read_text() == "third\n"
+        assert [(item.name, item.is_cut_off) for item in record.lacking()] == [("a.log", True)]

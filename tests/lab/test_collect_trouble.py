@@ -50,6 +50,20 @@ def test_a_frozen_node_of_three_does_not_hold_up_the_others(three, tmp_path):
     assert {node["state"] for node in nodes_of(tmp_path / "got").values()} == {"complete"}
 
 
+def test_a_node_whose_sshd_takes_longer_than_the_timeout_to_connect_is_waited_for(pair, tmp_path):
+    pid = pair("exec", "node02", "cat", "/run/sshd.pid").strip()
+    pair("exec", "node02", "kill", "-STOP", pid)
+    command = pair.collect_command("-n", "node02", "-Q", "-d", "--no-report", tmp_path / "got")
+    with subprocess.Popen(command, env=pair.environment, stderr=subprocess.PIPE, text=True) as process:
+        try:
+            waits = (line for line in process.stderr if line.startswith("node02: waiting for the login"))
+            assert all([next(waits, None), next(waits, None)])  # 15 s apart
+        finally:
+            pair("exec", "node02", "kill", "-CONT", pid)
+        _, said = process.communicate()
+    assert process.returncode == 0, said
+
+
 def test_a_link_that_is_a_black_hole_costs_only_its_own_node(three, tmp_path):
     three("link", "node02", "down")
     try:
@@ -65,7 +79,7 @@ def test_a_link_that_is_a_black_hole_costs_only_its_own_node(three, tmp_path):
 
 def test_of_a_node_that_loses_power_in_the_middle_what_came_is_kept(pair, tmp_path):
     """Its CIB manager hangs, so that the cluster's tools wait; what came is whole, and a retry brings the rest."""
-    patience = ("--ssh-timeout", "12")  # ssh takes twice as long to notice that nobody answers any more
+    patience = ("--ssh-timeout", "2")  # it takes 15 times as long to give up a node that has answered
     pid = pair("exec", "node02", "pidof", "pacemaker-based").strip()
     pair("exec", "node02", "kill", "-STOP", pid)
     command = pair.collect_command(*patience, "-n", "node01 node02", "-f", "1H", "-d", tmp_path / "got")
@@ -81,7 +95,7 @@ def test_of_a_node_that_loses_power_in_the_middle_what_came_is_kept(pair, tmp_pa
         nodes = nodes_of(tmp_path / "got")
         assert nodes["node01"]["state"] == "complete"
         assert nodes["node02"]["state"] == "partial"
-        assert re.search(r"node02: not all came: .* at \d\d:\d\d:\d\d; missing: \w+", said)
+        assert re.search(r"node02: not all came: .* at \d\d:\d\d:\d\d.*; missing: \w+", said)
         assert (tmp_path / "got/index.html").exists()
     finally:
         pair("power", "node02", "on")

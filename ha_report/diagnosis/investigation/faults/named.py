@@ -11,7 +11,8 @@ from ha_report.incident.nodes.node_network import Ip, ip_of
 
 _SEARCHED = 2048  # characters of a message
 _HIGHEST_PORT = 65535
-_PATH = when_used(r"(?<![\w.:/*~-])/[\w.+@%~-][\w.+@%~/-]*(?![\w.+@%~/(-])")
+_IN_PATH = r"[\w.+@%~/-]|&(?![a-z]+;)(?=\w)"  # R&D, but no entity of XML and no operator of the shell
+_PATH = when_used(rf"(?<![\w.:/*~-])/[\w.+@%~-](?:{_IN_PATH})*(?!{_IN_PATH}|\()")
 _RELATIVE = when_used(r"(?<![\w./])\./([\w.+-]*\w)")
 _ADDRESS = when_used(
     r"(?<![\w.])(?:\d{1,3}\.){3}\d{1,3}(?!\.?\d)|(?<![\w:])(?:[0-9a-fA-F]{0,4}:){2,7}[0-9a-fA-F]{1,4}\b"
