@@ -20,6 +20,13 @@ from tests.rules.incidents import incident_of
 OURS = tuple(f"{Path(__file__).parents[1] / name}/" for name in ("ha_report", "parsers", "reports"))
 LESS_WHEN_SMALL = ("clock_of", "merge_bars", "merge_marks")
 READING = ("/parsers/logs/", "/knowledge/", "/return_codes.py")  # equal messages are parsed once
+BAN_AND_SHUTDOWN = (
+    "00:00+00:00 red pacemaker-controld[950]:  notice: Result of start operation for web on red: error",
+    "00:01+00:00 red pacemaker-schedulerd[949]:  warning: Forcing web away from red after 1000000 failures (max=1000000)",
+    "20:00+00:00 blue pacemakerd[900]:  notice: Shutting down Pacemaker",
+    "20:02+00:00 red pacemaker-controld[950]:  notice: Node blue state is now lost",
+    "40:00+00:00 red pacemaker-controld[950]:  notice: Node blue state is now member",
+)
 
 
 @contextmanager
@@ -116,3 +123,22 @@ def test_a_failure_with_many_runs_is_hashed_by_one(tmp_path):
         [failure] = failures(incident)
     unhashable = [[]] * 2
     assert hash(failure) == hash(replace(failure, operations=(failure.first, *unhashable)))
+
+
+def test_each_ban_and_each_shutdown_is_not_compared_with_all_others(tmp_path):
+    def work(count):
+        lines = []
+        for number in range(count):
+            hour = f"2026-05-{1 + number // 12:02}T{2 * (number % 12):02}"
+            lines += (f"{hour}:{line}\n" for line in BAN_AND_SHUTDOWN)
+        (folder := tmp_path / str(count)).mkdir()
+        (folder / "messages").write_text("".join(lines))
+        with incident_of(folder) as incident, lines_run() as counts:
+            findings = findings_of(incident)
+        assert {finding.rule for finding in findings} >= {"unexplained", "node-shutdown"}
+        assert any("banned from red" in finding.cause for finding in findings)
+        return counts
+
+    work(2)
+    quadratic = faster_than_linear(work(20), work(80))
+    assert [code for code in quadratic if "/diagnosis/" in code.co_filename] == []

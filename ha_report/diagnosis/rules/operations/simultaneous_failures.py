@@ -10,6 +10,7 @@ from ha_report.incident.cache import per_incident
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
+from ha_report.incident.time_index import TimeIndex
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -21,15 +22,10 @@ _TOGETHER = 60 * SECOND
 
 def failed_alike(incident: Incident, failure: Failure) -> Iterator[Phrase]:
     """Yield which other resources failed in the same way at the same time, as one cause is likelier than several."""
-    alike = _by_result(incident).get((failure.node, failure.operation, failure.rc), ())
-    names = [
-        other.resource
-        for other in alike
-        if other.resource != failure.resource
-        and other.timed_out == failure.timed_out
-        and None not in (other.time_us, failure.time_us)
-        and abs((other.time_us or 0) - (failure.time_us or 0)) <= _TOGETHER
-    ]
+    at = failure.time_us
+    alike = _by_result(incident).get((failure.node, failure.operation, failure.rc, failure.timed_out))
+    near = alike.touching(at - _TOGETHER, at + _TOGETHER) if alike and at is not None else []
+    names = [other.resource for other in near if other.resource != failure.resource]
     if names and failure.node and failure.timed_out:
         yield Phrase(
             "{resources} timed out on {node} at the same time, so the cause is more likely the node (its load or its"
@@ -46,9 +42,10 @@ def failed_alike(incident: Incident, failure: Failure) -> Iterator[Phrase]:
 
 
 @per_incident
-def _by_result(incident: Incident) -> dict[tuple[str | None, str, int | None], list[Failure]]:
-    """Return the failures by node, operation and return code."""
-    found: dict[tuple[str | None, str, int | None], list[Failure]] = defaultdict(list)
+def _by_result(incident: Incident) -> dict[tuple[object, ...], TimeIndex[Failure]]:
+    """Return the failures that have a time, by node, operation and result."""
+    found: dict[tuple[object, ...], list[Failure]] = defaultdict(list)
     for failure in failures(incident):
-        found[failure.node, failure.operation, failure.rc].append(failure)
-    return found
+        if failure.time_us is not None:
+            found[failure.node, failure.operation, failure.rc, failure.timed_out].append(failure)
+    return {key: TimeIndex(alike, lambda each: (each.time_us or 0, each.time_us or 0)) for key, alike in found.items()}
