@@ -181,8 +181,8 @@ def test_a_fencing_test_without_a_device_holds_nothing_up(first):
     asked = f"{AT} pacemaker-fenced[95]:  error: Operation 'reboot' targeting alpha by unknown node for {{}}: Error occurred (No fence device) | id=f84a"
     tried = first(asked.format("stonith_admin.1940@beta"))
     assert "An administrator requested it with stonith_admin" in tried.cause
-    assert "Until alpha is fenced" not in tried.cause
-    assert "Until alpha is fenced" in first(asked.format("pacemaker-controld.97@beta")).cause
+    assert "until alpha is fenced" not in tried.cause
+    assert "until alpha is fenced" in first(asked.format("pacemaker-controld.97@beta")).cause
 
 
 def test_a_node_that_waits_to_be_fenced_comes_first_with_the_fence_device_that_failed(first):

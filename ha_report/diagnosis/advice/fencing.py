@@ -15,7 +15,7 @@ from ha_report.diagnosis.advice.nodes import set_property, watch
 from ha_report.diagnosis.advice.resources import show_resource
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_1_0, pacemaker_version
 from ha_report.incident.configuration_lookups import agent_of, parameters_of, properties_of
-from ha_report.incident.nodes.fence_devices import fence_devices
+from ha_report.incident.nodes.fence_devices import fence_devices, host_map
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -171,15 +171,9 @@ def _arguments(program: str, parameters: Mapping[str, str], target: str | None) 
             yield f"--{_FLAGS[name]}"
     if any(name in parameters for name in _PASSWORDS):
         yield "--password-script=SCRIPT"
-    plug = parameters.get("plug") or parameters.get("port") or _plug_of(parameters, target)
+    plug = parameters.get("plug") or parameters.get("port") or host_map(parameters).get(target or "", target)
     if target and plug and program not in ONE_MACHINE:
         yield f"--plug={quote(plug)}"
-
-
-def _plug_of(parameters: Mapping[str, str], target: str | None) -> str | None:
-    """Return the device's name for a node, by pcmk_host_map such as "node01:1;node02:2"."""
-    names = dict(pair.split(":", 1) for pair in re.split(r"[; ]+", parameters.get("pcmk_host_map", "")) if ":" in pair)
-    return names.get(target or "", target)
 
 
 def fence_again(incident: Incident, node: str) -> Iterator[str]:

@@ -5,19 +5,18 @@ The sentences are added to the cause of the finding, and the lines that prove th
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.impact.bans_after_failures import Aftermath, add_bans
-from ha_report.diagnosis.impact.blocked_resources import blocked_nodes, stopped_with_it, until_clean_up
 from ha_report.diagnosis.impact.fenced_nodes import HAVE_OUTCOME, fenced_for
 from ha_report.diagnosis.impact.spare_nodes import end_of_standby, without_spare
 from ha_report.diagnosis.rules.held_back.scheduler_reasons import obstacles, why_no_failover
-from ha_report.incident.configuration_lookups import properties_of, resource_of, states_of
+from ha_report.incident.configuration_lookups import configurations, properties_of, resource_of, serves, states_of
 from ha_report.incident.event_lookups import first_about
 from ha_report.incident.history.downtime import is_history
 from ha_report.incident.history.intentions import REMOVED
-from ha_report.incident.history.last_state import is_down_now, whereabouts
+from ha_report.incident.history.last_state import is_down_now, is_left_alone, stopped_everywhere, whereabouts
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.history.waiting import waiting_for
@@ -25,7 +24,7 @@ from ha_report.incident.model import PROMOTED, UNPROMOTED
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.old_records import may_all_be_recovered
-from ha_report.incident.phrases import clock, listed
+from ha_report.incident.phrases import clock, listed, some
 from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase
 
@@ -225,3 +224,47 @@ def who_is_promoted(incident: Incident, failure: Failure) -> str | None:
             nodes=listed(replicas),
         )
     return None
+
+
+def blocked_nodes(incident: Incident, name: str) -> list[str]:
+    """Return the nodes on which the last status shows a resource as blocked."""
+    return list(dict.fromkeys(state.node for state in states_of(incident, name) if state.blocked and state.node))
+
+
+def until_clean_up(nodes: list[str]) -> Phrase:
+    """Return that the cluster leaves a resource alone that is blocked on `nodes`."""
+    return Phrase(
+        "It is blocked on {nodes}: the cluster takes no further action on it there until a clean-up.",
+        nodes=listed(nodes),
+    )
+
+
+def stopped_with_it(names: list[str]) -> Phrase:
+    """Return that resources are down because they depend on the one that failed."""
+    return Phrase.counted(
+        "{resources} depends on it and is also stopped.",
+        "{resources} depend on it and are also stopped.",
+        len(names),
+        resources=some(names),
+    )
+
+
+def held_up(incident: Incident, name: str) -> Iterator[Phrase]:
+    """Yield which resources are down because they need a blocked one; without constraints, which may be."""
+    waiting = [dependency.dependent for dependency in waiting_for(incident, name)]
+    if waiting:
+        yield stopped_with_it(waiting)
+    elif not any(configuration.constraints for configuration in configurations(incident)):
+        down = [
+            other
+            for other in stopped_everywhere(incident)
+            if serves(incident, other) and not is_left_alone(incident, other)
+        ]
+        if down:
+            yield Phrase.counted(
+                "{resources} is not running, perhaps because it needs {name}.",
+                "{resources} are not running, perhaps because they need {name}.",
+                len(down),
+                resources=some(down),
+                name=name,
+            )

@@ -6,7 +6,7 @@ A fence agent writes to stderr, which the fencer logs under the agent's or the d
 
 from __future__ import annotations
 
-import re
+from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
@@ -25,6 +25,8 @@ if TYPE_CHECKING:
 
 _OFF = ("false", "no", "off", "n", "0")
 _STATEMENTS = ("fence-agent-output", "agent-error", "fencing-plugin-failed")
+_HOST = when_used(r"[^\s,;]+")
+_ALIAS = when_used(r"(?<![^\s;])([^\s;:=]+)[:=]([^\s;]*)")
 _SBD = "sbd"  # the program, which the agents external/sbd and fence_sbd call; it writes to syslog itself
 _PLUGINS = ("external/", "stonith", "fence_")  # how programs are named that write for a fence device
 # What Python prints before the last line of an exception, and what fence agents print after each complaint.
@@ -76,8 +78,18 @@ def device_for(incident: Incident, node: str) -> str | None:
 
 def _targets(incident: Incident, device: str) -> set[str]:
     parameters = parameters_of(incident, device) or {}
-    names = " ".join(parameters.get(name, "") for name in ("pcmk_host_list", "pcmk_host_map", "hostlist", "hostname"))
-    return set(re.split(r"[\s,;:]+", names)) - {""}
+    of_plugin = _HOST.findall(f"{parameters.get('hostlist', '')} {parameters.get('hostname', '')}".replace(":", " "))
+    return {*listed_hosts(parameters), *of_plugin}
+
+
+def host_map(parameters: Mapping[str, str]) -> dict[str, str]:
+    """Return the plug of each node by pcmk_host_map, as `build_port_aliases()` of the fencer reads it."""
+    return dict(_ALIAS.findall(parameters.get("pcmk_host_map", "")))
+
+
+def listed_hosts(parameters: Mapping[str, str]) -> list[str]:
+    """Return the nodes in pcmk_host_list and pcmk_host_map of a device."""
+    return [*_HOST.findall(parameters.get("pcmk_host_list", "")), *host_map(parameters)]
 
 
 def waiting_resources(incident: Incident, node: str) -> list[str]:

@@ -1,7 +1,4 @@
-"""Fence devices that switch another machine than the one that is to be fenced.
-
-Source: `build_port_aliases()` in daemons/fenced/fenced_commands.c of Pacemaker.
-"""
+"""Fence devices that switch another machine than the one that is to be fenced."""
 
 from __future__ import annotations
 
@@ -10,12 +7,11 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import list_fence_plugs, set_parameter
 from ha_report.diagnosis.rule import Rule
-from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.configuration_lookups import parameters_of, resource_of
 from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
-from ha_report.incident.nodes.fence_devices import fence_devices
+from ha_report.incident.nodes.fence_devices import fence_devices, host_map
 from ha_report.incident.nodes.fencing import worked
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.phrases import clock
@@ -27,7 +23,6 @@ if TYPE_CHECKING:
     from ha_report.incident.model import Event
 
 _MAP = "pcmk_host_map"
-_ENTRY = when_used(r"(?<![^\s;])([^\s;:=]+)[:=]([^\s;]+)")
 _AROUND = 30 * SECOND  # the device answers when the machine is off or on again, and the others notice the loss later
 
 
@@ -43,7 +38,7 @@ class _Hit(NamedTuple):
 def wrong_node_fenced(incident: Incident) -> Iterator[Finding]:
     """Say that a fence device fenced a healthy node because pcmk_host_map maps the target to that node's plug."""
     for device in fence_devices(incident):
-        plugs = dict(_ENTRY.findall((parameters_of(incident, device) or {}).get(_MAP, "")))
+        plugs = host_map(parameters_of(incident, device) or {})
         if hit := next(_hits(incident, device, plugs), None):
             yield _finding(incident, hit)
 
@@ -59,7 +54,7 @@ def _hits(incident: Incident, device: str, plugs: dict[str, str]) -> Iterator[_H
         if victim.kind == "shutdown" or any(result.node == victim.node for result in near):
             continue
         for result in near:
-            if result.node in plugs and plugs[result.node] in (victim.node, plugs.get(victim.node)):
+            if result.node and plugs.get(result.node) and plugs[result.node] in (victim.node, plugs.get(victim.node)):
                 yield _Hit(device, plugs, result, victim)
 
 

@@ -7,7 +7,6 @@ result "No such device" (1.1 to 2.1) or "No fence device" (2.1.3 and later); `re
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -41,7 +40,13 @@ from ha_report.incident.history.intentions import DISABLED
 from ha_report.incident.history.last_state import is_left_alone, stopped_everywhere
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.model import Event, Evidence
-from ha_report.incident.nodes.fence_devices import fence_devices, fences_by_watchdog, fencing_is_off, waiting_resources
+from ha_report.incident.nodes.fence_devices import (
+    fence_devices,
+    fences_by_watchdog,
+    fencing_is_off,
+    listed_hosts,
+    waiting_resources,
+)
 from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.operations.failures import failures
@@ -56,7 +61,6 @@ if TYPE_CHECKING:
 
 _DEFINITION = 60  # lines of a resource in a configuration
 _MOST_DEVICES = 3  # that a finding names
-_NAMES = {"pcmk_host_list": re.compile(r"[^\s,;]+"), "pcmk_host_map": re.compile(r"(?:^|[\s;])([^\s;:=]+)[:=]")}
 
 
 class UnusableDevice(NamedTuple):
@@ -271,8 +275,8 @@ def _for_others(incident: Incident, name: str, node: str) -> UnusableDevice | No
     device = resource_of(incident, name)
     if device is None or device.parameters.get("pcmk_host_check", "static-list") != "static-list":
         return None
-    lists = [parameter for parameter in _NAMES if parameter in device.parameters]
-    hosts = [host for parameter in lists for host in _NAMES[parameter].findall(device.parameters[parameter])]
+    lists = [parameter for parameter in ("pcmk_host_list", "pcmk_host_map") if parameter in device.parameters]
+    hosts = listed_hosts(device.parameters)
     if not hosts or node.lower() in map(str.lower, hosts):
         return None
     correction = (

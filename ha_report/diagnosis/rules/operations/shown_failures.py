@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, forget_failures, look_closer, watch
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.impact.blocked_resources import blocked_nodes, held_up, until_clean_up
+from ha_report.diagnosis.impact.consequences import blocked_nodes, held_up, until_clean_up
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration_lookups import failure_timeout_of
