@@ -204,7 +204,9 @@ def inside(name: str, value: bytes) -> Iterator[bytes]:
         yield re.sub(rb"\\n|\\r|&#x?[0-9aAdD]{1,4};|\s", b"", value)
         yield from (line for line in KEY_BREAKS.split(value) if len(line) >= 32)  # noqa: PLR2004 - a line of a key
     elif name in ("password list", "the whole file", "fence device"):
-        parts = re.split(rb"[\s:]+", value)[name == "fence device" :]  # the first one of a device is its address
+        parts = re.split(rb"""["']?[\s:]+["']?""", value.strip(b"\"'"))[
+            name == "fence device" :
+        ]  # the first one of a device is its address
         yield from (part for part in parts if len(part) >= NO_WORD and not is_harmless_word(part))
     elif credentials := BESIDE_USER.fullmatch(value):
         yield credentials[1]

@@ -14,7 +14,7 @@ from pathlib import PurePath
 
 from collectors.redaction.detect import Finder, Secret, inside
 from collectors.redaction.patterns.keys_and_settings import SECRET_FILES
-from collectors.redaction.repeated_values import KnownSecrets, find_known
+from collectors.redaction.repeated_values import KEY, KnownSecrets, find_known
 
 MASK = b"******"
 BLOCK = 1 << 21
@@ -69,7 +69,7 @@ class Redactor:
         if b"\0" in data or not data.isascii():
             self.known.learn(data, WHOLE)
         for word in data.split() if data.isascii() else ():
-            self.known.learn(word, WHOLE)
+            self.known.learn(word.strip(b"\"'"), WHOLE)
         for more in inside(WHOLE, data) if data.isascii() else ():
             self.known.learn(more, WHOLE)
         while read(BLOCK):
@@ -130,7 +130,11 @@ def _line_before(text: bytes, place: int) -> int:
 def masked(
     text: bytes, secrets: Sequence[Secret], counts: Counter[str], *, binary: bool = False, mask: bytes = MASK
 ) -> bytes:
-    """Return `text` with the secrets masked, and count them; those that overlap are one.  A binary file keeps its length."""
+    """Return `text` with the secrets masked, and count them; those that overlap are one.
+
+    A binary file keeps its length.  A text keeps the numbers of its lines, by which messages refer to a configuration;
+    only a private key becomes one line.
+    """
     pieces, done = [], 0
     for secret in sorted(secrets):
         if secret.end <= done:
@@ -139,6 +143,7 @@ def masked(
         is_new = secret.begin >= done
         if is_new:
             counts[secret.name] += 1
-        pieces += [text[done:begin], b"*" * (secret.end - begin) if binary else mask * is_new]
+        line_ends = b"" if secret.name == KEY else b"\n" * text.count(b"\n", begin, secret.end)
+        pieces += [text[done:begin], b"*" * (secret.end - begin) if binary else mask * is_new + line_ends]
         done = secret.end
     return b"".join((*pieces, text[done:])) if pieces else text

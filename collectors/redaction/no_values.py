@@ -19,6 +19,10 @@ LINE_NUMBER = when_used(rb":\d{1,6}(?![^\s:,)\]])")
 COUNT = when_used(rb'": \d+[,\s}]')
 COUNTS, LONGEST_COUNTS = b'"redacted": {', 4096  # of a bundle's manifest, and their bytes
 EMPTY = when_used(rb"= [\w.-]{1,64}=(?!=|\s*$)")  # passwd= login=root
+# Where the name is that of a resource: before an instance or an operation, and in a statement of the crm shell.
+OF_RESOURCE = when_used(rb":(?:\d{1,3}_[a-z_]{4,12}_\d|(?:\d{1,3}:)?[a-z_]{4,12}:std(?:err|out))")
+STATEMENT = when_used(rb"(?:primitive|group|clone|ms|master|order|colocation|location)(?: [\w.:-]{1,100}){0,20} ")
+LONGEST_STATEMENT = 400  # bytes before the name
 CIPHER = when_used(rb":[!+@-]?[A-Za-z][A-Z0-9+=-]{2,40}(?![^\s:;\"'])")
 
 
@@ -32,7 +36,16 @@ def is_no_value(text: bytes, begin: int, end: int) -> bool:
         return True
     if text.endswith(b"PSK", begin, end) and CIPHER.match(text, end):
         return True
-    return bool(EMPTY.match(text, end)) or _is_package(text, begin, end) or _is_count(text, begin, end)
+    return bool(EMPTY.match(text, end)) or any(
+        is_it(text, begin, end) for is_it in (_is_package, _is_count, _is_resource)
+    )
+
+
+def _is_resource(text: bytes, begin: int, end: int) -> bool:
+    if not text.startswith(b" ", end):
+        return bool(OF_RESOURCE.match(text, end))
+    first = max(0, begin - LONGEST_STATEMENT)
+    return bool(STATEMENT.fullmatch(text, max(first, text.rfind(b"\n", first, begin) + 1), begin))
 
 
 def _is_package(text: bytes, begin: int, end: int) -> bool:

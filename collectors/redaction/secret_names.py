@@ -35,8 +35,8 @@ HARMLESS_LAST = frozenset(
 )
 # Settings of Apache and systemd that name no secret, and what Pacemaker derives from a resource that is called like one.
 HARMLESS_NAME = when_used(
-    rb"ServerTokens|AuthFormPassword|(?:Load|Import)Credential\w*|(?:OLD)?PWD|(?:fail-count|last-failure)-.*"
-    rb"|.*_(?:start|stop|monitor|promote|demote|notify|reload|migrate_to|migrate_from|last|last_failure)_\d+"
+    rb"ServerTokens|AuthFormPassword|(?:Load|Import)Credential\w*|(?:OLD)?PWD|.*(?:fail-count|last-failure)-.*|primitive\..*"
+    rb"|.*_(?:start|stop|monitor|promote|demote|notify|reload|migrate_to|migrate_from|last|last_failure)_\d+(?:\.\d+)?"
 )
 WORDS = when_used(rb"[A-Z]+(?![a-z])|[A-Z]?[a-z]+")
 # A value that means "none", or is a placeholder.

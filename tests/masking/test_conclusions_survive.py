@@ -6,18 +6,18 @@ a file that names words of ordinary messages as secrets, as error messages and p
 
 import os
 import random
-import shutil
 
 import pytest
 from click.testing import CliRunner
 
+from collectors.redaction.clean_bundle import RECORD
 from ha_report.commands.main import main
 from ha_report.errors import UserError
 from tests.conftest import SHARED
 from tests.rules.incidents import copied, diagnosed, set_date
 from tests.rules.small_cases import NAMES, folder_of
 
-SAMPLE = 60
+SAMPLE = 120
 FIELD = sorted(SHARED.glob("field/*/*/in"))
 BAIT = "zz-bait.txt"
 NO_SECRETS = """\
@@ -45,14 +45,18 @@ def conclusions(folder):
     return [(each.rule, each.symptom, each.severity, each.confidence, each.resource, each.node) for each in findings]
 
 
+def contents(folder):
+    return {path.relative_to(folder): path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+
+
 def assert_same_conclusions(folder, clean):
     (folder / BAIT).write_text(NO_SECRETS)
     done = CliRunner().invoke(main, ["redact", str(folder), str(clean)], catch_exceptions=False)
     assert clean.is_dir(), done.output
     for path in (folder / BAIT, clean / BAIT):
         path.unlink()
-    assert conclusions(clean) == conclusions(folder)
-    shutil.rmtree(clean)
+    (clean / RECORD).unlink()
+    assert contents(clean) == contents(folder) or conclusions(clean) == conclusions(folder)
 
 
 @pytest.mark.long
@@ -64,7 +68,7 @@ def test_a_small_case_has_the_same_conclusions_after_redact(name, tmp_path):
 
 @pytest.mark.long
 @pytest.mark.field
-@pytest.mark.parametrize("case", sample(FIELD, SAMPLE // 10), ids=lambda case: "/".join(case.parts[-3:-1]))
+@pytest.mark.parametrize("case", sample(FIELD, SAMPLE // 20), ids=lambda case: "/".join(case.parts[-3:-1]))
 def test_a_case_of_the_field_has_the_same_conclusions_after_redact(case, tmp_path):
     with copied(case) as folder:
         assert_same_conclusions(folder, tmp_path / "clean")

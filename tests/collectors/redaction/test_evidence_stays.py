@@ -30,6 +30,8 @@ def masks_exactly(example):
         "debug   Mar 18 20:08:55 message_handler_orf_token(4025):15: token retrans flag is 0",
         '<nvpair id="s" name="fail-count-r_secret#start_0" value="INFINITY"/>',
         f"{HEAD}notice: r_token_start_0:4711:stderr [ no route ]",
+        f"{HEAD}Initiating start operation p_token:1_start_0; RA output: (p_token:start:stderr) no route",
+        "primitive p_token lsb:haproxy\ngroup g_shop p_secret p_ip\norder first inf: p_token p_ip\n",
         "params passwd= login=root",
         "Usage: AUTH <password> or AUTH <user> <password>",
         '"redacted": {\n "password": 2,\n "basic authorization": 1\n}',

@@ -18,6 +18,10 @@ TEXT = Path(__file__).with_name("configurations.txt").read_text(encoding="utf-8"
 FILES = dict(part.split("\n", 1) for part in re.split(r"^== ", TEXT, flags=re.MULTILINE)[1:])
 
 
+def masked(text):
+    return PLANTED.sub(lambda secret: "******" + "\n" * secret[1].count("\n"), text)
+
+
 def unmarked(text):
     return PLANTED.sub(r"\1", text)
 
@@ -25,7 +29,13 @@ def unmarked(text):
 @pytest.mark.parametrize("path", FILES)
 def test_the_secrets_of_a_file_are_masked_and_nothing_else(path):
     blocks = Redactor().mask_found(path, io.BytesIO(unmarked(FILES[path]).encode()).read, Counter())
-    assert b"".join(blocks).decode() == PLANTED.sub("******", FILES[path])
+    assert b"".join(blocks).decode() == masked(FILES[path])
+
+
+def test_files_that_are_joined_behind_their_names_are_masked_alike_and_keep_their_lines():
+    """As collect writes them, with empty lines for comments."""
+    joined = "".join(f"==> {path}\n\n\n{text}\n" for path, text in FILES.items())
+    assert Redactor().text(unmarked(joined)) == masked(joined)
 
 
 def test_no_output_has_a_secret_although_a_log_repeats_each_without_its_name(tmp_path):
