@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from collectors.redaction.mask_file import Redactor
+from tests.collectors.test_service_config import node, with_config  # noqa: F401 - a fixture
 from tests.masking.test_masked_outputs import CIB, HEAD, files_in, run
 
 PLANTED = re.compile(r"«(.*?)»", re.DOTALL)
@@ -38,6 +39,21 @@ def test_files_that_are_joined_behind_their_names_are_masked_alike_and_keep_thei
     assert Redactor().text(unmarked(joined)) == masked(joined)
 
 
+def test_what_a_node_prints_of_these_files_has_no_secret_once_it_is_masked(node):  # noqa: F811 - the fixture
+    for path, text in FILES.items():
+        node.write(f"app{path}", unmarked(text))
+    with_config(node, "".join(f'include "{path[1:]}"\n' for path in FILES))
+    printed = node.sh("service_configurations")
+    clean = Redactor().text(printed)
+    gathered = [secret for secret in PLANTED.findall(TEXT) if secret in printed]
+    assert len(gathered) > len(FILES)
+    assert [secret for secret in gathered if secret in clean] == []
+    assert not re.search("(?i)q7zw", clean)  # a part of most of them
+    assert clean.count("\n") == printed.count("\n")
+    for setting in ("listen 443 ssl;", "bind-address = 0.0.0.0", "server cache1 10.0.0.1:6379 check", "User=orders"):
+        assert setting in clean
+
+
 def test_no_output_has_a_secret_although_a_log_repeats_each_without_its_name(tmp_path):
     secrets = [secret for secret in PLANTED.findall(TEXT) if "\n" not in secret]
     for path, text in FILES.items():
@@ -54,5 +70,5 @@ def test_no_output_has_a_secret_although_a_log_repeats_each_without_its_name(tmp
     outputs |= files_in(tmp_path / "report") | {"show": run("show", tmp_path / "out")}
 
     assert [(secret, name) for secret in secrets for name, text in outputs.items() if secret in text] == []
-    assert outputs[tmp_path / "out/node01/syslog"].count("the server refused ****** again") == len(secrets)
+    assert outputs[tmp_path / "out/node01/syslog"].count("ERROR: the server refused ") == len(secrets)
     assert "the server refused ****** again" in outputs["events.csv"]
