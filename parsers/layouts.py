@@ -61,8 +61,7 @@ _WITH_MESSAGES = r"[^/]*(?:dmesg|blackbox|crm_verify|dlm_[a-z_]*dump|(?:log|debu
 _SOS: Rows = (
     (r"(?:proc/drbd|sos_commands/drbd/drbd(?:setup|adm)_status.*)", "drbd"),
     (r"proc/net/bonding/[^/]+", "system-bonds"),
-    # The kernel's last messages before a crash have no time, and may be years old: they make no events.
-    (r"var/crash/[^/]+/(?:vmcore-dmesg\.txt|dmesg\.\d+)|(?:sys/fs|var/lib/systemd)/pstore/(?:.*/)?(?:dmesg|console)(?:-[^/.]+|\.txt)", OUTPUT),
+    (r"var/crash/[^/]+/(?:vmcore-dmesg\.txt|dmesg\.\d+)|(?:sys/fs|var/lib/systemd)/pstore/(?:.*/)?(?:dmesg|console)(?:-[^/.]+|\.txt)", "system-crash"),
     (r"(?:proc|sys)/.*", UNRELATED),
     (r"hostname|etc/hostname|sos_commands/(?:host|general)/hostname", HOST),
     (r"uname|sos_commands/kernel/uname_-a", UNAME),
@@ -138,7 +137,6 @@ _OUTPUTS: Rows = (
 _OWN: Rows = (
     (r"[^/]+/hosts", "hosts"),
     (r"[^/]+/permissions\.txt", "system-listing"),
-    (r"[^/]+/vmcore-dmesg\.txt", OUTPUT),
     *_OUTPUTS,
 )
 # The scheduler's graphs as pictures, the number of its last input, and the script that gathered.

@@ -34,8 +34,8 @@ _LOADS_UNITS = "systemd reads the files of a unit that it has not loaded"
 MACHINE = (
     Item("units.txt", "units", _LOADS_UNITS, needs="systemctl"),
     Item("boots.txt", "boots | titled boots", NOTHING, 20),
-    Item("vmcore-dmesg.txt", "crash_messages", NOTHING, needs="/var/crash /etc/kdump.conf"),
-    Item("pstore.txt", "pstore_messages", NOTHING, needs="/sys/fs/pstore /var/lib/systemd/pstore"),
+    Item("vmcore-dmesg.txt", "crash_messages | titled crash", NOTHING, needs="/var/crash /etc/kdump.conf"),
+    Item("pstore.txt", "pstore_messages | titled crash", NOTHING, needs="/sys/fs/pstore /var/lib/systemd/pstore"),
     Item("security.txt", "security_modes | titled security", NOTHING, needs="/etc/selinux/config /sys/fs/selinux/enforce /sys/module/apparmor"),
     Item("denials.txt", "denials | titled denials", NOTHING, needs="/var/log/audit /etc/audit/auditd.conf"),
     Item("bonds.txt", "head -v -n 500 /proc/net/bonding/* 2>/dev/null | titled bonds", NOTHING, needs="/proc/net/bonding"),

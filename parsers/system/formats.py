@@ -43,8 +43,11 @@ SYSTEM_READERS: dict[str, _Reader] = {
     UNITS: _timeless(unit_settings.read),
     "system-security": _timeless(security.modes),
     "system-denials": _timeless(security.denials),
-    # These are for people to read.  They are no logs, whatever their lines say.
-    **{f"system-{name}": _no_facts for name in ("boots", "bonds", "sar", "jobs", "data-folders", "service-config")},
+    # These make no events, whatever their lines say.  Those of a crash have no time, and may be years old.
+    **{
+        f"system-{name}": _no_facts
+        for name in ("boots", "crash", "bonds", "sar", "jobs", "data-folders", "service-config")
+    },
 }
 _FIRST_LINE = when_used(rf"# ha-report: (?P<name>[a-z-]+)$|{package_logs.FIRST_LINE}")
 
