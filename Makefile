@@ -13,13 +13,15 @@ ESLINT := $(VENV)/eslint
 
 # Python would compile every module anew each time that a test starts the program.
 unexport PYTHONDONTWRITEBYTECODE
+# --jobs is not meant for the builds that tests start.
+unexport MAKEFLAGS MFLAGS
 
 QUICK := not long and not cluster and not browser
 # The tests of a cluster mostly wait, so all of them together have a process more than there are cores.
 PROCESSES = $(if $(COMPLETE),$(shell expr $$(nproc) + 1),auto)
 
 .DEFAULT_GOAL := help
-.PHONY: help venv demo test mutants lint lint-scripts format knowledge docs translations screenshots findings system-packages bench locked lock audit clean \
+.PHONY: help venv demo test pytest mutants lint lint-scripts format knowledge docs translations screenshots findings system-packages bench locked lock audit clean \
         wheelhouse pyz deb rpm
 
 help:
@@ -69,7 +71,10 @@ $(TOOLS): pyproject.toml $(EMPTY)
 demo: $(PROGRAM)
 	@$(BIN)/ha-report demo --force ha-report-demo
 
-test: lint $(if $(COMPLETE),lint-scripts)
+# In this order, or with --jobs beside each other: mypy alone leaves a core idle.
+test: lint $(if $(COMPLETE),lint-scripts) pytest
+
+pytest: $(TOOLS)
 	$(BIN)/python -m pytest --numprocesses $(PROCESSES) --dist loadgroup --no-loadscope-reorder \
 	    $(if $(COMPLETE),--complete,-m "$(QUICK)") $(ARGS)
 
