@@ -4,8 +4,6 @@
 hundreds of captures of the lab its comparison is called in this process.
 """
 
-import importlib.util
-import json
 import subprocess
 import sys
 from pathlib import Path
@@ -14,41 +12,20 @@ import pytest
 
 from ha_report.reading import read_incident
 from tests.conftest import SHARED
+from tests.true_failures import against_truth, scorer
 
 ROOT = Path(__file__).resolve().parents[1]
 COMMAND = f"{sys.executable} -m ha_report analyze --quiet"
 
 
-@pytest.fixture(scope="module")
-def score():
-    """The functions of score.py."""
-    spec = importlib.util.spec_from_file_location("score", SHARED / "score.py")
-    module = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
-    return module
-
-
-def found_in(folder):
-    with read_incident([str(folder)], None, print) as (incident, _):
-        return [failure._asdict() for failure in incident.failed_operations]
-
-
-def compared(score, case, scratch, only):
-    """Return what is missing, false and different in one case; None where it has no such files."""
+def compared(case, scratch, only):
+    """Return what is missing, false and different in some files of a case; None where it has no such files."""
     folder = scratch / case.name
     folder.mkdir()
-    if not score.copy_data(case, folder, only):
+    if not scorer().copy_data(case, folder, only):
         return None
-    found, missing, unlike = found_in(folder), [], []
-    for true in json.loads((case / "truth.json").read_text())["failed_operations"]:
-        candidates = [failure for failure in found if score.matches(true, failure)]
-        if candidates:
-            best = min(candidates, key=lambda failure: len(list(score.differences(true, failure))))
-            found.remove(best)
-            unlike += score.differences(true, best)
-        else:
-            missing.append(score.name(true))
-    return missing, [score.name(failure) for failure in found], unlike
+    with read_incident([str(folder)], None, print) as (incident, _):
+        return against_truth(case, incident)
 
 
 def cases(folder):
@@ -61,12 +38,12 @@ DETAIL = {"lab/captures": "*/pacemaker.log", ERAS[0]: "*/ha-log", ERAS[1]: "*/*.
 
 
 @pytest.mark.lab
-@pytest.mark.parametrize("detail_log_alone", [False, True], ids=["all files", "detail log"])
 @pytest.mark.parametrize("folder", ["lab/captures", *ERAS])
 @pytest.mark.long
-def test_every_failure_of_the_lab_is_found_and_none_invented(score, tmp_path, folder, detail_log_alone):
-    only = DETAIL.get(folder, "*/pacemaker.log") if detail_log_alone else None
-    results = {case.name: compared(score, case, tmp_path, only) for case in cases(folder)}
+def test_every_failure_of_the_lab_is_found_in_the_detail_log_and_none_invented(tmp_path, folder):
+    """tests/rules/test_lab_causes.py does the same with all files."""
+    only = DETAIL.get(folder, "*/pacemaker.log")
+    results = {case.name: compared(case, tmp_path, only) for case in cases(folder)}
     assert len(results) > 10
     assert {name: result for name, result in results.items() if any(result)} == {}
 
@@ -75,9 +52,9 @@ def test_every_failure_of_the_lab_is_found_and_none_invented(score, tmp_path, fo
 @pytest.mark.parametrize("part", ["syslog", "crm_mon*", "cib.xml"])
 @pytest.mark.parametrize("folder", ["lab/captures", *ERAS])
 @pytest.mark.long
-def test_no_part_of_a_bundle_makes_a_false_alarm(score, tmp_path, folder, part):
+def test_no_part_of_a_bundle_makes_a_false_alarm(tmp_path, folder, part):
     only = "*/messages" if (folder, part) == (ERAS[0], "syslog") else f"*/{part}"
-    results = {case.name: compared(score, case, tmp_path, only) for case in cases(folder)}
+    results = {case.name: compared(case, tmp_path, only) for case in cases(folder)}
     assert any(results.values()), "no capture has such a file"
     assert {name: result[1] for name, result in results.items() if result and result[1]} == {}
 

@@ -13,10 +13,16 @@ from ha_report.times import named_zone
 from reports import json_report
 from reports.build_report import build_report
 from tests.conftest import ROOT, SHARED
+from tests.incident.outputs_agree import disagreements, full_report
+from tests.rules.safe_commands import harms_of_report
+
+pytestmark = [pytest.mark.long, pytest.mark.field]
 
 _LINES = (ROOT / "tests/data/known_misses.txt").read_text().splitlines()
 KNOWN_MISSES = dict(line.split() for line in _LINES if not line.startswith("#"))
 CASES = sorted(path.parent.relative_to(SHARED / "field").as_posix() for path in SHARED.glob("field/*/*/expect.json"))
+PASTED = ("incidents/", "small/")  # test_history_of_bundles.py compares the outputs of whole bundles
+SAFE = (*PASTED, "live/")
 
 
 @cache
@@ -24,20 +30,27 @@ def scorer():
     return runpy.run_path(str(SHARED / "score_causes.py"))
 
 
-def report_on(case, options):
+def examined(name, options):
+    """Return report.json of a case, its commands that do harm, and where its outputs disagree."""
     zone = named_zone(options[options.index("--timezone") + 1]) if "--timezone" in options else None
     try:
-        with read_incident([str(case / "in")], zone, lambda _line: None, jobs=1) as (incident, _problems):
-            report = build_report(incident, findings_of(incident), version="0")
+        with read_incident([str(SHARED / "field" / name / "in")], zone, lambda _line: None, jobs=1) as (incident, _):
+            findings, is_pasted = findings_of(incident), name.startswith(PASTED)
+            report = full_report(incident, findings) if is_pasted else build_report(incident, findings, version="0")
+            harms = harms_of_report(incident, findings) if name.startswith(SAFE) else []
+            differing = list(disagreements(incident, report)) if is_pasted else []
     except UserError:
-        return scorer()["NO_REPORT"]
+        return scorer()["NO_REPORT"], [], []
     assert report.verdict.finding in (None, *report.findings[:1])
-    return json.loads(json.dumps(json_report.without_events(report)))
+    return json.loads(json.dumps(json_report.without_events(report))), harms, differing
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("name", CASES)
-def test_a_case_is_right_unless_it_is_a_known_miss(field, name):
+def test_a_case_is_right_unless_it_is_a_known_miss_and_its_report_is_safe_and_consistent(field, name):
+    """One test, so that each case is diagnosed once."""
     expect = json.loads((field / name / "expect.json").read_text())
-    result, why = scorer()["verdict"](expect, report_on(field / name, expect.get("options", [])))
+    data, harms, differing = examined(name, expect.get("options", []))
+    result, why = scorer()["verdict"](expect, data)
     assert result == KNOWN_MISSES.get(name, "right"), why
+    assert harms == []
+    assert differing == []

@@ -5,18 +5,14 @@ import random
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.diagnosis.node_answers import answers_of
-from ha_report.incident.configuration_lookups import parents_of, primitives_in
 from ha_report.incident.history.last_state import is_down_now, is_node_up
 from ha_report.incident.history.members import members_of
 from ha_report.incident.history.model import DOES_NOT_RUN, RUNS
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import shown_resources, status_observations, statuses
 from ha_report.times import SECOND
-from reports import json_report
-from reports.build_report import build_report
-from reports.timeline.affected import with_members
-from tests.incident.bundles import BUNDLES, built, outside, readings_of
+from tests.incident.bundles import BUNDLES, built, readings_of
+from tests.incident.outputs_agree import disagreements, full_report
 
 IN_FLIGHT = 3 * SECOND  # a result takes a moment to reach the CIB, and a status has whole seconds
 REMOVALS = 4  # files of each bundle that are left out, one at a time
@@ -68,49 +64,6 @@ def turned_around(readings, whole, path):
                 yield f"without {path}, {question.__name__} of {name} is {question(rest, name)}"
 
 
-def disagreements(incident):
-    """Yield where first line, timeline, story, `why` and report.json differ on what runs at the end."""
-    report = build_report(incident, findings_of(incident), version="0", answers=answers_of(incident))
-    data = json_report.without_events(report)
-    outages = {outage["resource"]: outage["trouble"] for outage in data["state"]["outages"]}
-    troubles = {name: trouble for held, trouble in outages.items() for name in primitives_in(incident, held)}
-    down = {name for name, trouble in troubles.items() if trouble == "down"}
-    not_running = {name for name, trouble in troubles.items() if trouble in ("down", "unsure")}
-    broken_groups = {row.parent for row in incident.resources if row.id in not_running}
-    broken_groups |= {parent.id for name in not_running for parent in parents_of(incident, name)}
-    running = {name for name in history_of(incident).periods if is_down_now(incident, name) is False}
-    first_line = " ".join(part.whole for part in report.answer)
-    claims = {
-        "the first line has nothing down": {*outages} if "Nothing is down" in first_line else set(),
-        "the list of resources has running": {row["id"] for row in data["resources"] if row["node"] and row["role"] != "Stopped"} & down,
-        "placement has running": {stay["resource"] for stay in data["placement"] if stay["to"] is None} & down,
-        "downtime has down": {gap["resource"] for gap in data["downtime"] if gap["to"] is None} & running,
-        "why has running": {entry["resource"] for entry in data["why"] if entry["verdict"] == "runs"} & down,
-        "the story has down": {step.sentence.words.get("resource") for step in report.story if step.kind.endswith("for-good")} - down,
-        "the timeline has down": last_bars(report, "down") - not_running - broken_groups,
-        "the timeline has running": last_bars(report, "started") & (down | {outage.group for outage in report.state.outages if outage.trouble == "down"}),
-    }  # fmt: skip
-    yield from (f"{claim}: {sorted(names)}" for claim, names in claims.items() if names)
-    missing = {finding.node for finding in report.findings if finding.title.startswith("No logs from")}
-    if quoted := missing & {event.writer for event in incident.event_rows}:
-        yield f"no log is said to be read of {sorted(quoted)}"
-
-
-def last_bars(report, state):
-    """Return the resources and groups whose lane ends in a state, if the timeline reaches the end of the files."""
-    timeline = report.timeline
-    if (
-        timeline is None
-        or timeline.end < report.window[1]
-        or any(stay.begin >= timeline.end for stay in report.placement)
-    ):
-        return set()
-    lanes = (
-        lane for lane in with_members([*timeline.resources, *timeline.quiet]) if lane.kind in ("resource", "group")
-    )
-    return {lane.name for lane in lanes if {bar.state for bar in lane.bars if bar.end == timeline.end} == {state}}
-
-
 @pytest.mark.parametrize("case", BUNDLES)
 def test_logs_statuses_and_outputs_of_a_bundle_agree(case):
     with readings_of(case) as readings:
@@ -120,13 +73,6 @@ def test_logs_statuses_and_outputs_of_a_bundle_agree(case):
         found = {
             "checkpoints": list(against_checkpoints(readings, whole)),
             "removals": [line for path in removed for line in turned_around(readings, whole, path)],
-            "outputs": list(disagreements(whole)),
+            "outputs": list(disagreements(whole, full_report(whole, findings_of(whole)))),
         }
     assert found == {"checkpoints": [], "removals": [], "outputs": []}
-
-
-@pytest.mark.field
-@pytest.mark.parametrize("case", outside("field/incidents/*/in", "field/small/*/in", suite="field"))
-def test_all_outputs_agree_on_a_paste(case):
-    with readings_of(case) as readings:
-        assert list(disagreements(built(readings))) == []

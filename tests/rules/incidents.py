@@ -53,15 +53,16 @@ def diagnosed(folder):
 
 def diagnosed_copy(case):
     """Return the findings on a case; those on the cases of tests/data, which many tests ask for, are made once."""
-    return list((_findings_once if DATA.parent in case.parents else _findings_on_copy)(case))
+    return list((diagnosis_once if DATA.parent in case.parents else _diagnosis_of_copy)(case)[1])
 
 
-def _findings_on_copy(case):
-    with copied(case) as folder:
-        return diagnosed(folder)
+def _diagnosis_of_copy(case):
+    """Return the nodes of a case, and the findings on it."""
+    with copied(case) as folder, incident_of(folder) as incident:
+        return incident.nodes, findings_of(incident)
 
 
-_findings_once = cache(_findings_on_copy)
+diagnosis_once = cache(_diagnosis_of_copy)
 
 
 def errors(findings):

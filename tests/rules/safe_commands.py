@@ -83,7 +83,11 @@ def is_done_while_stopped(lines, number):
 
 def harms_of_report(incident, findings):
     """Return what does harm in the findings on an incident, and the commands that do not come from `advice`."""
-    online = {node.name for node in incident.nodes if node.state == "online"}
+    return harms_on_nodes(incident.nodes, findings)
+
+
+def harms_on_nodes(nodes, findings):
+    online = {node.name for node in nodes if node.state == "online"}
     lines = [line for finding in findings for line in (*finding.remedy, *finding.verify)]
     return [
         *(harm for finding in findings for harm in harms_of(finding, online)),

@@ -10,6 +10,7 @@ from ha_report.diagnosis.engine import findings_of
 from tests.conftest import SHARED
 from tests.rules.incidents import copied, diagnosed, errors, incident_of
 from tests.rules.safe_commands import harms_of_report
+from tests.true_failures import against_truth
 
 pytestmark = [pytest.mark.long, pytest.mark.lab]
 LAB = SHARED / "lab"
@@ -86,6 +87,7 @@ class Diagnosis(NamedTuple):
     findings: list
     lines: dict  # that the findings quote, as they stand in the files
     harms: list
+    untrue: tuple  # failed operations that are missing, invented and different
 
 
 @pytest.fixture(scope="module", params=captures() or [None], ids=lambda case: name_of(case) if case else "none")
@@ -102,7 +104,12 @@ def diagnosis(request):
             for quoted in finding.evidence
             if not quoted.file.endswith(".bz2")
         }
-        return Diagnosis(request.param, findings, lines, harms_of_report(incident, findings))
+        harms = harms_of_report(incident, findings)
+        return Diagnosis(request.param, findings, lines, harms, against_truth(request.param, incident))
+
+
+def test_every_failure_is_found_and_none_invented(diagnosis):
+    assert diagnosis.untrue == ([], [], [])
 
 
 def test_the_first_finding_is_the_cause(diagnosis):

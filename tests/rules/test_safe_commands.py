@@ -8,18 +8,12 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import NothingToRead
 from tests.conftest import SHARED
 from tests.rules.clusters import CALLS, VERSIONS, incident_with
-from tests.rules.incidents import DATA, SYMPTOMS, copied, incident_of
-from tests.rules.safe_commands import harms_in, harms_of_report
+from tests.rules.incidents import DATA, SYMPTOMS, copied, diagnosis_once, incident_of
+from tests.rules.safe_commands import harms_in, harms_of_report, harms_on_nodes
 
 CASES = sorted(path for folder in (DATA, SYMPTOMS) for path in folder.glob("*/positive*"))
-REAL_INCIDENTS = sorted(
-    [
-        *SHARED.glob("field/incidents/*/in"),
-        *SHARED.glob("field/small/*/in"),
-        *SHARED.glob("field/live/*/in"),
-        *(path for path in SHARED.glob("field/forms/*") if path.name != "README.md"),
-    ]
-)
+# tests/diagnosis/test_field.py and test_lab_causes.py look for harm in the other incidents, as they diagnose them anyway.
+FORMS = sorted(path for path in SHARED.glob("field/forms/*") if path.name != "README.md")
 STOP, LOCATE = "$ crm resource stop fs", "$ crm_resource --resource fs --locate"
 
 
@@ -33,15 +27,16 @@ def harms(case):
     return [f"{case}: {harm.command} ({harm.why})" for harm in found]
 
 
-@pytest.mark.long
+@pytest.mark.xdist_group("cases")
 def test_no_finding_of_the_cases_has_a_command_that_does_harm():
-    assert [line for case in CASES for line in harms(case)] == []
+    found = {case: harms_on_nodes(*diagnosis_once(case)) for case in CASES}
+    assert {case: harms for case, harms in found.items() if harms} == {}
 
 
 @pytest.mark.field
 @pytest.mark.long
-def test_no_report_on_a_real_incident_has_a_command_that_does_harm():
-    reports = {path: found for path in REAL_INCIDENTS if (found := harms(path))}
+def test_no_report_on_a_saved_text_has_a_command_that_does_harm():
+    reports = {path: found for path in FORMS if (found := harms(path))}
     assert len(reports) == 0, "\n".join(line for found in reports.values() for line in found)
 
 
