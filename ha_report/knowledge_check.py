@@ -8,9 +8,9 @@ from typing import NamedTuple
 from ha_report.diagnosis.advice.command_type import filled_in
 from ha_report.diagnosis.advice.symptom_steps import command_of
 from ha_report.diagnosis.engine import rules
-from ha_report.diagnosis.investigation.candidate_tests import TESTS, Line
-from ha_report.diagnosis.investigation.candidates import found_words
 from ha_report.diagnosis.investigation.daemon_problems import symptom_of
+from ha_report.diagnosis.investigation.faults.candidates import TESTS
+from ha_report.diagnosis.investigation.row_hypotheses import found_words
 from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
 from ha_report.files.safe_regex import when_used
 from ha_report.knowledge.base import built_in_symptoms, site
@@ -83,7 +83,7 @@ def _in_examples(row: Symptom) -> Iterator[tuple[Place, str]]:
             yield ("near_misses", number), "the row matches this near miss"
     for number, each in enumerate(row.candidates):
         first = next(
-            (other for other in row.candidates if other.words and found_words(other, [Line(each.example)]).holds), None
+            (other for other in row.candidates if other.words and found_words(other, [each.example])[0].holds), None
         )
         if each.words and first is not each:
             why = f"the candidate {first.say!r} comes first for" if first else "words does not match"

@@ -12,7 +12,7 @@ from pathlib import Path
 from collectors.archives.limits import Limits
 from collectors.archives.unpack import LIMITS
 from ha_report.diagnosis.chosen_cluster import of_one_cluster
-from ha_report.diagnosis.rules.messages.pasted_errors import has_known_error
+from ha_report.diagnosis.investigation.row_search import has_error
 from ha_report.errors import NothingToRead, ReversedWindow
 from ha_report.files import bundle
 from ha_report.files.destination import NoScratch, temporary_folder
@@ -90,7 +90,7 @@ def read_incident(
             yield build([shown(source) for source in sources], readings, window), problems + silent
             return
         incident = build([shown(source) for source in sources], readings, window)
-        if problems or not has_known_error(incident):
+        if problems or not has_error(incident):
             raise NothingToRead(_nothing(sources, problems + silent))
         yield incident, problems
 

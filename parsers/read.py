@@ -209,6 +209,8 @@ def _add_content(dated: DatedFile, repeated: set[Source], collected_us: int, rea
         readings.records += [record for record in dated.log.records() if record.source not in repeated]
         file.input.events -= len(file.log.times) - len(dated.events)
         _add_log(file, file.log, dated.log, dated.events, readings)
+    if file.found.bundles or file.input.node in file.found.folders:
+        readings.gathered.add(file.found.name)
     _add_document(file, dated.document_zone, collected_us, readings)
     local = instant(file.input.last_time_us or file.modified_us()).astimezone(dated.zone)
     readings.offsets[local.utcoffset() or timedelta(0)] += 1 + file.input.events

@@ -1,15 +1,18 @@
-"""Builds findings from failures: groups related failures, and adds proof and consequences to a rule's conclusion."""
+"""Builds the findings on failed operations: groups them by their explanation, and adds proof and consequences."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.advice import cleanup
+from ha_report.diagnosis.advice import cleanup, watch
+from ha_report.diagnosis.advice.failed_primary import steps_for_data
 from ha_report.diagnosis.advice.resources import CLEAN_UP
+from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
 from ha_report.diagnosis.impact.consequences import aftermath_of
-from ha_report.diagnosis.investigation.faults.explanation import with_faults
-from ha_report.incident.addresses import is_address
+from ha_report.diagnosis.investigation.explain import explain
+from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Status
+from ha_report.incident import troubles
 from ha_report.incident.claim import Claim
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_about, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
@@ -17,7 +20,7 @@ from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failure_wording import NO_RESULT
+from ha_report.incident.operations.failure_wording import NO_RESULT, failure_title, where
 from ha_report.incident.operations.failures import failures, lines_of_agent, result_lines
 from ha_report.incident.phrases import listed
 from ha_report.times import microseconds, utc
@@ -32,29 +35,26 @@ _LONGEST_PAUSE = 3600_000_000  # microseconds: after a longer pause, a failure b
 
 
 class Conclusion(NamedTuple):
-    """What a rule concludes from one or more failures of a resource."""
+    """What a rule sees in one or more failures of a resource."""
 
     rule: str
     confidence: str
     title: str
     cause: str
     sources: tuple[Source | Event, ...] = ()  # proof besides the lines of the failures
-    circumstances: tuple[Source | Event, ...] = ()  # such as a high load: no proof if a symptom gives another cause
     remedy: tuple[str, ...] = ()
     verify: tuple[str, ...] = ()
     references: tuple[str, ...] = ()
     severity: str = "error"
-    symptom: str | None = None  # id of the symptom that has the texts
     claim: Claim = Claim()
-    outcome: tuple[str, ...] = ()  # sentences on the cluster's reaction, which stay if a symptom gives the cause
-    parts: tuple[Part, ...] = ()  # of the explanation, besides `cause`
+    parts: tuple[Part, ...] = ()  # besides `cause`; all but the open ones stay if another cause is found
     also_on: tuple[str, ...] = ()  # other nodes on which the same cause waits
 
 
 def related_failures(
     incident: Incident, is_relevant: Callable[[Failure], bool], *, whole: bool = False
 ) -> Iterator[list[Failure]]:
-    """Yield groups of the `wanted` failures: those of the same resource and operation, on all nodes.
+    """Yield groups of the relevant failures: those of the same resource and operation, on all nodes.
 
     With `whole`, a group has all operations of a resource.
     """
@@ -77,40 +77,114 @@ def _is_long_after(before: Failure, after: Failure) -> bool:
     return after.time_us - before.time_us > _LONGEST_PAUSE
 
 
-def finding_from(incident: Incident, failures: list[Failure], why: Conclusion, also: Iterable[Failure] = ()) -> Finding:
-    """Build the finding for `failures` from the conclusion `why`; `also` are failures that followed from them."""
-    why = why if is_address(failures[0]) else with_faults(incident, failures, why)
-    followed = aftermath_of(incident, failures, why.also_on)
+def findings_on(
+    incident: Incident,
+    failures: list[Failure],
+    conclude: Callable[[list[Failure]], Conclusion],
+    following: Callable[[list[Failure]], Iterable[Failure]] = lambda _failures: (),
+) -> Iterator[Finding]:
+    """Yield a finding for each explanation among the failures.
+
+    `conclude` says what the rule sees in failures with the same explanation, and `following` which others followed from them.
+    """
+    draft = _draft(incident, failures, conclude(failures), following(failures))
+    explanations = [explain(incident, troubles.of_failure(incident, each), hypothesis_of(draft)) for each in failures]
+    for alike in _grouped(explanations):
+        same = [failure for failure in failures if any(each.trouble.failure is failure for each in alike)]
+        own = draft if same == failures else _draft(incident, same, conclude(same), following(same))
+        best = min(alike, key=lambda each: (each.cause.basis is not Basis.FAULT, each.known is None, each.cause.status))
+        if len(failures) > 1:
+            nodes = listed(failure.node or Phrase("the node") for failure in same)
+            best = explain(incident, best.trouble, hypothesis_of(own), nodes=nodes)
+        finding = explained(incident, own, best, _frame(incident, same, best), alike)
+        waiting = (node for each in (best.known, best.fault) if each for node in each.also_on)
+        yield _with_aftermath(incident, same, finding, tuple(waiting))
+
+
+def finding_from(incident: Incident, failures: list[Failure], why: Conclusion) -> Finding:
+    """Return the finding on failures that a state of the cluster explains, whatever their agents said."""
+    return _with_aftermath(incident, failures, _draft(incident, failures, why), why.also_on)
+
+
+def _grouped(explanations: Iterable[Explanation]) -> list[list[Explanation]]:
+    """Return the explanations in groups of equal ones: two nodes can fail for two reasons."""
+    groups: list[list[Explanation]] = []
+    for each in sorted(explanations, key=lambda each: each.known is None):
+        if group := next((group for group in groups if all(_is_alike(each, other) for other in group)), None):
+            group.append(each)
+        else:
+            groups.append([each])
+    return groups
+
+
+def _is_alike(one: Explanation, other: Explanation) -> bool:
+    """Say whether two failures have the same cause; one whose message no row knows joins any with its return code."""
+    if all(each.cause.basis is Basis.FAULT and each.cause.status is Status.SHOWN for each in (one, other)):
+        return one.cause.key == other.cause.key
+    if one.known and other.known:
+        return one.known.key == other.known.key
+    return one.known is other.known or one.trouble.rc == other.trouble.rc
+
+
+def _frame(incident: Incident, failures: list[Failure], explanation: Explanation) -> Frame:
+    def title_for(clause: str) -> str:
+        title = failure_title(failures, clause)
+        return Phrase("The fence device {title}", title=title) if failures[0].is_fence_device else title
+
+    is_fault = explanation.fault is not None and (explanation.known is None or explanation.fault is explanation.cause)
+    before = possibly_running(failures) if is_fault and failures[0].operation == "stop" else ()
+    for_data = steps_for_data(incident, failures[0]) if is_fault else ()
+    return Frame(title_for, before, (*for_data, *clean_up(incident, failures)))
+
+
+def possibly_running(failures: list[Failure]) -> tuple[str, ...]:
+    """Return the warning that the resource may still be running, after failures that leave this open."""
+    if failures[0].operation not in ("stop", "monitor", "demote", "migrate_to", "migrate_from"):
+        return ()
+    words = {"resource": failures[0].resource, "where": where(failures)}
+    return (Phrase("{resource} may still be running{where}. Do not start it anywhere by hand.", **words),)
+
+
+def _draft(incident: Incident, failures: list[Failure], why: Conclusion, also: Iterable[Failure] = ()) -> Finding:
     lines = [line for failure in failures for line in _proof(incident, failure)]
     lines += [line for failure in also for line in result_lines(incident, failure)]
     return Finding(
         rule=why.rule,
         severity=why.severity,
         confidence=why.confidence,
-        title=why.title + _and_fenced(followed.fenced),
-        cause=Phrase.joined([why.cause, "" if failures[0].has_result else NO_RESULT]),
+        title=why.title,
+        cause=why.cause,
         resource=failures[0].first.resource,
         node=failures[0].node,
         time=utc(failures[0].time_us),
-        evidence=joined(
-            lines, quotes(incident, (*why.sources, *why.circumstances)), quotes(incident, followed.sources)
-        ),
-        remedy=(*_steps(incident, failures, why), *followed.remedy),
-        verify=why.verify,
+        evidence=(*lines, *quotes(incident, why.sources)),
+        remedy=why.remedy,
+        verify=why.verify or (watch(incident),),
         references=why.references,
-        symptom=why.symptom,
         claim=why.claim,
-        parts=(*why.parts, *(Part(Aspect.IMPACT, sentence) for sentence in followed.sentences)),
+        parts=why.parts,
     )
 
 
-def _steps(incident: Incident, failures: list[Failure], why: Conclusion) -> tuple[str, ...]:
-    """Return the remedy of a conclusion, as far as it is still needed."""
+def _with_aftermath(incident: Incident, failures: list[Failure], finding: Finding, also_on: Iterable[str]) -> Finding:
+    """Return a finding with what followed from its failures; their cause also waits on the nodes `also_on`."""
+    followed = aftermath_of(incident, failures, tuple(also_on))
+    unknown = () if failures[0].has_result else (Part(Aspect.OPEN, NO_RESULT),)
+    return finding._replace(
+        title=finding.title + _and_fenced(followed.fenced),
+        evidence=joined(finding.evidence, quotes(incident, followed.sources)),
+        remedy=(*_still_needed(incident, failures, finding.remedy), *followed.remedy),
+        parts=(*finding.parts, *unknown, *(Part(Aspect.IMPACT, sentence) for sentence in followed.sentences)),
+    )
+
+
+def _still_needed(incident: Incident, failures: list[Failure], steps: tuple[str, ...]) -> tuple[str, ...]:
+    """Return the steps, as far as the resource and the record of its failures still exist."""
     if history_of(incident).unwanted_now(failures[0].resource) == REMOVED:
         return (
             Phrase("There is nothing to do, unless you want to add {resource} again.", resource=failures[0].resource),
         )
-    return why.remedy if cleanups(incident, failures) else tuple(step for step in why.remedy if step != CLEAN_UP)
+    return steps if cleanups(incident, failures) else tuple(step for step in steps if step != CLEAN_UP)
 
 
 def _and_fenced(nodes: list[str]) -> str:
@@ -126,6 +200,11 @@ def _proof(incident: Incident, failure: Failure) -> Iterator[Evidence]:
 def joined(*parts: Iterable[Evidence]) -> tuple[Evidence, ...]:
     """Return the lines of all parts, each once, up to a limit."""
     return tuple(dict.fromkeys(line for part in parts for line in part))[:_MOST_EVIDENCE]
+
+
+def clean_up(incident: Incident, failures: Iterable[Failure]) -> tuple[str, ...]:
+    """Return the last steps of a remedy."""
+    return CLEAN_UP, *cleanups(incident, failures)
 
 
 def cleanups(incident: Incident, failures: Iterable[Failure]) -> tuple[str, ...]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.symptom_search import symptom_of_failure
+from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.incident.configuration import DrbdConnection
 from ha_report.incident.configuration_lookups import machine_facts
 from ha_report.incident.operations.failure import Failure

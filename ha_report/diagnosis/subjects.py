@@ -62,3 +62,9 @@ def explained_failures(incident: Incident, findings: Sequence[Finding]) -> set[F
     """Return the failures that one of `findings` explains."""
     known = failures(incident)
     return {known[number] for numbers in failures_of_each(incident, findings) for number in numbers}
+
+
+def is_unanswered(incident: Incident, findings: Iterable[Finding]) -> bool:
+    """Say whether the findings are only notices; advice on the configuration is no answer to a log without a status, either."""
+    ignored = None if incident.snapshots else Topic.RISK
+    return all(finding.severity == "notice" or finding.claim.topic == ignored for finding in findings)

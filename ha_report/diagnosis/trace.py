@@ -1,4 +1,4 @@
-"""The trace of a diagnosis: each claim, its edges, and why it led or lost."""
+"""The trace of a diagnosis: each claim with its hypotheses and edges, and why it led or lost."""
 
 from __future__ import annotations
 
@@ -34,6 +34,8 @@ def trace_of(incident: Incident, diagnosis: Diagnosis, claims: Sequence[Finding]
         yield f"  claim: {finding.severity}, {finding.confidence}, {finding.claim.topic.value}, {_word(finding.claim.depth)}"
         if names:
             yield f"  affects: {', '.join(names)}"
+        for basis, status, clause, is_chosen in finding.claim.tested:
+            yield f"  hypothesis: {status.lower().replace('_', ' ')}, {basis}{', chosen' * is_chosen}: {clause}"
         yield from (f"  edge: {edge}" for edge in edges[number])
         if number in places:
             rank = diagnosis.ranks[number]

@@ -3,24 +3,28 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from itertools import islice
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import for_this_cluster
-from ha_report.diagnosis.confidence import with_shown_confidence
+from ha_report.diagnosis.confidence import OPEN_CAUSE, with_shown_confidence
+from ha_report.diagnosis.explained_finding import also_relevant
 from ha_report.diagnosis.graph import Edge, Relation, as_deep_as
 from ha_report.diagnosis.investigation.changes import with_changes
+from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.investigation.misspelt_nodes import with_misspelt_node
 from ha_report.diagnosis.investigation.network_cards import pasted_card_fault
-from ha_report.diagnosis.investigation.quotations import words_in
-from ha_report.diagnosis.unmentioned_errors import with_unmentioned_error
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Aspect, Part
-from ha_report.incident.lines.message_form import is_mentioned
+from ha_report.incident.lines.message_form import Weight, is_mentioned
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.phrases import clock
+from ha_report.incident.resource_names import base_name
+from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
 
@@ -29,7 +33,8 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _OF_NETWORK = (Topic.SPLIT, Topic.NETWORK, Topic.LOST_NODE)
-_QUOTED = 2  # lines of the cause
+_OF_ERROR = when_used(r"(?i)\b(?:emerg|crit|fatal|err(?:or)?|warn(?:ing)?|stderr|kernel|failed|can't|cannot|unable)\b")
+_QUOTED = 2  # lines of a cause, and stray errors
 
 
 def findings_in_words(
@@ -48,9 +53,29 @@ def findings_in_words(
         findings.append(with_misspelt_node(incident, _with_cause(finding, causes.get(number))))
     for addition in (_with_card_fault, _with_planned_fencing, _with_lost_quorum):
         _add_once(incident, findings, addition)
-    return [
-        _finished(incident, with_changes(incident, finding)) for finding in with_unmentioned_error(incident, findings)
-    ]
+    if findings and findings[0].confidence != "certain":
+        findings[0] = findings[0]._replace(
+            parts=(*findings[0].parts, *islice(_stray_errors(incident, findings), _QUOTED))
+        )
+    return [_finished(incident, with_changes(incident, finding)) for finding in findings]
+
+
+def _stray_errors(incident: Incident, findings: Sequence[Finding]) -> Iterator[Part]:
+    """Yield the leads among the pasted lines that no finding tells: the reason is often in words that no rule knows."""
+    first = findings[0]
+    taken = {
+        (line.file, line.line) for other in findings[1:] if other.confidence != "possible" for line in other.evidence
+    }
+    taken |= {(line.file, line.line) for part in first.parts for line in part.proof}
+    known = [first.title, first.cause, *(part.sentence for part in first.parts)]
+    least = Weight.REASON if first.symptom and first.confidence != OPEN_CAUSE else Weight.TROUBLE
+    resource, node = (base_name(first.resource), first.node) if first.resource else (None, None)
+    for line in leads_of(incident, Trouble(TroubleKind.MESSAGE, resource, node)):
+        is_new = line.source not in taken and not is_mentioned(line.words, *known)
+        is_clear, least = line.weight >= least and _OF_ERROR.search(f"{line.speaker} {line.text}"), Weight.REASON
+        known.append(line.words)
+        if is_new and is_clear:
+            yield also_relevant(line.speaker, line.words, quotes(incident, [line.source]))
 
 
 def _add_once(
@@ -67,7 +92,9 @@ def _finished(incident: Incident, finding: Finding) -> Finding:
     """Return a finding with its whole explanation, each line of its proof once, and commands that its cluster has."""
     told: list[Part] = []
     for part in (Part(Aspect.CAUSE, finding.cause), *finding.parts):
-        if part not in told and not (part.words and is_mentioned(part.words, *words_in(told))):
+        if part not in told and not (
+            part.words and is_mentioned(part.words, *filter(None, (each.words for each in told)))
+        ):
             told.append(part)
     parts = tuple(part for aspect in Aspect for part in told if part.aspect is aspect and part.sentence)
     return with_shown_confidence(finding)._replace(

@@ -73,6 +73,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         caveats=readings.caveats,
         quotes=Quotes(readings.paths, readings.places),
         fields_of=readings.fields_of,
+        gathered=frozenset(readings.gathered),
         counters=readings.counters,
         cibs=readings.cibs,
         line_maps=readings.line_maps,

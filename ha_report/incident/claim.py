@@ -32,6 +32,15 @@ class Depth(IntEnum):
     ADVICE = 4  # nothing about what happened
 
 
+class Tested(NamedTuple):
+    """A hypothesis that was tested on the way to a claim."""
+
+    basis: str
+    status: str
+    clause: str
+    is_chosen: bool
+
+
 class Claim(NamedTuple):
     """What a finding claims.  Its subject, time, confidence and proof are fields of the finding."""
 
@@ -41,6 +50,7 @@ class Claim(NamedTuple):
     nodes: tuple[str, ...] = ()  # likewise
     faulty: str | None = None  # the path, port or other thing that the files show to be the cause
     includes_quorum: bool = False  # it says that quorum is lost, or that the nodes ignore it
+    tested: tuple[Tested, ...] = ()
 
     @property
     def is_about_future(self) -> bool:

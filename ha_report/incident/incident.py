@@ -68,6 +68,9 @@ class Readings:
     caveats: list[str] = field(default_factory=list)  # notes in a few words, without which the answer would mislead
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
     offsets: Counter[timedelta] = field(default_factory=Counter)  # of the files' zones, with the number of events
+    gathered: set[str] = field(
+        default_factory=set
+    )  # files in a bundle or in the folder of a node: nobody chose their lines
     foreign: set[str] = field(default_factory=set)  # logs in which no program of a cluster wrote a line
     line_maps: dict[str, LineMap] = field(
         default_factory=dict
@@ -95,6 +98,7 @@ class Incident:
     notes: list[str] = field(default_factory=list)  # what the reader should know: missing years, zones, ...
     caveats: list[str] = field(default_factory=list)  # the notes that belong to the answer, in a few words
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
+    gathered: frozenset[str] = frozenset()  # the inputs that a collector gathered; somebody chose the others
     quotes: Quotes = field(default_factory=lambda: Quotes({}))  # the inputs' lines, as long as they are open
     fields_of: Callable[[str], LineFields] = LineFields  # splits any of these lines
     counters: dict[str, LineCounter] = field(default_factory=dict)  # of plain logs, by the names of `inputs`

@@ -4,7 +4,7 @@ import pytest
 
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
-from ha_report.diagnosis.investigation.quotations import with_clue
+from ha_report.diagnosis.explained_finding import with_clue
 from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.model import Evidence

@@ -16,7 +16,6 @@ from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, has_sys
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
-from ha_report.incident.lines.whole_text import whole_text
 from ha_report.incident.phrases import clock
 from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
@@ -39,6 +38,7 @@ _ONLY_LOOK = frozenset(
     " symlink".split()
 )
 _ACT_IF_SET = ("arp_count_refresh", "OCF_CHECK_LEVEL")  # IPaddr2 announces its address, Filesystem writes a file
+_WHOLE_RUN = 600 * SECOND  # a log that begins later may be an excerpt
 
 
 def validate(incident: Incident, resource: str) -> tuple[Command, ...]:
@@ -71,7 +71,8 @@ def look_closer(incident: Incident, resource: str, node: str | None, time_us: in
     if checks:
         yield Phrase("Run the agent's own checks on {node}:", node=node or Phrase("the node"))
         yield from (command.on(node) for command in checks)
-    is_read = any(entry.node == node and entry.logs(time_us) for entry in incident.inputs) and not whole_text(incident)
+    logs = (entry for entry in incident.inputs if entry.node == node and entry.logs(time_us))
+    is_read = any(entry.path in incident.gathered or entry.logs((time_us or 0) - _WHOLE_RUN) for entry in logs)
     if not is_read:
         yield Phrase(
             "Search the log on {node} for {resource}{at}:",

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.configuration_lookups import properties_of
+from ha_report.incident.configuration_lookups import parents_of, properties_of
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.history.downtime import downtime_after_leaving
@@ -15,6 +15,7 @@ from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import later
 from ha_report.incident.operations.fenced_for_failure import decision_to_fence
 from ha_report.incident.phrases import clock, listed, some
+from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -142,3 +143,25 @@ def until_fenced(node: str, waiting: Sequence[str]) -> Part:
     else:
         sentence = Phrase("Its resources are not started elsewhere until {name} is fenced or comes back.", name=node)
     return Part(Aspect.IMPACT, sentence)
+
+
+def blocked_or_fenced(incident: Incident, failure: Failure) -> tuple[Part, ...]:
+    """Return the cluster's reaction to a failed stop, if it is known."""
+    if (fenced := fenced_for(incident, failure)) is not None:
+        return (Part(Aspect.IMPACT, fenced.sentence, quotes(incident, fenced.sources)),)
+    sentence = Phrase(
+        "{resource} is blocked on {node}, because the cluster does not know whether it is still running. The"
+        " cluster neither stops it nor starts it elsewhere. Resources that depend on it have to wait.",
+        resource=failure.resource,
+        node=failure.node or Phrase("its node"),
+    )
+    return (Part(Aspect.IMPACT, sentence),) if _is_blocked(incident, failure) else ()
+
+
+def _is_blocked(incident: Incident, failure: Failure) -> bool:
+    names = {failure.resource, *(parent.id for parent in parents_of(incident, failure.resource))}
+    shown = any(
+        base_name(instance.id) in names and (instance.blocked or (instance.failed and instance.managed is False))
+        for instance in incident.resources
+    )
+    return shown or (failure.has_result and fencing_is_off(incident))

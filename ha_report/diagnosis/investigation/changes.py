@@ -10,6 +10,7 @@ from enum import IntEnum
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
+from ha_report.incident import troubles
 from ha_report.incident.cache import per_incident
 from ha_report.incident.changes.change import (
     ADDED,
@@ -34,11 +35,11 @@ from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration_lookups import agent_of, members_in, parameters_of, parents_of
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
-from ha_report.incident.lines.system_log import programs_of
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.run_periods import last_good_start
 from ha_report.incident.phrases import clock, date_and_clock, listed
 from ha_report.incident.resource_names import base_name
+from ha_report.incident.service_names import programs_of
 from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase
 
@@ -179,7 +180,14 @@ def _subject(incident: Incident, finding: Finding) -> _Subject:
     agent = (agent_of(incident, names[0]) if finding.resource else None) or ""
     values = " ".join((parameters_of(incident, names[0]) or {}).values()) if finding.resource else ""
     words = [agent.rpartition(":")[2], *(path.rpartition("/")[2] for path in _PATH.findall(values) if "bin/" in path)]
-    words += [*names[:1], *(program for failure in failed.values() for program in programs_of(incident, failure))]
+    words += [
+        *names[:1],
+        *(
+            program
+            for failure in failed.values()
+            for program in programs_of(troubles.of_failure(incident, failure).agent)
+        ),
+    ]
     said = [
         *(part.words or "" for part in finding.parts),
         *(incident.fields_of(line.text).message for line in finding.evidence),

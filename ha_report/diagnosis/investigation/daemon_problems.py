@@ -126,12 +126,10 @@ def _reported(incident: Incident) -> list[DaemonProblem]:
 
 
 def _other_pasted_lines(incident: Incident) -> Iterator[Event]:
-    """Yield the lines of a short text that no parser keeps, such as warnings: in whole logs there are too many of them."""
-    lines = open_lines(incident)
-    known = {(event.file, event.line) for event in incident.event_rows} if lines else set()
-    for pasted in lines:
+    """Yield the pasted lines that no parser keeps, such as warnings."""
+    for pasted in open_lines(incident):
         line = pasted.line
-        if pasted.writer and (line.file, line.line) not in known and not _CHATTER.search(line.text):
+        if pasted.writer and pasted.event is None and not _CHATTER.search(line.text):
             unknown = dict.fromkeys(Event._fields)
             yield Event(**unknown)._replace(  # type: ignore[arg-type]
                 writer=pasted.node, node=pasted.node, program=pasted.writer, kind="daemon-warning",

@@ -1,15 +1,12 @@
-"""Chooses the line that most likely shows why an operation failed: the first that is grave, specific and new.
+"""Ranks the lines of a trouble: the best lead is the first that is grave, specific and new.
 
 What programs say later is mostly a consequence.  A lead proves nothing, so reports only quote it.
 """
 
 from __future__ import annotations
 
-import re
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.investigation.excerpts import clearest_of_other_runs, clearest_pasted
-from ha_report.diagnosis.investigation.progress import last_progress, request_to_end
 from ha_report.diagnosis.investigation.statements import (
     Origin,
     Statement,
@@ -19,17 +16,17 @@ from ha_report.diagnosis.investigation.statements import (
 )
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
-from ha_report.incident.lines.message_clarity import clarity
+from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import Level, Weight, reports_success, shape_of
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.run_periods import before, good_periods
-from ha_report.incident.trouble import Period
+from ha_report.incident.trouble import Period, TroubleKind
 from ha_report.knowledge.base import is_harmless
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
-    from ha_report.incident.operations.failure import Failure
+    from ha_report.incident.trouble import Trouble
 
 # What a client hears from a service that is only slow.
 _NOT_YET = when_used(
@@ -38,19 +35,73 @@ _NOT_YET = when_used(
 )
 _OF_REQUEST = when_used(r"\bclient:? [\d\[]|\brequest: |(?i:authentication failed)")  # a server survives a bad request
 _LASTING, _BESIDE = 60 * SECOND, 10 * SECOND
+_AT_WORK = when_used(
+    r"(?i)\b(?:recover|redo|replay|loading|in progress|syncing|rebuilding|upgrading|migrating|checking)|\d ?%"
+)
+_TOLD_TO_END = when_used(
+    r"(?i)\b(?:received|caught|got)\b.{0,30}(?:\bSIG(?:TERM|INT|QUIT|WINCH)\b|\bsignal 15\b|shutdown request)|\bsignal 15\b.{0,20}received"
+    r"|requested shutdown|shutdown requested|normal shutdown|shutting down gracefully"
+)
+_LAST_LINES = 2 * SECOND  # the cluster's reaction to the timeout can be in them
 
 
-def lead_of(incident: Incident, failure: Failure, known: re.Pattern[str] | None = None) -> Statement | None:
-    """Return the best lead on a failure, except messages that match `known`."""
-    lead = next((line for line in complaints(incident, failure) if not (known and known.search(line.words))), None)
-    if lead and lead.origin is Origin.SERVICE and lead.weight is Weight.REASON:
-        return lead
-    pasted = clearest_pasted(incident, failure, known)
-    least = clarity(lead.words) if lead and lead.origin is not Origin.BYSTANDER else 0
-    if lead and (pasted is None or pasted.source == lead.source or pasted.clarity <= least):
-        return lead
-    clue = pasted or clearest_of_other_runs(incident, failure, known)
-    return Statement(clue.source, clue.words, Level.NONE, Origin.PASTE) if clue else None
+@per_incident
+def leads_of(incident: Incident, trouble: Trouble) -> tuple[Statement, ...]:
+    """Return the grave, specific and new lines of a trouble, each message once, the best lead first."""
+    lines = () if request_to_end(incident, trouble) else statements_of(incident, trouble)  # else it lived through all
+    if trouble.operation == "monitor" and trouble.rc == OcfRc.NOT_RUNNING:
+        lines = tuple(line for line in lines if not _OF_REQUEST.search(line.words))
+    if trouble.kind is TroubleKind.LOST_NODE:  # no ordinary program ends a machine
+        lines = tuple(line for line in lines if line.origin is not Origin.BYSTANDER)
+    survived = _survived(lines)
+    grave = [line for line in lines if _is_grave(line) and not (line in survived and line.level is Level.NONE)]
+    usual = _usual(incident, trouble) if any(line.origin is not Origin.AGENT for line in grave) else set()
+    found: dict[str, Statement] = {}
+    for line in sorted(grave, key=lambda line: _rank(line, survived)):
+        if shape_of(line.words) not in usual:
+            found.setdefault(shape_of(line.words), line)
+    return tuple(found.values())
+
+
+def _is_grave(line: Statement) -> bool:
+    """Say whether a line can be a lead; much else happens on a node, so more is asked of other programs."""
+    is_remote = line.origin is Origin.BYSTANDER or (
+        line.origin is Origin.KERNEL and clarity(line.words) < Clarity.EVENT
+    )
+    least = Weight.REASON if is_remote else Weight.TROUBLE
+    return line.weight >= least and not is_harmless(line.words)
+
+
+def _survived(lines: tuple[Statement, ...]) -> set[Statement]:
+    """Return the lines, short of fatal ones, after which the same program reported a success."""
+    spoken = [(line, line.source) for line in lines if line.speaker and line.source and line.origin is not Origin.PASTE]
+    successes = {(line.speaker, place.file): place.line for line, place in spoken if reports_success(line.words)}
+    return {
+        line
+        for line, place in spoken
+        if line.level < Level.FATAL and place.line < successes.get((line.speaker, place.file), 0)
+    }
+
+
+def _rank(line: Statement, survived: set[Statement]) -> tuple[int, ...]:
+    """Return a sort key: the trouble's own lines first, then those with a reason, the closest speaker, the earliest."""
+    return line.origin is Origin.BYSTANDER, line in survived, -line.weight, line.origin, line.time_us
+
+
+@per_incident
+def _usual(incident: Incident, trouble: Trouble) -> set[str]:
+    """Return the shapes of the messages that were also written while all was well."""
+    periods = good_periods(incident, trouble.failure) if trouble.failure else []
+    return {shape_of(line.words) for node, period in periods for line in statements_in(incident, trouble, node, period)}
+
+
+def unrelated_shapes(incident: Incident, trouble: Trouble) -> set[str]:
+    """Return the shapes of messages that explain nothing: they are not new, or the service went on after them."""
+    lines = statements_of(incident, trouble)
+    progress = last_progress(incident, trouble) if trouble.timed_out else None
+    passed = {*_survived(lines), *(line for line in lines if progress and line.time_us < progress.time_us)}
+    remaining = {shape_of(line.words) for line in lines if line not in passed}
+    return _usual(incident, trouble) | ({shape_of(line.words) for line in passed} - remaining)
 
 
 def companion_of(incident: Incident, node: str | None, first_us: int | None, last_us: int | None) -> Statement | None:
@@ -63,85 +114,55 @@ def companion_of(incident: Incident, node: str | None, first_us: int | None, las
     return next((line for line in at_first if shape_of(line.words) in shapes and _is_grave(line)), None)
 
 
-@per_incident
-def complaints(incident: Incident, failure: Failure) -> tuple[Statement, ...]:
-    """Return the grave, specific and new lines of a failed operation, each message once, the best lead first."""
-    lines = (
-        () if request_to_end(incident, failure) else statements_of(incident, failure)
-    )  # else it had lived through all
-    if failure.operation == "monitor" and failure.rc == OcfRc.NOT_RUNNING:
-        lines = tuple(line for line in lines if not _OF_REQUEST.search(line.words))
-    survived = _survived(lines)
-    grave = [line for line in lines if _is_grave(line) and not (line in survived and line.level is Level.NONE)]
-    usual = _usual(incident, failure) if any(line.origin is not Origin.AGENT for line in grave) else set()
-    found: dict[str, Statement] = {}
-    for line in sorted(grave, key=lambda line: _rank(line, survived)):
-        if shape_of(line.words) not in usual:
-            found.setdefault(shape_of(line.words), line)
-    return tuple(found.values())
-
-
-def has_given_up(incident: Incident, failure: Failure) -> bool:
+def has_given_up(incident: Incident, trouble: Trouble) -> bool:
     """Say whether the service or its agent named a reason that time does not cure, and no progress followed."""
-    if failure.operation not in ("start", "promote"):
+    if trouble.operation not in ("start", "promote"):
         return False  # a running service logs errors, and goes on
     reasons = [
         line
-        for line in complaints(incident, failure)
+        for line in leads_of(incident, trouble)
         if line.origin <= Origin.AGENT and line.weight is Weight.REASON and not _NOT_YET.search(line.words)
     ]
-    progress = last_progress(incident, failure)
+    progress = last_progress(incident, trouble)
     return any(progress is None or line.time_us >= progress.time_us for line in reasons)
 
 
-def is_stuck(incident: Incident, failure: Failure) -> bool:
+def is_stuck(incident: Incident, trouble: Trouble) -> bool:
     """Say whether more time would not have helped a start: the service gave up, or wrote lines and then made no progress."""
-    if has_given_up(incident, failure):
+    if has_given_up(incident, trouble):
         return True
     has_spoken = any(
-        line.origin is Origin.SERVICE and line.speaker != "systemd" for line in statements_of(incident, failure)
+        line.origin is Origin.SERVICE and line.speaker != "systemd" for line in statements_of(incident, trouble)
     )
-    return failure.operation == "start" and has_spoken and last_progress(incident, failure) is None
+    return trouble.operation == "start" and has_spoken and last_progress(incident, trouble) is None
 
 
-def beside_the_point(incident: Incident, failure: Failure) -> set[str]:
-    """Return the shapes of messages that explain nothing: they are not new, or the service went on after them."""
-    lines = statements_of(incident, failure)
-    progress = last_progress(incident, failure) if failure.timed_out else None
-    passed = {*_survived(lines), *(line for line in lines if progress and line.time_us < progress.time_us)}
-    remaining = {shape_of(line.words) for line in lines if line not in passed}
-    return _usual(incident, failure) | ({shape_of(line.words) for line in passed} - remaining)
-
-
-def _is_grave(line: Statement) -> bool:
-    """Say whether a line can be a lead; much else happens on a node, so more is asked of other programs."""
-    least = Weight.TROUBLE if line.origin <= Origin.AGENT else Weight.REASON
-    return line.weight >= least and not is_harmless(line.words)
-
-
-def _survived(lines: tuple[Statement, ...]) -> set[Statement]:
-    """Return the lines, short of fatal ones, after which the same program reported a success."""
-    successes = {
-        (line.speaker, line.source.file): line.source.line
-        for line in lines
-        if line.speaker and reports_success(line.words)
-    }
-    return {
+def last_progress(incident: Incident, trouble: Trouble) -> Statement | None:
+    """Return the service's last line in the second half of the operation that reports work, or anything new but trouble."""
+    if (period := trouble.period) is None:
+        return None
+    middle_us = (period.begin_us + period.end_us) // 2
+    lines = [
+        line for line in statements_of(incident, trouble) if line.origin is Origin.SERVICE and line.speaker != "systemd"
+    ]
+    early = {shape_of(line.words) for line in lines if line.time_us < middle_us}
+    working = [
         line
         for line in lines
-        if line.level < Level.FATAL and line.source.line < successes.get((line.speaker, line.source.file), 0)
-    }
+        if middle_us <= line.time_us <= period.end_us - _LAST_LINES
+        and line.level < Level.ERROR
+        and line.weight is Weight.NOTHING
+        and (_AT_WORK.search(line.words) or shape_of(line.words) not in early)
+    ]
+    return max(reversed(working), key=lambda line: line.time_us, default=None)
 
 
-def _rank(line: Statement, survived: set[Statement]) -> tuple[int, ...]:
-    """Return a sort key: the resource's own lines first, then those with a reason, the closest speaker, the earliest."""
-    return line.origin is Origin.BYSTANDER, line in survived, -line.weight, line.origin, line.time_us
-
-
-def _usual(incident: Incident, failure: Failure) -> set[str]:
-    """Return the shapes of the messages that were also written while the resource was well."""
-    return {
-        shape_of(line.words)
-        for node, period in good_periods(incident, failure)
-        for line in statements_in(incident, failure, node, period)
-    }
+def request_to_end(incident: Incident, trouble: Trouble) -> Statement | None:
+    """Return the line in which a service reports that it was told to end, before a monitor found it gone."""
+    if trouble.operation != "monitor" or trouble.time_us is None:
+        return None
+    own = (line for line in statements_of(incident, trouble) if line.origin is Origin.SERVICE)
+    # The cluster's own stop can be in the same second as the trouble.
+    return next(
+        (line for line in own if line.time_us + SECOND <= trouble.time_us and _TOLD_TO_END.search(line.words)), None
+    )

@@ -1,34 +1,39 @@
-"""Finds the error lines of any program in short texts: people paste the lines that they think are the reason.
+"""The lines of any program in a text that somebody chose: people paste the lines that they think are the reason.
 
-In full logs there are too many such lines, and the cluster's own messages are clearer.
+A line of the cluster counts, and so does one without a time.  One of another program counts if it is from the time of a
+trouble, or if nothing else was given.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
+from itertools import chain
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
+from ha_report.incident import troubles
 from ha_report.incident.cache import per_incident
-from ha_report.incident.claim import Topic
-from ha_report.incident.event_lookups import events_of
-from ha_report.incident.history.overtaken import is_overtaken
+from ha_report.incident.history.overtaken import has_worked, is_overtaken
 from ha_report.incident.lines.message_clarity import clarity
+from ha_report.incident.lines.message_form import shape_of
+from ha_report.incident.lines.pasted_text import pasted_text
 from ha_report.incident.lines.shell_prompt import command_in
-from ha_report.incident.lines.whole_text import whole_text
-from ha_report.incident.model import CLUSTER_STOPPED, Evidence, Source
+from ha_report.incident.lines.stamps import Stamp, stamp_of, stamps_of
+from ha_report.incident.model import CLUSTER_STOPPED, Event, Evidence, Source
 from ha_report.incident.nodes.ended_units import is_about_other_unit
+from ha_report.incident.operations.failures import failures
 from ha_report.incident.resource_names import base_name
+from ha_report.incident.service_names import is_one_of
 from ha_report.knowledge.base import is_harmless
-from ha_report.knowledge.model import PACEMAKER
+from ha_report.knowledge.model import CLUSTER_DAEMONS, PACEMAKER
 
 if TYPE_CHECKING:
-    from ha_report.incident.finding import Finding
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import InputFile
 
-_WARNING = when_used(r"(?<!\S)(?i:warn(?:ing)?):\s")
+_NEAR_S = 600  # between a line of another program and one of the cluster
+_MOST_FAILURES = 20  # the latest, near which lines count
 _NO_TROUBLE = when_used(
     r"fail[- ]?count|failure-timeout|on-fail|^\s*(?:Hint|Loaded|Active|Process|Main PID): |(?:errors?|failures?|failed)[=: ]+0\b|\bno errors?\b|0 errors|^\s*Failed (?:\w+ )?actions:|^\W*\w*OFFLINE: \[|disables this message|\[<[0-9a-f]{8,16}>\] ",
     re.IGNORECASE,
@@ -53,7 +58,7 @@ _OF_DMESG = when_used(r"\[ *\d{1,9}\.\d{6}\] |\[\w{3} \w{3} [ \d]\d \d\d:\d\d:\d
 
 
 class PastedLine(NamedTuple):
-    """A line that reports an error."""
+    """A line that may report an error."""
 
     line: Evidence
     node: str | None
@@ -62,78 +67,126 @@ class PastedLine(NamedTuple):
     is_sure: bool  # names trouble, and a program or a level stands before it; other lines can be anybody's text
     clarity: int
     agent: str | None = None  # that wrote it: agents log as "pgsql(r_db)[123]"
-    operation: str | None = None  # of the resource, whose output it is
+    event: Event | None = None  # that the parsers made of it
+    stamp: Stamp | None = None  # between lines that have a time, that of the next one
+    latest_us: int | None = None  # it was not written after this time
+
+    @property
+    def source(self) -> Source:
+        """Where it stands."""
+        return Source(self.line.file, self.line.line)
+
+    @property
+    def is_of_cluster(self) -> bool:
+        """Whether a daemon or an agent wrote it, or the parsers know it."""
+        return self.event is not None or self.agent is not None or self.writer in CLUSTER_DAEMONS
 
 
 @per_incident
 def pasted_lines(incident: Incident) -> list[PastedLine]:
-    """Return the lines of short texts, those that report an error first, and of them the clearest."""
-    texts = whole_text(incident)
-    found = [line for entry in incident.inputs if entry.path in texts for line in _lines_of(incident, entry)]
+    """Return the lines that count, those that report an error first, and of them the clearest."""
+    texts = pasted_text(incident)
+    found = [line for entry in incident.inputs if texts.get(entry.path) for line in _lines_of(incident, entry)]
     # corosync warns of its links at every start; the rule on the network reports those that stay down.
-    links = {(event.file, event.line) for event in events_of(incident, "link-lost")}
-    found = [line for line in found if (line.line.file, line.line.line) not in links]
+    found = [line for line in found if not (line.event and line.event.kind == "link-lost")]
     if not incident.failed_operations:  # else any line may be its reason
         found = [line for line in found if not is_about_other_unit(incident, line.writer, line.message)]
-    return sorted(found, key=lambda line: (not line.is_sure, -line.clarity))
+    return sorted(_in_periods(incident, found), key=lambda line: (not line.is_sure, -line.clarity))
 
 
+@per_incident
 def open_lines(incident: Incident) -> list[PastedLine]:
-    """Return the `pasted_lines` after which the cluster did not recover."""
-    times = {(event.file, event.line): event.time_us for event in incident.event_rows} if whole_text(incident) else {}
-    sources = ((line, Source(line.line.file, line.line.line)) for line in pasted_lines(incident))
-    return [line for line, source in sources if not is_overtaken(incident, source, times.get(source))]
+    """Return the `pasted_lines` after which the cluster did not recover; of those that differ in numbers, the first."""
+    found: dict[tuple[str | None, ...], PastedLine] = {}
+    for line in pasted_lines(incident):
+        if not is_overtaken(incident, line.source, line.latest_us):
+            found.setdefault((line.node, line.writer, shape_of(line.message)), line)
+    return list(found.values())
 
 
-def pasted_warnings(incident: Incident) -> list[PastedLine]:
-    """Return the warnings among the `open_lines`, whatever their words are."""
-    if incident.snapshots:
-        return []
-    return [line for line in open_lines(incident) if line.writer and _WARNING.search(line.line.text)]
+def _in_periods(incident: Incident, lines: list[PastedLine]) -> Iterator[PastedLine]:
+    """Yield the lines, except those of other programs that are far from any trouble."""
+    failed = [troubles.of_failure(incident, failure) for failure in failures(incident)[-_MOST_FAILURES:] if lines]
+    speakers = frozenset(name for trouble in failed for name in trouble.speakers)
+    is_alive = bool(lines) and has_worked(incident)
+    of_cluster = (line.stamp for line in lines if line.is_of_cluster and (line.is_sure or not is_alive))
+    stamps = filter(None, chain(of_cluster, *(stamps_of(incident, trouble) for trouble in failed)))
+    minutes = {_minute_of(stamp) for stamp in stamps}
+    is_near: dict[Stamp, bool] = {}
+    for line in lines:
+        if line.stamp is None or line.is_of_cluster or is_one_of((line.writer or "").lower(), speakers):
+            yield line
+            continue
+        if (minute := _minute_of(line.stamp)) not in is_near:
+            is_near[minute] = any(minute.is_near(other, _NEAR_S, _NEAR_S) for other in minutes)
+        if is_near[minute] or not (minutes or is_alive):
+            yield line
 
 
-def is_unanswered(incident: Incident, findings: Iterable[Finding]) -> bool:
-    """Say whether the findings are only notices; advice on the configuration is no answer to a log without a status, either."""
-    ignored = None if incident.snapshots else Topic.RISK
-    return all(finding.severity == "notice" or finding.claim.topic == ignored for finding in findings)
+def _minute_of(stamp: Stamp) -> Stamp:
+    return stamp._replace(second=stamp.second // 60 * 60)
 
 
 def _lines_of(incident: Incident, entry: InputFile) -> Iterator[PastedLine]:
-    path = entry.path
     is_document = entry.format is not None and not entry.is_log  # of its lines, only errors are messages
     is_answer = entry.format == CLUSTER_STOPPED  # its error has a finding of its own
-    events = {event.line: event for event in incident.event_rows if event.resource and event.file == path}
-    resources = {number: base_name(event.resource or "") for number, event in events.items()}
     command = None
-    for line in whole_text(incident)[path]:
+    for line, event, stamp, latest_us in _dated(incident, entry):
         text = line.text
         if (prompt := command_in(text.strip())) and (typed := _PROGRAM.match(prompt.command)):
             command = _writer_below(typed["command"], typed["program"])
             continue
-        header = incident.fields_of(text)
-        if not header.message or _NO_TROUBLE.search(text) or is_harmless(text):
-            continue
         of_kernel = "kernel" if _OF_DMESG.match(text) else None
         is_logged = of_kernel or _OWN_TIME.match(text)
+        header = incident.fields_of(text)
         if (is_document and not (header.level or command or is_logged)) or (is_answer and not is_logged):
             continue
-        of_shell = (
-            command if command in ("pcs", "crm") and not header.has_time else None
-        )  # they put a node's name first
-        writer = resources.get(line.line) or header.resource or of_shell or header.program or of_kernel or command
+        clear = _clarity_of(header.program, text)
+        if not header.message or clear is None:
+            continue
+        of_shell = command if command in ("pcs", "crm") and not header.has_time else None  # they name a node first
+        resource = base_name(event.resource) if event and event.resource else header.resource
+        writer = resource or of_shell or header.program or of_kernel or command
         names_writer = (
             header.level or writer or (is_logged and _LEVEL_INSIDE.search(text)) or _SCRIPT_ERROR.match(header.message)
         )
-        clear = 0 if _is_routine(header.program, text) else clarity(_DETAILS.sub("", text))
-        agent = header.program if header.resource else None
-        event, is_sure = events.get(line.line), clear > 0 and bool(names_writer)
-        operation = event.operation if event and event.kind.startswith("agent-") else None
-        yield PastedLine(line, header.node, writer, header.message, is_sure, clear, agent, operation)
+        agent, is_sure = header.program if header.resource else None, clear > 0 and bool(names_writer)
+        yield PastedLine(line, header.node, writer, header.message, is_sure, clear, agent, event, stamp, latest_us)
 
 
-def _is_routine(program: str | None, text: str) -> bool:
-    """Say whether Pacemaker tells of its usual work, in words that can sound like trouble: "Checking for expired actions"."""
-    return program in PACEMAKER and _BELOW_WARNING.search(text) is not None and _PASSED_ON.search(text) is None
+def _dated(incident: Incident, entry: InputFile) -> list[tuple[Evidence, Event | None, Stamp | None, int | None]]:
+    """Return the lines of a file, each with its event, its written time, and the time of the next event."""
+    lines, events = pasted_text(incident)[entry.path], _events_by_line(incident).get(entry.path, {})
+    stamps = [stamp_of(line.text) if _OWN_TIME.match(line.text) else None for line in lines]
+    first = next((number for number, stamp in enumerate(stamps) if stamp), len(lines))
+    found, stamp, latest_us = [], None, entry.last_time_us if entry.is_log else None
+    for number in reversed(range(len(lines))):
+        event = events.get(lines[number].line)
+        stamp = stamps[number] or (stamp if number > first else None)
+        latest_us = (event and event.time_us) or latest_us
+        found.append((lines[number], event, stamp, latest_us if stamp else None))
+    return found[::-1]
+
+
+@per_incident
+def _events_by_line(incident: Incident) -> dict[str, dict[int, Event]]:
+    firsts = {file: lines[0].line for file, lines in pasted_text(incident).items() if lines}
+    found: dict[str, dict[int, Event]] = {file: {} for file in firsts}
+    for event in incident.event_rows:
+        if event.file in firsts and event.line >= firsts[event.file]:
+            found[event.file][event.line] = event
+    return found
+
+
+def _clarity_of(program: str | None, text: str) -> int | None:
+    """Return the clarity of a line; None if it is known to report no trouble.
+
+    Pacemaker tells of its usual work in words that can sound like trouble: "Checking for expired actions".
+    """
+    if _NO_TROUBLE.search(text) or is_harmless(text):
+        return None
+    is_routine = program in PACEMAKER and _BELOW_WARNING.search(text) and not _PASSED_ON.search(text)
+    return 0 if is_routine else clarity(_DETAILS.sub("", text))
 
 
 def _writer_below(command: str, program: str) -> str | None:
@@ -141,3 +194,12 @@ def _writer_below(command: str, program: str) -> str | None:
     if program in _PRINT_FILES and (log := _LOG_FILE.search(command)):
         return log[1]
     return None if _SHOWS_STATE.search(command) else program
+
+
+@per_incident
+def named_resources(incident: Incident) -> frozenset[str]:
+    """Return the resources that the cluster names; in an agent's line, people forget to replace a name that they hide."""
+    named = (event.resource for event in incident.event_rows if event.kind != "agent-error")
+    failed = (operation.resource for operation in incident.failed_operations)
+    shown = (state.id for state in incident.resources)
+    return frozenset(base_name(name) for name in chain(named, failed, shown) if name)

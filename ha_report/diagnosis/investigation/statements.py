@@ -1,17 +1,16 @@
-"""Everything that was said on a node in a period, from all sources, and how closely each speaker belongs to a resource."""
+"""Everything that was said in the period of a trouble, from all sources, and how closely each speaker belongs to it."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
 from enum import IntEnum
-from functools import lru_cache
-from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.diagnosis.investigation.pasted_lines import PastedLine, named_resources, open_lines, pasted_lines
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
-from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.event_lookups import between, events_of
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import (
@@ -21,18 +20,21 @@ from ha_report.incident.lines.message_form import (
     clause_of,
     is_complaint,
     is_general,
+    is_mentioned,
     level_of,
+    shape_of,
     tells_nothing,
     weight_of,
 )
 from ha_report.incident.lines.service_logs import errors_in_service_log, service_log_between
-from ha_report.incident.lines.system_log import lines_between, programs_of
-from ha_report.incident.model import Event, Source
-from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import agent_message, failures, lines_of_agent
-from ha_report.incident.operations.run_periods import period_of
+from ha_report.incident.lines.stamps import stamp_of, stamps_of
+from ha_report.incident.lines.system_log import hosts_near, lines_between
+from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.operations.failures import agent_message, failures, is_logged, result_lines
+from ha_report.incident.phrases import clean
 from ha_report.incident.resource_names import base_name
-from ha_report.incident.trouble import Period
+from ha_report.incident.service_names import is_one_of, service_names
+from ha_report.incident.trouble import Period, Trouble, TroubleKind
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 
@@ -45,15 +47,17 @@ _BACKGROUND = when_used(
     r"|pacemaker|crm|cib|stonith|fence_|attrd|lrmd|pengine|tengine|ccm|logd)(?:$|d\b|[-_/.]|(?<=_))"
 )
 _SHORT = 200  # characters that `bare_message` leaves whole
-_COMMON_WORDS = frozenset(
-    ("res", "rsc", "resource", "service", "server", "cluster", "clone", "prim", "bin", "bash", "run")
-)
+_LINES_ABOVE, _ABOVE_S = 60, 30  # of a daemon's message, in its own file
+_SLACK_S = 5  # between the clocks of programs, and for whole seconds
+_DATED = (TroubleKind.DAEMON, TroubleKind.LOST_NODE)  # by a log, if they have a time
+# Kinds of events of which the cluster's other lines, and so the rules, tell nothing more.
+_NOT_UNDERSTOOD = ("unexplained", "daemon-warning", "agent-error", "agent-warning", "agent-output")
 
 
 class Origin(IntEnum):
-    """Who wrote a line, the closest to the resource first."""
+    """Who wrote a line, the closest to the trouble first."""
 
-    SERVICE = 0  # or another program that names it
+    SERVICE = 0  # or the daemon, or another program that names it
     AGENT = 1
     KERNEL = 2
     PASTE = 3  # somebody chose the line, which can be of any program or none
@@ -63,45 +67,77 @@ class Origin(IntEnum):
 class Statement(NamedTuple):
     """What a program said in one line, or in lines that belong together."""
 
-    source: Source
+    source: Source | None  # None: the cluster recorded it, and no line with these words is known
     words: str
     level: Level
     origin: Origin
     speaker: str = ""  # the program, or the path of its log
     time_us: int = 0
+    text: str = ""  # the whole line
 
     @property
     def weight(self) -> Weight:
         """Return how much it tells about a failure."""
+        if self.origin is Origin.PASTE:
+            clear = clarity(self.text)
+            return Weight.REASON if clear >= Clarity.REASON else Weight(clear >= Clarity.EVENT)
         if self.origin is not Origin.AGENT and self.level is Level.NONE and not is_complaint(self.words):
             return Weight.NOTHING
         return weight_of(self.words, self.level)
 
 
 @per_incident
-def statements_of(incident: Incident, failure: Failure) -> tuple[Statement, ...]:
-    """Return what was said on the node while the operation ran; each source in its own order."""
-    period = period_of(incident, failure)
-    logged = statements_in(incident, failure, failure.node, period) if period else []
-    return (*_joined(lines_of_agent(incident, failure)), *logged, *_of_checks(incident, failure, logged))
+def statements_of(incident: Incident, trouble: Trouble) -> tuple[Statement, ...]:
+    """Return what was said in the period of a trouble; each source in its own order, and each line once."""
+    own = _joined(trouble.reports) if trouble.agent else []
+    logged = statements_in(incident, trouble, trouble.node, trouble.period) if trouble.period else []
+    found: dict[Source | None, Statement] = {}
+    for line in (
+        *own,
+        *_above(incident, trouble),
+        *logged,
+        *_of_checks(incident, trouble),
+        *_pasted(incident, trouble),
+    ):
+        found.setdefault(line.source, line)
+    reported = trouble.sources if trouble.agent is None else ()
+    return tuple(line for line in found.values() if line.source not in reported)
 
 
-def statements_in(incident: Incident, failure: Failure, node: str | None, period: Period) -> list[Statement]:
+def statement_with(incident: Incident, trouble: Trouble, message: str) -> Statement:
+    """Return a message of a trouble with the line that has it, and its speaker."""
+    words = bare_message(clause_of(message))
+    for event in trouble.reports:
+        if is_mentioned(words, event.text):
+            words = (
+                bare_message(clause_of(agent_message(event)))
+                if trouble.agent and message == clean(event.text)
+                else words
+            )
+            origin = Origin.AGENT if trouble.agent or trouble.failure else Origin.SERVICE
+            return Statement(Source(event.file, event.line), words, Level.NONE, origin, event.program or "")
+    for line in statements_of(incident, trouble):
+        if is_mentioned(words, line.text):
+            return line._replace(words=words)
+    results = result_lines(incident, trouble.failure) if trouble.failure else ()
+    source = next((Source(line.file, line.line) for line in results if is_mentioned(words, line.text)), None)
+    return Statement(source, words, Level.NONE, Origin.AGENT)
+
+
+def statements_in(incident: Incident, trouble: Trouble, node: str | None, period: Period) -> list[Statement]:
     """Return the lines of the service's own log and of the system log, without those of the cluster and its agents."""
     found = [
-        Statement(
-            Source(line.file, line.line), clause_of(line.text), level_of(line.text), Origin.SERVICE, path, time_us
-        )
-        for time_us, path, line in service_log_between(incident, failure, node, *period)
+        _statement(line, line.text, Origin.SERVICE, path, time_us)
+        for time_us, path, line in service_log_between(incident, trouble, node, period.begin_us - SECOND, period.end_us)
     ]
-    if failure.operation == "monitor":  # an init script reports success, although its program has ended with an error
+    if trouble.operation == "monitor":  # an init script reports success, although its program has ended with an error
         output = between(events_of(incident, "agent-output"), *period)
         own = (
-            event for event in output if event.writer == node and base_name(event.resource or "") == failure.resource
+            event for event in output if event.writer == node and base_name(event.resource or "") == trouble.resource
         )
         of_start = _joined(event for event in own if event.operation == "start")
-        found += [line._replace(origin=Origin.SERVICE, speaker=failure.agent_type or "") for line in of_start]
-    return [*found, *system_statements(incident, node, period, service_names(incident, failure))]
+        found += [line._replace(origin=Origin.SERVICE, speaker=trouble.agent_type or "") for line in of_start]
+    return [*found, *system_statements(incident, node, period, trouble.speakers)]
 
 
 @per_incident  # the failures of a resource share its good periods
@@ -111,27 +147,31 @@ def system_statements(incident: Incident, node: str | None, period: Period, name
     Of other programs, lines that tell nothing are left out: they are most of a busy log.
     """
     found, naming = [], re.compile(rf"(?:{'|'.join(map(re.escape, sorted(names)))})d?(?![a-z])")
-    for time_us, line in lines_between(incident, node, *period):
+    lines, hosts = lines_between(incident, node, *period), hosts_near(incident, node, period)
+    for time_us, line in lines:
         if tells_nothing(line.text) and not (names and naming.search(line.text.lower())):
             continue
         fields = incident.fields_of(line.text)
-        if fields.program is None or fields.resource:
+        if fields.program is None or fields.resource or fields.node not in hosts:
             continue
-        program, text = fields.program, fields.message
-        if (origin := _origin(incident, names, program, text)) is not None:
-            found.append(
-                Statement(Source(line.file, line.line), clause_of(text), level_of(line.text), origin, program, time_us)
-            )
+        if (origin := _origin(incident, names, fields.program, fields.message)) is not None:
+            found.append(_statement(line, fields.message, origin, fields.program, time_us))
     return found
+
+
+def _statement(line: Evidence, message: str, origin: Origin, speaker: str = "", time_us: int = 0) -> Statement:
+    source = Source(line.file, line.line)
+    return Statement(source, clause_of(message), level_of(line.text), origin, speaker, time_us, line.text)
 
 
 def _joined(events: Iterable[Event]) -> list[Statement]:
     """Return the agent's lines in order; one that only continues the line before is joined to it."""
     found: list[Statement] = []
+    file = None
     for event in events:
         text = agent_message(event)
         words = bare_message(clause_of(text)) if len(clause_of(text)) < _SHORT else clause_of(text)
-        if found and found[-1].source.file == event.file and _continues(found[-1].words, words):
+        if found and file == event.file and _continues(found[-1].words, words):
             gap = " " if found[-1].words.endswith((":", ",")) else ": "
             level = max(found[-1].level, Level.NONE) if is_general(words) else found[-1].level
             found[-1] = found[-1]._replace(words=f"{found[-1].words}{gap}{words}", level=level)
@@ -141,7 +181,10 @@ def _joined(events: Iterable[Event]) -> list[Statement]:
         if event.kind == "agent-output" and level is Level.NONE and not is_complaint(words):
             level = Level.LOW
         time_us = (event.time_us or 0) // SECOND * SECOND
-        found.append(Statement(Source(event.file, event.line), words, level, Origin.AGENT, time_us=time_us))
+        found.append(
+            Statement(Source(event.file, event.line), words, level, Origin.AGENT, time_us=time_us, text=event.text)
+        )
+        file = event.file
     return found
 
 
@@ -151,49 +194,82 @@ def _continues(before: str, words: str) -> bool:
     return before.endswith((":", ",")) or is_banner or is_general(words)
 
 
-def _of_checks(incident: Incident, failure: Failure, logged: list[Statement]) -> Iterator[Statement]:
+def _above(incident: Incident, trouble: Trouble) -> Iterator[Statement]:
+    """Yield what a daemon or a unit logged right above its message, the last first: it often names the reason."""
+    if trouble.agent is not None or not trouble.reports:
+        return
+    source = Source(trouble.reports[0].file, trouble.reports[0].line)
+    reported = stamp_of(incident.quotes.evidence(source).text)
+    for line in reversed(incident.quotes.around(source, _LINES_ABOVE, -1)):
+        written, fields = stamp_of(line.text), incident.fields_of(line.text)
+        is_near = written is None or reported is None or written.is_near(reported, _ABOVE_S, _SLACK_S)
+        if is_near and (fields.program is None or is_one_of(fields.program.lower(), trouble.speakers)):
+            origin = Origin.SERVICE if fields.program else Origin.PASTE
+            said = _statement(line, fields.message, origin, fields.program or "", trouble.time_us or 0)
+            # Some daemons write no level to the system log.
+            yield said._replace(level=Level.ERROR) if said.level is Level.NONE and is_complaint(said.words) else said
+
+
+def _of_checks(incident: Incident, trouble: Trouble) -> Iterator[Statement]:
     """Yield the reasons in a test of the configuration and in the status of a unit, which were gathered later."""
-    known = {statement.source for statement in logged}
-    for line in errors_in_service_log(incident, failure, with_logs=failure.time_us is None):
-        source, fields = Source(line.file, line.line), incident.fields_of(line.text)
+    for line in errors_in_service_log(incident, trouble, with_logs=trouble.time_us is None):
+        fields = incident.fields_of(line.text)
         text = fields.message if fields.program and fields.node else line.text
-        if source not in known and clarity(text) >= Clarity.TROUBLE:
-            yield Statement(source, clause_of(text), level_of(line.text), Origin.SERVICE, time_us=failure.time_us or 0)
+        if clarity(text) >= Clarity.TROUBLE:
+            yield _statement(line, text, Origin.SERVICE, time_us=trouble.time_us or 0)
+
+
+def _pasted(incident: Incident, trouble: Trouble) -> Iterator[Statement]:
+    """Yield the pasted lines that another node, another resource or another time do not rule out, each wording once."""
+    lines = open_lines(incident) if trouble.kind is TroubleKind.MESSAGE else pasted_lines(incident)
+    others = named_resources(incident) - {trouble.resource} if lines and trouble.resource else ()
+    is_dated = trouble.failure is not None and is_logged(incident, trouble.failure)
+    stamps = stamps_of(incident, trouble) if lines and (is_dated or trouble.kind in _DATED) else []
+    length_s = (trouble.period.end_us - trouble.period.begin_us) // SECOND + 1 if trouble.period else 0
+    shapes = set()
+    for line in lines:
+        if line.stamp and stamps and not any(line.stamp.is_near(stamp, length_s, _SLACK_S) for stamp in stamps):
+            continue
+        if line.writer in others or not _can_be_of(incident, trouble, line) or shape_of(line.message) in shapes:
+            continue
+        shapes.add(shape_of(line.message))
+        text = agent_message(line.event) if line.event and line.event.kind == "agent-output" else None
+        words = bare_message(text or line.message).rstrip(".! ")
+        yield Statement(line.source, words, Level.NONE, Origin.PASTE, line.writer or "", text=text or line.line.text)
+
+
+def _can_be_of(incident: Incident, trouble: Trouble, line: PastedLine) -> bool:
+    """Say whether a pasted line can bear on a trouble.  People replace the host in lines, so that of its agent counts."""
+    is_understood = line.event is not None and line.event.kind not in _NOT_UNDERSTOOD
+    is_own = line.writer is not None and line.writer == trouble.resource
+    if line.node not in (None, trouble.node) and trouble.node and (not is_own or line.node in known_nodes(incident)):
+        return False
+    if trouble.kind is TroubleKind.MESSAGE:
+        return line.is_sure and not is_understood
+    if line.source in trouble.sources or (is_understood and line.writer != "kernel"):
+        return False
+    is_aside = line.stamp and line.writer and not line.agent and not is_own
+    return not (is_aside and _origin(incident, trouble.speakers, line.writer or "", line.message) is None)
 
 
 def _origin(incident: Incident, names: frozenset[str], program: str, text: str) -> Origin | None:
-    """Return how a line of the system log belongs to the resource with `names`; None if it is about something else."""
+    """Return how a line of the system log belongs to the service with `names`; None if it is about something else."""
     if program in CLUSTER_DAEMONS:
-        return None
+        return Origin.SERVICE if names == {program} else None
     name = program.rpartition("/")[2].lower()
-    if _is_one_of(name, names) or _is_one_of(program.lower(), names):
+    if is_one_of(name, names) or is_one_of(program.lower(), names):
         return Origin.SERVICE
     if program == "kernel":
         return Origin.KERNEL
     if program == "systemd":
         unit, is_of_unit, _ = text.partition(".service: ")
-        return Origin.SERVICE if is_of_unit and _is_one_of(unit.lower(), names) else None
-    if _BACKGROUND.match(program) or _is_one_of(name, _names_of_failed(incident)):
+        return Origin.SERVICE if is_of_unit and is_one_of(unit.lower(), names) else None
+    if _BACKGROUND.match(program) or is_one_of(name, _names_of_failed(incident)):
         return None
     return Origin.BYSTANDER
 
 
-@lru_cache(maxsize=1024)
-def _is_one_of(program: str, names: frozenset[str]) -> bool:
-    """Say whether a program has one of `names`, also as a daemon (food) or with a suffix (foo-server, foo/smtpd)."""
-    stem = re.split(r"[-_/@.\d]", program)[0]
-    return not names.isdisjoint((program, stem, stem.removesuffix("d")))
-
-
-def service_names(incident: Incident, failure: Failure) -> frozenset[str]:
-    """Return the names under which the service may log: by its agent, its resource, and the programs in its parameters."""
-    values = dict(parameters_of(incident, failure.resource) or {}).values()
-    programs = [PurePosixPath(value.split()[0]).name for value in values if re.match(r"/\S*bin/\S", value)]
-    words = re.findall(r"[A-Za-z]{3,}", f"{failure.resource} {failure.agent_type or ''}")
-    return frozenset(name.lower() for name in (*programs_of(incident, failure), *programs, *words)) - _COMMON_WORDS
-
-
 @per_incident
 def _names_of_failed(incident: Incident) -> frozenset[str]:
-    one_each = {failure.resource: failure for failure in failures(incident)}
-    return frozenset(name for failure in one_each.values() for name in service_names(incident, failure))
+    agents = {failure.resource: failure.agent for failure in failures(incident)}
+    return frozenset(name for resource, agent in agents.items() for name in service_names(incident, resource, agent))

@@ -37,17 +37,11 @@ class FoundSymptom(NamedTuple):
     agent_known: bool  # if not, the message can be of another agent
     message: str
     of_service: bool = False  # the service wrote the message, not its agent
-    confirmed: str | None = None  # the confidence in a candidate of the symptom that the files confirm
-
-    @property
-    def key(self) -> tuple[str, str]:
-        """Return a key that is equal for failures with the same cause."""
-        return self.symptom.id, sentence(self.symptom.title, self.groups)
 
     @property
     def proof(self) -> str:
         """Return the confidence in the cause."""
-        proof = self.confirmed or self.symptom.confidence_with(self.groups)
+        proof = self.symptom.confidence_with(self.groups)
         return proof if self.agent_known or proof == "possible" else "likely"
 
 

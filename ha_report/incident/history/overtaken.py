@@ -41,6 +41,13 @@ def is_overtaken(incident: Incident, source: Source, time_us: int | None, resour
     return time_us is not None and max(last.times_us.get(name, 0), last.all_well_us) > time_us
 
 
+def has_worked(incident: Incident) -> bool:
+    """Say whether the files show the cluster at work: a start, a status in which nothing is down, or minutes of routine."""
+    last = _recoveries(incident)
+    first_us = next((event.time_us for event in incident.event_rows), None)
+    return None in last.times_us or last.all_well_us > (first_us or 0)
+
+
 def is_quotation_overtaken(incident: Incident, finding: Finding) -> bool:
     """Say whether the cluster worked on after the first line that a finding quotes."""
     time_us = None if finding.time is None else microseconds(finding.time)

@@ -125,6 +125,10 @@ class Quotes:
             return []
         return _without_routine(self._read(file, first, last), first)
 
+    def length(self, file: str) -> int:
+        """Return how many lines a log has; 0 for any other file."""
+        return self._places[file].total
+
     def distance(self, file: str, line: int) -> int:
         """Return how many lines must be read to get to `line`."""
         return line - 1 - self._places[file].before(line)[1]

@@ -13,9 +13,10 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_of, stamps_of
 from ha_report.incident.model import Evidence, Source
 from ha_report.incident.operations.agent_log import begin_of_run
-from ha_report.incident.operations.failure import Failure
+from ha_report.incident.trouble import Trouble
 from ha_report.times import SECOND, instant
 
 if TYPE_CHECKING:
@@ -23,7 +24,7 @@ if TYPE_CHECKING:
 
 COLLECTED = "service_logs.txt"
 _MOST_LINES = 5000  # of a file, its last ones
-_BEFORE_S, _AFTER_S, _DAY_S = 60, 10, 86400
+_BEFORE_S, _AFTER_S = 60, 10
 _ZONE_STEP_S, _WEST_S = 900, 10 * 3600  # zones are whole quarters of an hour; nearly all are from UTC-10 on
 # Where services write, by the last part of their agent's name or by their unit; Debian, Red Hat and SUSE.
 _POSTGRESQL = r"(?:postgresql|pgsql)/|/pg_log/|postgresql-[^/]*\.log"
@@ -65,11 +66,6 @@ _TROUBLE = when_used(
     r"\[(?:\w+:)?(?:error|emerg|alert|crit)\]|\b(?:ERROR|FATAL|PANIC|SEVERE|ALERT|CRITICAL)\b|[Ff]atal|[Ee]rror\b|[Ff]ailed|[Cc]an(?:'t|not)\b"
     r"|[Cc]ould not|[Dd]enied|[Uu]n(?:known|recogni[sz]ed)|[Ii]nvalid|in use"
 )
-_CLOCK = when_used(r"(?<![\d:])(\d{1,2}):(\d\d):(\d\d)(?![\d:])")
-_MONTHS = {name: number for number, name in enumerate("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(), 1)}
-_DATE = when_used(
-    r"\d{4}[-/](?P<month>\d\d)[-/](?P<day>\d\d)|(?P<day_2>\d\d?)[- /](?P<name>[A-Z][a-z]{2})[- /]\d{4}|(?P<name_2>[A-Z][a-z]{2}) +(?P<day_3>\d\d?)\b"
-)
 
 
 class _Section(NamedTuple):
@@ -80,71 +76,75 @@ class _Section(NamedTuple):
     lines: tuple[Evidence, ...]
 
 
-def errors_in_service_log(incident: Incident, failure: Failure, *, with_logs: bool = True) -> list[Evidence]:
+def errors_in_service_log(incident: Incident, trouble: Trouble, *, with_logs: bool = True) -> list[Evidence]:
     """Return the lines that tell of trouble, near the failure: in checks of the service, and in its logs."""
-    if not _sections(incident, failure.node):
+    if trouble.resource is None or not _sections(incident, trouble.node):
         return []
-    kind = _kind(failure)
-    clocks, before_s = _clocks(incident, failure), _length_s(incident, failure)
+    kind = _kind(trouble)
+    clocks, before_s = stamps_of(incident, trouble), _length_s(incident, trouble)
     found: list[Evidence] = []
-    for section in _sections(incident, failure.node):
+    for section in _sections(incident, trouble.node):
         if section.path.startswith("systemctl "):  # of all units of the cluster
             written = re.compile(rf"\s{re.escape(kind)}[\w.-]*(?:\[\d+\])?: ")
             found += [line for line in _near(section.lines, clocks, before_s) if written.search(line.text)]
         elif section.is_test:
             found += section.lines if kind and kind in section.path else ()
-        elif with_logs and _is_log_of(incident, failure, section.path):
+        elif with_logs and _is_log_of(incident, trouble, section.path):
             found += [line for line in _near(section.lines, clocks, before_s) if _TROUBLE.search(line.text)]
     return found
 
 
 def service_log_between(
-    incident: Incident, failure: Failure, node: str | None, begin_us: int, end_us: int
+    incident: Incident, trouble: Trouble, node: str | None, begin_us: int, end_us: int
 ) -> Iterator[tuple[int, str, Evidence]]:
     """Yield the lines of a period in the service's logs on `node`, each with its time in whole seconds and its log's path."""
-    if failure.time_us is None:
+    if trouble.time_us is None or trouble.resource is None:
         return
-    ahead = (clock - failure.time_us // SECOND for clock, _ in _clocks(incident, failure))
-    zones_s = {(round(seconds / _ZONE_STEP_S) * _ZONE_STEP_S + _WEST_S) % _DAY_S - _WEST_S for seconds in ahead}
+    ahead = (clock - trouble.time_us // SECOND for clock, _ in stamps_of(incident, trouble))
+    zones_s = {(round(seconds / _ZONE_STEP_S) * _ZONE_STEP_S + _WEST_S) % DAY_S - _WEST_S for seconds in ahead}
     for section in _sections(incident, node):
-        if not section.is_test and _is_log_of(incident, failure, section.path):
+        if not section.is_test and _is_log_of(incident, trouble, section.path):
             second = None
             for line in section.lines:
-                if (written := _clock(line.text)) is not None:
+                if (written := stamp_of(line.text)) is not None:
                     second = _second_in(written, zones_s, begin_us // SECOND, end_us // SECOND)
                 if second is not None:
                     yield second * SECOND, section.path, line
 
 
-def _second_in(written: tuple[int, tuple[int, int] | None], zones_s: set[int], first: int, last: int) -> int | None:
+def _second_in(written: Stamp, zones_s: set[int], first: int, last: int) -> int | None:
     """Return the second from `first` to `last` that a clock in one of the zones shows as `written`."""
     for zone_s in sorted(zones_s):
-        second = first + (written[0] - zone_s - first) % _DAY_S
+        second = first + (written.second - zone_s - first) % DAY_S
         if second <= last:
             local = instant((second + zone_s) * SECOND)
-            if written[1] in (None, (local.month, local.day)):
+            if written.day in (None, (local.month, local.day)):
                 return second
     return None
 
 
-def _kind(failure: Failure) -> str:
-    return re.sub(r"@.*|\.service$", "", failure.agent_type or "")
+def _kind(trouble: Trouble) -> str:
+    return re.sub(r"@.*|\.service$", "", trouble.agent_type or "")
 
 
-def _is_log_of(incident: Incident, failure: Failure, path: str) -> bool:
+def _is_log_of(incident: Incident, trouble: Trouble, path: str) -> bool:
     """Say whether a log is where the failed service usually writes, is named after it, or is in its parameters or output."""
-    kind = _kind(failure)
+    kind = _kind(trouble)
     usual = _PATHS.get("tomcat" if kind.startswith("tomcat") else kind)  # Debian has a unit for each version
     named = usual or (kind and rf"/log/{re.escape(kind)}[/.]")
-    configured = (value for value in dict(parameters_of(incident, failure.resource) or {}).values() if value[:1] == "/")
+    configured = (
+        value for value in dict(parameters_of(incident, trouble.resource or "") or {}).values() if value[:1] == "/"
+    )
     is_known = bool(named and re.search(named, path)) or any(map(path.endswith, configured))
-    return is_known or path in _logs_in_output(incident, failure.resource)
+    return is_known or path in _logs_in_output(incident, trouble.resource)
 
 
 @per_incident
-def _logs_in_output(incident: Incident, resource: str) -> frozenset[str]:
+def _logs_in_output(incident: Incident, resource: str | None) -> frozenset[str]:
     """Return the logs that the lines about a resource name."""
-    texts = {event.text for event in incident.event_rows if event.resource == resource and "/log/" in event.text}
+    texts = {
+        event.text for event in incident.event_rows if resource and event.resource == resource and "/log/" in event.text
+    }
     return frozenset(path.rstrip(".") for text in texts for path in _LOG_PATH.findall(text))
 
 
@@ -181,49 +181,20 @@ def _parted(incident: Incident, file: str, count: int) -> Iterator[_Section]:
     yield _Section(path, is_test, tuple(lines))
 
 
-def _clocks(incident: Incident, failure: Failure) -> list[tuple[int, tuple[int, int] | None]]:
-    """Return when it failed as the logs of the node may write it: in its own time, and in UTC."""
-    texts = [incident.quotes.evidence(source).text for source in list(failure.sources)[:3]]
-    if failure.time_us is not None:
-        texts.append(instant(failure.time_us).strftime("%Y-%m-%d %H:%M:%S"))
-    return [clock for text in texts if (clock := _clock(text))]
-
-
-def _length_s(incident: Incident, failure: Failure) -> int:
+def _length_s(incident: Incident, trouble: Trouble) -> int:
     """Return how long before its end the operation began, where the cluster's log tells it."""
-    end_us = failure.time_us
-    begin_us = None if end_us is None else begin_of_run(incident, failure.first, end_us)
+    end_us = trouble.time_us
+    begin_us = (
+        None if end_us is None or trouble.failure is None else begin_of_run(incident, trouble.failure.first, end_us)
+    )
     return _BEFORE_S if begin_us is None or end_us is None else (end_us - begin_us) // SECOND + 1
 
 
-def _near(
-    lines: tuple[Evidence, ...], clocks: list[tuple[int, tuple[int, int] | None]], before_s: int
-) -> Iterator[Evidence]:
+def _near(lines: tuple[Evidence, ...], clocks: list[Stamp], before_s: int) -> Iterator[Evidence]:
     """Yield the lines written shortly before a time or at it; one without a time belongs to the line before it."""
     near = False
     for line in lines:
-        if (written := _clock(line.text)) is not None:
-            near = any(_is_shortly_before(written, clock, before_s) for clock in clocks)
+        if (written := stamp_of(line.text)) is not None:
+            near = any(written.is_near(clock, before_s, _AFTER_S) for clock in clocks)
         if near:
             yield line
-
-
-def _is_shortly_before(
-    written: tuple[int, tuple[int, int] | None], failed: tuple[int, tuple[int, int] | None], before_s: int
-) -> bool:
-    if written[1] and failed[1] and written[1] != failed[1]:
-        return False
-    return -_AFTER_S <= (failed[0] - written[0] + _DAY_S // 2) % _DAY_S - _DAY_S // 2 <= before_s
-
-
-def _clock(text: str) -> tuple[int, tuple[int, int] | None] | None:
-    """Return the second of the day at the head of a line, with month and day if they are there."""
-    head = text[:80]
-    found = _CLOCK.search(head)
-    if found is None:
-        return None
-    date = _DATE.search(head)
-    name = date and (date["name"] or date["name_2"])
-    month = _MONTHS.get(name, 0) if name else int(date["month"]) if date else 0
-    day = int(date["day"] or date["day_2"] or date["day_3"]) if date else 0
-    return int(found[1]) * 3600 + int(found[2]) * 60 + int(found[3]), (month, day) if month else None

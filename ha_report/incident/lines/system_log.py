@@ -15,13 +15,12 @@ from typing import TYPE_CHECKING
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.lines.quotes import NEARBY_LINES
-from ha_report.incident.lines.service_logs import errors_in_service_log
 from ha_report.incident.model import Event, Evidence, InputFile, Source
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.node_system import denials_near
-from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import failures, lines_of_agent
+from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.run_periods import good_periods, period_of
+from ha_report.incident.trouble import Period
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -32,36 +31,6 @@ _SHOWN = 160  # characters of a line that a sentence quotes
 _SECONDS = 30  # between lines that belong together
 _DAY_S = 86400
 _CLOCK = when_used(r"(?<!\d)\d\d:\d\d:\d\d(?!\d)")
-SERVICE_CLASSES = ("systemd", "service", "lsb")
-# Programs that log under another name than their unit, in the packages of Debian, Red Hat and SUSE.
-_PROGRAMS = {
-    "apache2": ("httpd", "apachectl", "start_apache2"),
-    "bind9": ("named",),
-    "mariadb": ("mysqld",),
-    "mysql": ("mysqld",),
-    "postgresql": ("postgres", "pg_ctl"),
-    "redis": ("redis-server",),
-}
-# The same for agents of services that write to the system log.
-_PROGRAMS_OF_AGENTS = {
-    "apache": ("apache2", "httpd"),
-    "dhcpd": ("dhcpd",),
-    "galera": ("mariadbd", "mysqld"),
-    "iSCSILogicalUnit": ("tgtd",),
-    "iSCSITarget": ("tgtd",),
-    "mariadb": ("mariadbd", "mysqld"),
-    "mysql": ("mariadbd", "mysqld"),
-    "named": ("named",),
-    "nfsserver": ("rpc.idmapd", "rpc.mountd", "rpc.statd", "rpc.nfsd", "rpcbind", "nfsdcld"),
-    "nginx": ("nginx",),
-    "pgsql": ("postgres",),
-    "pgsqlms": ("postgres",),
-    "postfix": ("postfix",),
-    "redis": ("redis-server", "redis"),
-    "Squid": ("squid",),
-    "tomcat": ("tomcat",),
-    "vsftpd": ("vsftpd",),
-}
 _MIXED_FORMATS = ("syslog", "journal")
 _MIXED = ("syslog", "messages", "ha-log", "journal", "kern", "daemon.log")
 
@@ -96,55 +65,14 @@ def lines_between(incident: Incident, node: str | None, begin_us: int, end_us: i
     return sorted(((time_us, line) for line, time_us in found.items()), key=lambda pair: (pair[1].file, pair[1].line))
 
 
+def hosts_near(incident: Incident, node: str | None, period: Period) -> set[str | None]:
+    """Return the names under which a node writes to those logs in a period: other hosts may write to them, too."""
+    anchors = (anchor for at in _instants(*period) for anchor in _anchors(incident, node, at))
+    return {None, node, *(incident.fields_of(incident.quotes.evidence(anchor).text).node for anchor in anchors)}
+
+
 def _instants(begin_us: int, end_us: int) -> tuple[int, ...]:
     return begin_us, (begin_us + end_us) // 2, end_us
-
-
-def programs_of(incident: Incident, failure: Failure) -> list[str]:
-    """Return the names under which the service of a resource is known to log."""
-    kind, _, unit = (failure.agent or "").partition(":")
-    if kind not in SERVICE_CLASSES:
-        return list(_PROGRAMS_OF_AGENTS.get(_agent_type(incident, failure), ()))
-    name = unit.removesuffix(".service").partition("@")[0]
-    return [name, *_PROGRAMS.get(name, ())]
-
-
-def lines_of_service(incident: Incident, failure: Failure) -> list[Evidence]:
-    """Return the lines of a service near the failure of its resource, of its own log too, and those of systemd about it."""
-    return list(_lines_of_service(incident, failure))
-
-
-@per_incident  # several rules ask for them
-def _lines_of_service(incident: Incident, failure: Failure) -> tuple[Evidence, ...]:
-    if not (programs := programs_of(incident, failure)):
-        return tuple(errors_in_service_log(incident, failure))
-    names = "|".join(map(re.escape, programs))
-    written_by_service = re.compile(
-        rf"\s(?:{names})[\w.-]*(?:\[\d+\])?: |systemd\S*: (?:{re.escape(programs[0])})\S*\.service: "
-    )
-    period = period_of(incident, failure) if failure.timed_out else None
-    earlier = [line for _, line in lines_between(incident, failure.node, *period)] if period else []
-    lines = (
-        *(line for line in earlier if written_by_service.search(line.text)),
-        *system_lines(incident, failure.node, failure.time_us, written_by_service),
-        *errors_in_service_log(incident, failure),
-    )
-    return tuple(dict.fromkeys(lines))
-
-
-def names_service(failure: Failure, text: str) -> bool:
-    """Say whether a line of systemd or the kernel names the failed service, by a word of its resource, agent or programs."""
-    words = re.findall(r"[a-z]{3,}", f"{failure.resource} {failure.agent_type or ''}".lower())
-    programs = [*_PROGRAMS_OF_AGENTS.get(failure.agent_type or "", ())]
-    programs += [name for word in words for name in (*_PROGRAMS.get(word, ()), *_PROGRAMS_OF_AGENTS.get(word, ()))]
-    message = text.partition(": ")[2].lower()
-    return any(name in message for name in (*words, *programs) if name not in ("res", "service", "server"))
-
-
-def _agent_type(incident: Incident, failure: Failure) -> str:
-    """Return the type of the failed agent; if no file names it, the program that logged for the resource."""
-    written = (event.program for event in lines_of_agent(incident, failure) if event.kind == "agent-error")
-    return failure.agent_type or next(written, None) or ""
 
 
 def _anchors(incident: Incident, node: str | None, time_us: int | None) -> Iterator[Source]:

@@ -14,9 +14,8 @@ from typing import TYPE_CHECKING
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import agent_of, known_nodes, states_of
-from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, file_rank, quotes
+from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, file_rank, quotes, results_of
 from ha_report.incident.lines.message_clarity import without_chatter
-from ha_report.incident.lines.whole_text import whole_text
 from ha_report.incident.model import COMPLETE, RUNNING, TIMED_OUT, Event, Evidence, FailedOperation, OcfRc, Source
 from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.operations.failure import Failure
@@ -158,15 +157,29 @@ def lines_of_agent(incident: Incident, failure: Failure) -> tuple[Event, ...]:
 
 
 def _lines_anywhere(incident: Incident, failure: Failure) -> tuple[Event, ...]:
-    """Return the agent's lines on this operation in a short text, if another run has none of its own.
+    """Return the agent's pasted lines on this operation, if the run has none of its own.
 
     People paste a status and some lines of the log, which are often of another attempt.
     """
-    if not whole_text(incident):
-        return ()
-    near = [event for event in map(_with_own_level, events_of(incident, *_AGENT_LINES)) if not _is_noise(event)]
+    events = _pasted_agent_lines(incident)
+    if failure.time_us is not None and is_logged(incident, failure):
+        undated = between(events, END_OF_TIME, END_OF_TIME)
+        events = [*between(events, failure.time_us - _LONGEST_RUN, failure.time_us + _AFTER), *undated]
+    near = [event for event in map(_with_own_level, events) if not _is_noise(event)]
     found = tuple(event for event in near if event.resource and _is_of(event, failure))
     return found or lines_of_renamed(incident, failure, near)
+
+
+@per_incident
+def _pasted_agent_lines(incident: Incident) -> list[Event]:
+    return [event for event in events_of(incident, *_AGENT_LINES) if event.file not in incident.gathered]
+
+
+def is_logged(incident: Incident, failure: Failure) -> bool:
+    """Say whether a log has the end of the operation; a status has its begin, often in another zone."""
+    at = failure.time_us
+    results = () if at is None else between(results_of(incident, failure.resource), at - _AFTER, at + _AFTER)
+    return any(event.program and Source(event.file, event.line) in failure.sources for event in results)
 
 
 def _lines_at(incident: Incident, failure: Failure) -> tuple[Event, ...]:

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from enum import IntEnum
+from types import MappingProxyType
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import Command
+from ha_report.diagnosis.advice.command_type import real
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Part
@@ -49,9 +51,15 @@ class Inquiry(NamedTuple):
     incident: Incident
     trouble: Trouble
     node: str
-    peers: tuple[str, ...]  # nodes on which it has not failed so; first those on which it ran
-    messages: tuple[Message, ...]  # that the finding quotes
-    context: tuple[Message, ...]  # its parameters, and the other lines of the operation; these have no errors
+    peers: tuple[str, ...] = ()  # nodes on which it has not failed so; first those on which it ran
+    messages: tuple[Message, ...] = ()  # that the finding quotes
+    context: tuple[Message, ...] = ()  # its parameters, and the other lines of the operation; these have no errors
+    named: Mapping[str, str] = MappingProxyType({})  # the values for the texts of a row
+
+    @property
+    def subject(self) -> str | None:
+        """The path or name that a row is about."""
+        return real(self.named).get("subject")
 
     @property
     def resource(self) -> str:

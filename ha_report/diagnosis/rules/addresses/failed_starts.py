@@ -7,10 +7,11 @@ Sources: heartbeat/IPaddr2, heartbeat/findif.sh and tools/findif.c of resource-a
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from functools import partial
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, agent_log, journal, networking, set_parameter, show_configuration
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
+from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, findings_on, related_failures
 from ha_report.diagnosis.investigation.faults.interfaces import connected_route, give_interface, same_name_or_none
 from ha_report.diagnosis.investigation.faults.start import start_faults
 from ha_report.diagnosis.rule import Rule
@@ -24,12 +25,12 @@ from ha_report.diagnosis.rules.addresses.attempts import (
     may_be_findif,
     start_without_nic,
 )
-from ha_report.diagnosis.symptom_search import by_cause, with_symptom
 from ha_report.incident.addresses import addresses, interfaces_in_segment, is_gone, needs_route, segment_of
 from ha_report.incident.configuration_lookups import known_nodes, resource_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.model import OcfRc, Source
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import failure_title, where_attempted
 from ha_report.incident.operations.failures import failures as all_failures
 from ha_report.incident.phrases import clock, listed
@@ -118,12 +119,11 @@ def no_route(incident: Incident) -> Iterator[Finding]:
     for group in related_failures(incident, may_be_findif):
         attempts = [attempt_of(incident, failure) for failure in group]
         sure = [attempt for attempt in attempts if _no_route_proof(attempt)]
-        for of_one_cause in by_cause(incident, [attempt.failure for attempt in sure]):
-            alike: dict[bool, list[Attempt]] = {}
-            for attempt in sure:
-                if attempt.failure in of_one_cause:
-                    alike.setdefault(attempt.kind == "interface-down", []).append(attempt)
-            yield from (_no_route_finding(incident, part) for part in alike.values())
+        alike: dict[bool, list[Failure]] = {}
+        for attempt in sure:
+            alike.setdefault(attempt.kind == "interface-down", []).append(attempt.failure)
+        for part in alike.values():
+            yield from findings_on(incident, part, partial(_without_route, incident))
         if not sure and (unclear := [attempt for attempt in attempts if _has_only_result(attempt)]):
             yield _possible(incident, unclear)
     yield from _before_it_fails(incident)
@@ -149,8 +149,9 @@ def _has_only_result(attempt: Attempt) -> bool:
     return is_possible and not attempt.messages and attempt.failure.rc == OcfRc.UNKNOWN_ERROR
 
 
-def _no_route_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
-    first, failures = attempts[0], [attempt.failure for attempt in attempts]
+def _without_route(incident: Incident, failures: list[Failure]) -> Conclusion:
+    attempts = [attempt_of(incident, failure) for failure in failures]
+    first = attempts[0]
     resource, nodes = first.failure.resource, listed(attempt.node for attempt in attempts)
     segment = segment_of(incident, first.address, first.parameters)
     segment = segment or Phrase("{address}'s network segment", address=first.address or resource)
@@ -176,7 +177,7 @@ def _no_route_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
             step = Phrase("Or, where the interface has the same name on every node, set nic:")
             remedy += (step, *set_parameter(incident, resource, "nic", name))
     parts, sources = _evidence(incident, attempts, "ip")
-    why = Conclusion(
+    return Conclusion(
         rule="ipaddr2-no-route",
         confidence="certain" if any(_no_route_proof(attempt) == "certain" for attempt in attempts) else "likely",
         title=failure_title(failures, lack),
@@ -190,7 +191,6 @@ def _no_route_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
             "Pacemaker Explained: start-failure-is-fatal",
         ),
     )
-    return finding_from(incident, failures, with_symptom(incident, failures, why))
 
 
 def _unset(parameters: Mapping[str, str] | None) -> str:

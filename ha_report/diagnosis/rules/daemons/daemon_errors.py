@@ -5,24 +5,22 @@ The messages are explained in `ha_report/knowledge/data/daemons/`.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice.symptom_steps import lines_of
-from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.investigation.candidate_tests import Line, Scene
-from ha_report.diagnosis.investigation.candidates import verdict_on
+from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
 from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
-from ha_report.diagnosis.investigation.excerpts import Clue, clearest_before, named_resources
+from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.leads import companion_of
 from ha_report.diagnosis.investigation.network_cards import card_fault
-from ha_report.diagnosis.investigation.quotations import original_words, with_clue
-from ha_report.diagnosis.investigation.symptom_match import sentence
+from ha_report.diagnosis.investigation.pasted_lines import named_resources
+from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.daemons.sbd_timeouts import watchdog_verdict
+from ha_report.incident import troubles
 from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.partitions import partitions
@@ -30,6 +28,7 @@ from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.found_running import found_running
 from ha_report.incident.phrases import clock
 from ha_report.incident.resource_names import base_name
+from ha_report.incident.trouble import TroubleKind
 from ha_report.knowledge.model import FAULT
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
@@ -38,7 +37,6 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _QUOTED = 4  # lines of each problem
-_WORDS = ("reason", "why", "error", "words")  # groups with a clause of the message, not with a name
 
 
 def daemon_error(incident: Incident) -> Iterator[Finding]:
@@ -61,7 +59,7 @@ def _of_set_up(finding: Finding, end_us: int | None) -> Finding:
     )
     title = Phrase("During setup: {title}", title=finding.title)
     return finding._replace(
-        severity="notice", title=title, cause=Phrase.joined([finding.cause, over]), remedy=(), verify=()
+        severity="notice", title=title, parts=(*finding.parts, Part(Aspect.IMPACT, over)), remedy=(), verify=()
     )
 
 
@@ -77,75 +75,44 @@ def _is_explained(incident: Incident, resource: str | None) -> bool:
 
 
 def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
-    symptom, node = problem.symptom, problem.node or Phrase("this node")
-    names = {"node": node, "time": clock(problem.first_us), "writer": problem.events[0].program or "", **problem.names}
+    row, first = problem.symptom, problem.events[0]
+    names = {
+        "node": problem.node or Phrase("this node"),
+        "time": clock(problem.first_us),
+        "writer": first.program or "",
+    }
     watchdog = watchdog_verdict(incident, problem)
-    names |= {"watchdog": watchdog[0]} if watchdog else {}
-    scene = Scene(names, (Line(problem.events[0].text),), None, problem.node, problem.first_us)
-    verdict = verdict_on(
-        incident, symptom, scene, lambda text, values: sentence(text, _at_start(text, values, problem))
-    )
-    title, cause = verdict.title, verdict.cause
-    confidence = verdict.confidence or symptom.confidence_with(problem.names)
-    clue = None if verdict.confidence == "certain" else _clue(incident, problem)
-    is_open = confidence != "certain"
-    companion = companion_of(incident, problem.node, problem.first_us, problem.last_us) if is_open else None
-    card = card_fault(incident, problem.node, problem.first_us) if symptom.needs_network else None
-    return Finding(
+    names |= {**problem.names, **({"watchdog": watchdog[0]} if watchdog else {})}
+    found = FoundSymptom(row, problem.names, agent_known=True, message=first.text)
+    card = card_fault(incident, problem.node, problem.first_us) if row.needs_network else None
+    draft = Finding(
         rule="daemon-error",
         severity=problem.severity,
-        confidence=confidence,
-        title=with_clue(title, clue.words) if clue else title,
-        cause=Phrase.joined(
-            [
-                Phrase("Most likely cause: {why}.", why=card.fault) if card else "",
-                cause,
-                *original_words(problem.events[0].text, title, cause),
-                *_course(problem),
-                Phrase(
-                    "Between the first and the last report, {program} logged: {words}.",
-                    program=companion.speaker,
-                    words=companion.words,
-                )
-                if companion
-                else "",
-            ]
+        confidence=found.proof,
+        title="",
+        cause="",
+        parts=(
+            *([Part(Aspect.CAUSE, Phrase("Most likely cause: {why}.", why=card.fault), card.lines)] if card else ()),
+            *(() if found.proof == "certain" else _companion(incident, problem)),
+            *(Part(Aspect.IMPACT, sentence) for sentence in _course(problem)),
         ),
         node=problem.node,
         resource=problem.names.get("resource"),
         claim=Claim(resources=tuple(named_resources(incident) & set(problem.names.values()))),
         time=utc(problem.first_us),
-        evidence=(
-            *quotes(
-                incident, (problem.events[0], *(line.source for line in (clue, companion) if line), *_proof(problem))
-            ),
-            *(card.lines if card else ()),
-            *(watchdog[1:] if watchdog else ()),
-            *quotes(incident, verdict.outcome.sources),
-        ),
-        remedy=(*(card.remedy if card else ()), *verdict.remedy),
-        verify=tuple(lines_of(incident, symptom.verify, names)),
-        references=(f"{symptom.id}: {symptom.versions}", *symptom.references),
-        symptom=symptom.id,
-        parts=verdict.parts,
+        evidence=(*quotes(incident, _proof(problem)), *(watchdog[1:] if watchdog else ())),
     )
+    trouble = troubles.of_reports(incident, TroubleKind.DAEMON, problem.events[:_QUOTED], names)
+    explanation = explain(incident, trouble, hypothesis_of(draft), found)
+    return explained(incident, draft, explanation, Frame(before=card.remedy if card else ()))
 
 
-def _clue(incident: Incident, problem: DaemonProblem) -> Clue | None:
-    """Return the line before a message that leaves open why a daemon ended: the daemon often names the reason first."""
-    symptom = problem.symptom
-    is_open = symptom.down != FAULT and symptom.confidence_with(problem.names) == OPEN_CAUSE
-    if not (symptom.restates or is_open):
-        return None
-    return clearest_before(incident, problem.events[0], symptom.pattern, of_itself=not symptom.restates)
-
-
-def _at_start(template: str, names: Mapping[str, str], problem: DaemonProblem) -> Mapping[str, str]:
-    """Return the names for a text; words with which it begins have a capital letter."""
-    if template.startswith("{node") and problem.node is None:
-        return {**names, "node": Phrase("This node")}
-    words = [name for name in _WORDS if name in names] if template.startswith("{") else []
-    return {**names, **{name: names[name][:1].upper() + names[name][1:] for name in words}}
+def _companion(incident: Incident, problem: DaemonProblem) -> Iterator[Part]:
+    """Yield the error of another program that began and ended with a lasting problem."""
+    if line := companion_of(incident, problem.node, problem.first_us, problem.last_us):
+        words = {"program": line.speaker, "words": line.words}
+        sentence = Phrase("Between the first and the last report, {program} logged: {words}.", **words)
+        yield Part(Aspect.SAID, sentence, quotes(incident, [line.source]), line.speaker, line.words)
 
 
 def _proof(problem: DaemonProblem) -> Iterator[Event | None]:

@@ -3,23 +3,34 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
+from functools import partial
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import CLEAN_UP, cleanup, confirm_off, fence_devices, fence_devices_now, system, watch
-from ha_report.diagnosis.advice.symptom_steps import lines_of
-from ha_report.diagnosis.build_finding import Conclusion, finding_from, related_failures
+from ha_report.diagnosis.advice import confirm_off, fence_devices, fence_devices_now, system, watch
+from ha_report.diagnosis.build_finding import (
+    Conclusion,
+    clean_up,
+    findings_on,
+    related_failures,
+)
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.rules.fencing.fence_explanations import Explanation, explain
+from ha_report.diagnosis.investigation.row_search import row_for
+from ha_report.diagnosis.rules.fencing.device_answers import (
+    answer_of,
+    repair,
+    with_explanation,
+)
 from ha_report.files.safe_regex import when_used
+from ha_report.incident import troubles
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import between, events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.model import Event, OcfRc, Source
-from ha_report.incident.nodes.fence_devices import agent_statements, program_of, statements_of
+from ha_report.incident.nodes.fence_devices import agent_statements, program_of
 from ha_report.incident.nodes.fence_devices import fence_devices as configured_devices
 from ha_report.incident.nodes.fencing import fencings, worked
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failure_wording import answer_text, attempted, where_attempted
+from ha_report.incident.operations.failure_wording import answer_text, failure_title
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import clock
 from ha_report.times import SECOND, utc
@@ -33,78 +44,38 @@ _AGENT = when_used(r"\bfence_[a-z]\w+")
 _RETRY = 120 * SECOND  # after an agent's error, in which a success shows that a retry worked
 
 
-def broken_devices(incident: Incident, explained: Collection[int]) -> Iterator[Finding]:
-    """Yield a finding for each fence device whose start or monitor failed, except the failures in `explained`."""
+def broken_devices(incident: Incident, covered: Collection[int]) -> Iterator[Finding]:
+    """Yield a finding for each fence device whose start or monitor failed, except the failures in `covered`."""
     for related in related_failures(
-        incident, lambda failure: failure.is_fence_device and id(failure) not in explained, whole=True
+        incident, lambda failure: failure.is_fence_device and id(failure) not in covered, whole=True
     ):
-        for part in _by_cause(incident, related):
-            yield finding_from(incident, [failure for failure, _ in part], _broken(incident, part))
+        yield from findings_on(incident, related, partial(_broken, incident))
 
 
-def _by_cause(incident: Incident, related: list[Failure]) -> list[list[tuple[Failure, Explanation]]]:
-    """Return the failures with their explanations, grouped by cause; those without a cause join the first group."""
-    parts: dict[object, list[tuple[Failure, Explanation]]] = {}
-    silent = []
-    for failure in related:
-        reasons = (failure.reason, failure.first.rc_text)
-        explanation = explain(incident, statements_of(incident, failure), failure.resource, failure.node, more=reasons)
-        if explanation.seen and not (failure.timed_out and not explanation.seen.symptom.waits):
-            parts.setdefault(explanation.seen.key, []).append((failure, explanation))
-        else:
-            silent.append((failure, explanation))
-    if silent:
-        parts.setdefault(next(iter(parts), None), []).extend(silent)
-    return list(parts.values())
-
-
-def _broken(incident: Incident, part: list[tuple[Failure, Explanation]]) -> Conclusion:
-    failures = [failure for failure, _ in part]
-    first, explanation = part[0]
+def _broken(incident: Incident, failures: list[Failure]) -> Conclusion:
+    first, trouble = failures[0], troubles.of_failure(incident, failures[0])
     result = (
         Phrase("it did not answer in time")
         if first.timed_out
         else Phrase("its agent returned {answer}", answer=answer_text(first))
     )
-    words = first.reason if first.reason and not explanation.seen else explanation.reason
-    found_symptom = explanation.seen
-    slow_disk = first.timed_out and not found_symptom and "sbd" in (first.agent or first.resource).lower()
+    words = first.reason or answer_of(trouble)
+    slow_disk = first.timed_out and "sbd" in (first.agent or first.resource).lower()
+    risk = Phrase(
+        "If the monitor or start of a fence device fails, the device will most likely be unable to fence a"
+        " node when needed."
+    )
     return Conclusion(
         rule="fencing-failed",
-        confidence=found_symptom.proof if found_symptom else OPEN_CAUSE if words else "likely",
-        title=Phrase(
-            "The fence device {resource} {attempted}{where}: {why}",
-            resource=first.resource,
-            attempted=attempted(first),
-            where=where_attempted(failures),
-            why=words or result,
-        ),
-        cause=Phrase.joined(
-            [
-                *explanation.causes(),
-                *([_DISK_AWAY] if slow_disk else []),
-                Phrase(
-                    "If the monitor or start of a fence device fails, the device will most likely be unable to fence a"
-                    " node when needed."
-                ),
-            ]
-        ),
-        sources=explanation.lines[:3],
+        confidence=OPEN_CAUSE if words else "likely",
+        title=Phrase("The fence device {title}", title=failure_title(failures, words or result)),
+        cause=_DISK_AWAY if slow_disk else "",
+        parts=(Part(Aspect.IMPACT, risk),),
+        sources=trouble.reports[:3],
         remedy=(
-            *(_look_at_disks(incident, first) if slow_disk else explanation.remedy(incident)),
-            CLEAN_UP,
-            *dict.fromkeys(cleanup(incident, failure.resource, failure.node) for failure in failures),
+            *(_look_at_disks(incident, first) if slow_disk else repair(incident, first.resource)),
+            *clean_up(incident, failures),
         ),
-        verify=tuple(
-            dict.fromkeys(
-                [
-                    *(lines_of(incident, found_symptom.symptom.verify, explanation.names) if found_symptom else ()),
-                    watch(incident),
-                ]
-            )
-        ),
-        references=explanation.references(),
-        symptom=explanation.symptom,
     )
 
 
@@ -165,55 +136,59 @@ def _worked_later(incident: Incident, statement: Event) -> bool:
 
 
 def _statement(incident: Incident, program: str | None, node: str | None, lines: list[Event]) -> Finding | None:
-    device = _device_of(incident, program)
-    explanation = explain(incident, lines, device, node)
-    if explanation.reason is None:
+    device, request = _device_of(incident, program), _open_request(incident)
+    trouble, target = troubles.of_fencing(incident, lines, device, node), request and request.node
+    if not (answer_of(trouble) or row_for(incident, trouble)):
         return None
+    what = (
+        Phrase("{node} most likely could not be fenced", node=target)
+        if request
+        else _reporter(incident, device, program)
+    )
+    where = Phrase(" on {nodes}", nodes=node) if node and not request else ""
+
+    def title_for(why: str | None) -> str:
+        return Phrase("{title}{where}: {why}", title=what, where=where, why=why)
+
     # A log with results of operations would also have the failure.
     complete = any(event.writer == node for event in events_of(incident, "operation-result"))
-    agent = program or Phrase("a fence agent")
-    title = (
-        Phrase(
-            "The fence device {device} ({agent}) reports an error", device=device, agent=explanation.program or agent
-        )
-        if device
-        else Phrase("The fence agent {agent} reports an error", agent=agent)
-        if program
-        else Phrase("A fence agent reports an error")
-    )
-    at = Phrase(" on {nodes}", nodes=node) if node else ""
-    request = _open_request(incident)
-    if request is not None:
-        title, at = Phrase("{node} most likely could not be fenced", node=request.node), ""
-    return Finding(
+    confirm = tuple(confirm_off(incident, target)) if target else ()
+    draft = Finding(
         rule="fencing-failed",
         severity="warning" if complete else "error",
         confidence="likely",
-        title=Phrase("{title}{where}: {why}", title=title, where=at, why=explanation.reason),
-        cause=Phrase.joined(
-            [
-                *explanation.causes(),
-                Phrase("These files do not show which operation it was, or whether a later one worked.")
-                if request is None
-                else Phrase(
-                    "Fencing of {node} was requested at {time}, and these files do not show its result. Until it"
-                    " succeeds, the resources from {node} are not started elsewhere.",
-                    node=request.node,
-                    time=clock(request.time_us),
-                ),
-            ]
-        ),
+        title=title_for(answer_of(trouble)),
+        cause="",
+        parts=(Part(Aspect.IMPACT, _without_result(request)),),
         resource=device,
-        node=node if request is None else request.node,
-        time=utc(explanation.lines[0].time_us if request is None else request.time_us),
-        evidence=quotes(incident, [*explanation.lines[:3], *([] if request is None else [request])]),
-        remedy=(
-            *explanation.remedy(incident, None if request is None else request.node),
-            *(confirm_off(incident, request.node) if request is not None and request.node else ()),
-        ),
+        node=target or node,
+        time=utc((request or lines[0]).time_us),
+        evidence=quotes(incident, [*trouble.reports[:3], request]),
+        remedy=(*repair(incident, device, target), *confirm),
         verify=(fence_devices_now(incident), watch(incident)),
-        references=explanation.references(),
-        symptom=explanation.symptom,
+    )
+    return with_explanation(incident, draft, trouble, title_for, confirm)._replace(confidence="likely")
+
+
+def _reporter(incident: Incident, device: str | None, program: str | None) -> str:
+    if device:
+        agent = agent_type(agent_of(incident, device)) or program or Phrase("a fence agent")
+        return Phrase("The fence device {device} ({agent}) reports an error", device=device, agent=agent)
+    return (
+        Phrase("The fence agent {agent} reports an error", agent=program)
+        if program
+        else Phrase("A fence agent reports an error")
+    )
+
+
+def _without_result(request: Event | None) -> str:
+    if request is None:
+        return Phrase("These files do not show which operation it was, or whether a later one worked.")
+    return Phrase(
+        "Fencing of {node} was requested at {time}, and these files do not show its result. Until it"
+        " succeeds, the resources from {node} are not started elsewhere.",
+        node=request.node,
+        time=clock(request.time_us),
     )
 
 

@@ -18,9 +18,16 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.investigation.row_search import row_for
 from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.fencing.device_answers import (
+    answer_of,
+    lost_power,
+    repair,
+    type_for_tests,
+    with_explanation,
+)
 from ha_report.diagnosis.rules.fencing.fence_device_failures import broken_devices, errors_without_failure
-from ha_report.diagnosis.rules.fencing.fence_explanations import Explanation, explain, lost_power, type_for_tests
 from ha_report.diagnosis.rules.fencing.fencing_by_others import (
     PASSES_ON,
     broken_handlers,
@@ -31,10 +38,11 @@ from ha_report.diagnosis.rules.fencing.fencing_by_others import (
     why_broken,
 )
 from ha_report.diagnosis.rules.fencing.not_unfenced import not_unfenced
+from ha_report.incident import troubles
 from ha_report.incident.claim import Topic
 from ha_report.incident.configuration_lookups import fencing_option
 from ha_report.incident.event_lookups import between, events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fence_devices import (
     device_for,
@@ -47,6 +55,7 @@ from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, result_lines
 from ha_report.incident.phrases import clock, listed, some
+from ha_report.incident.trouble import Trouble
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
@@ -62,7 +71,7 @@ class _Attempt(NamedTuple):
     device: str | None
     device_failures: tuple[Failure, ...]  # of the device itself
     other_failures: tuple[Failure, ...]  # of other fence devices
-    explanation: Explanation
+    trouble: Trouble
     given_up: tuple[Event, ...]
 
     @property
@@ -80,7 +89,7 @@ def fencing_failed(incident: Incident) -> Iterator[Finding]:
 
     Until a lost node is fenced, the cluster cannot start its resources on other nodes.
     """
-    explained: set[int] = set()
+    covered: set[int] = set()
     nodes = [
         fencing
         for fencing in fencings(incident)
@@ -90,9 +99,9 @@ def fencing_failed(incident: Incident) -> Iterator[Finding]:
     yield from (no_such_node(incident, fencing) for fencing in strangers)
     for fencing in [fencing for fencing in nodes if fencing not in strangers]:
         attempt = _attempt(incident, fencing)
-        explained |= {id(failure) for failure in (*attempt.device_failures, *attempt.other_failures)}
+        covered |= {id(failure) for failure in (*attempt.device_failures, *attempt.other_failures)}
         yield _not_fenced(incident, attempt)
-    yield from broken_devices(incident, explained)
+    yield from broken_devices(incident, covered)
     yield from _still_off(incident)
     yield from not_unfenced(incident)
     if not any(_is_open(fencing) for fencing in nodes):
@@ -154,21 +163,23 @@ def _attempt(incident: Incident, fencing: Fencing) -> _Attempt:
         *(failure.reason for failure in related),
         *(event.reason for event in fencing.results if fencing.only_listed),
     ]
-    explanation = explain(incident, lines, device, fencing.fenced_by or writer, fencing.node, reasons)
-    if explanation.reason is None and not (related or fencing.timed_out):
-        explanation = explain(incident, given_up_here, device, fencing.fenced_by or writer, fencing.node)
+    trouble = troubles.of_fencing(incident, lines, device, fencing.fenced_by or writer, fencing.node, reasons)
+    if not (_has_answer(incident, trouble) or related or fencing.timed_out):
+        trouble = troubles.of_fencing(incident, given_up_here, device, trouble.node, fencing.node)
     others = () if fencing.done else tuple(failure for failure in device_failures if failure not in related)
-    return _Attempt(fencing, departure, device, related, others, explanation, given_up_here)
+    return _Attempt(fencing, departure, device, related, others, trouble, given_up_here)
+
+
+def _has_answer(incident: Incident, trouble: Trouble) -> bool:
+    return bool(answer_of(trouble) or row_for(incident, trouble))
 
 
 def _why(incident: Incident, attempt: _Attempt) -> str | None:
-    """Return the reason for the title; None if it is not known."""
-    device, fencing, reason = attempt.device, attempt.fencing, attempt.explanation.reason
+    """Return the reason that the cluster and the device give; None if there is none."""
+    device, fencing, reason = attempt.device, attempt.fencing, answer_of(attempt.trouble)
     if device == PASSES_ON:
         return Phrase("cman passed the request to Pacemaker, which reported an error")
     if reason is not None:
-        if attempt.explanation.seen:
-            return Phrase("{device}: {why}", device=device or Phrase("the device"), why=reason)
         return Phrase("{device} says: {words}", device=device, words=reason) if device else reason
     tests = type_for_tests(incident, device)
     if tests:
@@ -202,46 +213,46 @@ _EMPTY = ("done", "complete", "error", "failed", "error occurred", "agent return
 
 
 def _not_fenced(incident: Incident, attempt: _Attempt) -> Finding:
-    fencing, departure, explanation = attempt.fencing, attempt.departure, attempt.explanation
+    fencing, departure, trouble, device = attempt.fencing, attempt.departure, attempt.trouble, attempt.device
     why = _why(incident, attempt)
     device_failures = (*attempt.device_failures, *attempt.other_failures)
     lines = [line for failure in device_failures for line in result_lines(incident, failure)]
     sources = [
-        *explanation.lines[:2],
+        *trouble.reports[:2],
         *attempt.given_up[:1],
         *fencing.device_lines[:1],
         *fencing.results[:1],
         *([departure.reports[0], *departure.proof[:1]] if departure else []),
         *(broken_handlers(incident) if _is_open(fencing) else []),
     ]
-    return Finding(
+    is_for_tests = not _has_answer(incident, trouble) and type_for_tests(incident, device)
+    after = tuple(_after_repair(incident, attempt))
+    draft = Finding(
         rule="fencing-failed",
         severity=_severity(incident, fencing),
-        confidence=_confidence(incident, attempt, why),
+        confidence="likely" if why is None or device is None else "certain" if is_for_tests else OPEN_CAUSE,
         title=_title(attempt, why),
-        cause=Phrase.joined([*explanation.causes(), *_cause(incident, attempt)]),
+        cause="",
+        parts=(
+            *(Part(Aspect.CAUSE, sentence) for sentence in _circumstances(incident, attempt)),
+            *(Part(Aspect.IMPACT, sentence) for sentence in _course(incident, attempt)),
+        ),
         resource=attempt.device,
         node=fencing.node,
         time=utc(fencing.begin_us),
         evidence=joined(quotes(incident, sources), lines),
-        remedy=tuple(dict.fromkeys(_remedy(incident, attempt))),
+        remedy=(*(add_fence_devices(incident) if is_for_tests else repair(incident, device, fencing.node)), *after),
         verify=(Phrase("The last fencing must be listed as successful:"), fencing_history(incident)),
-        references=(
-            *explanation.references(),
-            "Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",
-        ),
-        symptom=explanation.symptom,
+        references=("Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",),
     )
+    if device == PASSES_ON:
+        return draft
 
+    def title_for(clause: str) -> str:
+        return _title(attempt, Phrase("{device}: {why}", device=device or Phrase("the device"), why=clause))
 
-def _confidence(incident: Incident, attempt: _Attempt, why: str | None) -> str:
-    """Return the confidence in the reason; messages without a symptom may name none."""
-    if attempt.explanation.seen:
-        return attempt.explanation.seen.proof
-    if why is None or attempt.device is None:
-        return "likely"
-    is_for_tests = attempt.explanation.reason is None and type_for_tests(incident, attempt.device)
-    return "certain" if is_for_tests else OPEN_CAUSE
+    finding = with_explanation(incident, draft, trouble, title_for, after)
+    return finding._replace(remedy=tuple(dict.fromkeys(finding.remedy)))
 
 
 def _severity(incident: Incident, fencing: Fencing) -> str:
@@ -281,10 +292,11 @@ def is_up(incident: Incident, name: str) -> bool:
     return any(state and not any(word in state for word in ("offline", "UNCLEAN", "pending")) for state in states)
 
 
-def _cause(incident: Incident, attempt: _Attempt) -> Iterator[str]:
+def _circumstances(incident: Incident, attempt: _Attempt) -> Iterator[str]:
+    """Yield what else is known of the device, and why the node was to be fenced."""
     fencing, departure, before = attempt.fencing, attempt.departure, attempt.failed_before
-    yield from lost_power(incident, attempt.explanation, fencing.node)
-    if attempt.explanation.reason and before is not None and not has_worked(incident, attempt.device or ""):
+    yield from lost_power(incident, attempt.trouble, fencing.node)
+    if _has_answer(incident, attempt.trouble) and before is not None and not has_worked(incident, attempt.device or ""):
         yield Phrase("The device had already failed at {time}, before it was needed.", time=clock(before.time_us))
     if attempt.other_failures:
         others = listed(failure.resource for failure in attempt.other_failures)
@@ -293,6 +305,11 @@ def _cause(incident: Incident, attempt: _Attempt) -> Iterator[str]:
         yield Phrase("{node} was lost at {time} without a shutdown.", node=fencing.node, time=clock(departure.time_us))
     if fencing.client:
         yield Phrase("An administrator requested it with {program}.", program=fencing.client)
+
+
+def _course(incident: Incident, attempt: _Attempt) -> Iterator[str]:
+    """Yield how often it was tried, and how it ended."""
+    fencing = attempt.fencing
     if fencing.done:
         yield Phrase("It succeeded at {time}. Until then, nothing was recovered.", time=clock(fencing.end_us))
         if is_up(incident, fencing.node):
@@ -329,12 +346,8 @@ def _state_after(incident: Incident, attempt: _Attempt) -> Iterator[str]:
             yield Phrase("Until it is fenced, {resources} cannot be recovered.", resources=some(waiting))
 
 
-def _remedy(incident: Incident, attempt: _Attempt) -> Iterator[str]:
+def _after_repair(incident: Incident, attempt: _Attempt) -> Iterator[str]:
     fencing, device = attempt.fencing, attempt.device
-    if attempt.explanation.reason is None and type_for_tests(incident, device):
-        yield from add_fence_devices(incident)
-    else:
-        yield from attempt.explanation.remedy(incident, fencing.node)
     if device and fencing.timed_out:
         yield Phrase("If it is merely slow, give it more time, and set stonith-timeout to more than that:")
         waited = fencing_option(incident, "timeout")[1] or ""

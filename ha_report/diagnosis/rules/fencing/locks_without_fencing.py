@@ -13,7 +13,7 @@ from ha_report.diagnosis.advice import CLEAN_UP, add_fence_devices, storage, tur
 from ha_report.diagnosis.build_finding import cleanups, joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.symptom_search import symptom_of_failure
+from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.incident.configuration_lookups import parameters_of, properties_of, property_source
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part

@@ -5,12 +5,23 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import fence_devices_now, watch
+from ha_report.diagnosis.advice import (
+    fence_devices_now,
+    watch,
+)
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.rules.fencing.fence_explanations import explain
+from ha_report.diagnosis.rules.fencing.device_answers import (
+    answer_of,
+    with_explanation,
+)
+from ha_report.incident import troubles
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
-from ha_report.incident.nodes.fence_devices import agent_statements
+from ha_report.incident.model import Event
+from ha_report.incident.nodes.fence_devices import (
+    agent_statements,
+)
+from ha_report.incident.trouble import Trouble
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
@@ -27,30 +38,29 @@ def not_unfenced(incident: Incident) -> Iterator[Finding]:
         recent = (
             lines if at is None else [*between(lines, at - _UNFENCING, at), *between(lines, END_OF_TIME, END_OF_TIME)]
         )
-        explanation = explain(
-            incident, [line for line in recent if line.writer in (event.node, None)], None, event.node
-        )
-        yield Finding(
-            rule="fencing-failed",
-            severity="error",
-            confidence=OPEN_CAUSE,
-            title=Phrase(
-                "{node} could not be unfenced: {why}", node=event.node, why=explanation.reason or event.reason
-            ),
-            cause=Phrase(
-                "The fence device did not give {node} access to what it protects, such as shared disks.",
-                node=event.node,
-            ),
-            parts=(
-                Part(Aspect.IMPACT, Phrase("The cluster will not start any resource there that needs this access.")),
-            ),
-            node=event.node,
-            time=utc(event.time_us),
-            evidence=quotes(incident, [event, *explanation.lines[:2]]),
-            remedy=(
-                *(explanation.remedy(incident) if explanation.seen else ()),
-                Phrase("Check which devices the cluster can use, and what they report:"),
-                fence_devices_now(incident),
-            ),
-            verify=(watch(incident),),
-        )
+        reports = (line for line in recent if line.writer in (event.node, None))
+        yield _finding(incident, event, troubles.of_fencing(incident, reports, None, event.node))
+
+
+def _finding(incident: Incident, event: Event, trouble: Trouble) -> Finding:
+    def title_for(why: str | None) -> str:
+        return Phrase("{node} could not be unfenced: {why}", node=event.node, why=why)
+
+    what = Phrase(
+        "The fence device did not give {node} access to what it protects, such as shared disks.", node=event.node
+    )
+    impact = Phrase("The cluster will not start any resource there that needs this access.")
+    draft = Finding(
+        rule="fencing-failed",
+        severity="error",
+        confidence=OPEN_CAUSE,
+        title=title_for(answer_of(trouble) or event.reason),
+        cause="",
+        parts=(Part(Aspect.CAUSE, what), Part(Aspect.IMPACT, impact)),
+        node=event.node,
+        time=utc(event.time_us),
+        evidence=quotes(incident, [event, *trouble.reports[:2]]),
+        remedy=(Phrase("Check which devices the cluster can use, and what they report:"), fence_devices_now(incident)),
+        verify=(watch(incident),),
+    )
+    return with_explanation(incident, draft, trouble, title_for, ())

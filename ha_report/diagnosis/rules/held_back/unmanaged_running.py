@@ -15,7 +15,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parents_of
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
-from ha_report.incident.lines.whole_text import whole_text
+from ha_report.incident.lines.pasted_text import pasted_text
 from ha_report.incident.model import RUNNING, Evidence, ResourceState
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
@@ -112,5 +112,5 @@ def _stopping(incident: Incident) -> tuple[Evidence, ...]:
     begun = [event for event in events_of(incident, "stack-stopping") if event.writer not in ended]
     if begun:
         return quotes(incident, begun[-1:])
-    lines = (line for text in whole_text(incident).values() for line in text)
+    lines = (line for text in pasted_text(incident).values() for line in text)
     return tuple(line for line in lines if _STOPPING.search(line.text))[:2]

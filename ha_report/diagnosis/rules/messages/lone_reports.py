@@ -10,22 +10,23 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import clear_bans
-from ha_report.diagnosis.investigation.candidate_tests import Scene
-from ha_report.diagnosis.investigation.candidates import verdict_on
-from ha_report.diagnosis.investigation.pasted_lines import is_unanswered, open_lines
-from ha_report.diagnosis.investigation.quotations import with_clue
+from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
+from ha_report.diagnosis.investigation.explain import explain
+from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.subjects import is_unanswered
 from ha_report.files.safe_regex import when_used
+from ha_report.incident import troubles
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.overtaken import is_about_unnamed_dc, is_node_accounted_for, is_overtaken
 from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
 from ha_report.incident.lines.message_clarity import Clarity, clarity
-from ha_report.incident.lines.message_form import bare_message
-from ha_report.incident.lines.whole_text import whole_text
+from ha_report.incident.lines.pasted_text import pasted_text
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.fencing import worked
 from ha_report.incident.phrases import listed
+from ha_report.incident.trouble import TroubleKind
 from ha_report.knowledge.base import lone_reports
 from ha_report.knowledge.model import Symptom
 from ha_report.times import utc
@@ -88,40 +89,32 @@ def _finding(incident: Incident, row: Symptom, events: list[Event]) -> Finding:
         )
         if value
     }
-    verdict = verdict_on(incident, row, Scene(names, node=event.writer, time_us=event.time_us))
-    finding = Finding(
+    draft = Finding(
         rule="lone-report",
         severity=row.severity,
         confidence="likely",
-        title=verdict.title,
-        cause=verdict.cause,
-        parts=verdict.parts,
+        title="",
+        cause="",
         node=event.node,
         resource=event.resource,
         time=utc(event.time_us),
-        evidence=quotes(incident, (*events[:_QUOTED], *verdict.outcome.sources)),
-        remedy=verdict.remedy,
+        evidence=quotes(incident, events[:_QUOTED]),
+    )
+    trouble = troubles.of_reports(incident, TroubleKind.MESSAGE, events[:_QUOTED], names)
+    explanation = explain(
+        incident, trouble, hypothesis_of(draft), FoundSymptom(row, {}, agent_known=False, message=event.text)
     )
     if row.restates and event.reason and clarity(event.text) >= Clarity.REASON:
-        return finding._replace(title=with_clue(finding.title, bare_message(event.text)))
-    if row.restates:
-        return _with_clearest_line(incident, finding)
+        explanation = explanation._replace(
+            headline=explanation.cause.said and explanation.cause.said._replace(speaker="")
+        )
+    finding = explained(incident, draft, explanation, Frame())
     return _with_leftovers(incident, finding) if row.event == "cannot-run" else finding
-
-
-def _with_clearest_line(incident: Incident, finding: Finding) -> Finding:
-    """Return the finding with the other line of the text that names a reason most clearly, if there is one."""
-    lines = (line for line in open_lines(incident) if line.is_sure and line.line not in finding.evidence)
-    clue = next((line for line in lines if line.clarity >= Clarity.EVENT), None)
-    if clue is None:
-        return finding
-    title = with_clue(finding.title, bare_message(clue.message))
-    return finding._replace(title=title, evidence=(clue.line, *finding.evidence))
 
 
 def _with_leftovers(incident: Incident, finding: Finding) -> Finding:
     """Return the finding with the constraints that a move or ban left behind, if the text has any of the resource."""
-    lines = [line for text in whole_text(incident).values() for line in text]
+    lines = [line for text in pasted_text(incident).values() for line in text]
     found = {match[0]: line for line in lines if (match := _LEFTOVER.search(line.text))}
     left = {name: line for name, line in found.items() if _is_for(name, finding.resource or "")}
     if not left or finding.resource is None:

@@ -7,28 +7,28 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.diagnosis.explained_finding import Frame, also_relevant, explained, hypothesis_of
 from ha_report.diagnosis.investigation.daemon_problems import explains, symptom_of
-from ha_report.diagnosis.investigation.pasted_lines import (
-    PastedLine,
-    is_unanswered,
-    open_lines,
-    pasted_lines,
-    pasted_warnings,
-)
+from ha_report.diagnosis.investigation.explain import explain
+from ha_report.diagnosis.investigation.pasted_lines import PastedLine, open_lines, pasted_lines
+from ha_report.diagnosis.investigation.row_search import row_without_context
+from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.messages.pasted_errors import known_error, unknown_error
+from ha_report.diagnosis.subjects import is_unanswered
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.event_lookups import LONGEST, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.history.overtaken import has_worked, is_overtaken
 from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
 from ha_report.incident.lines.message_clarity import clarity, crashed_script, without_traceback
 from ha_report.incident.lines.message_form import bare_message
-from ha_report.incident.lines.whole_text import whole_text
-from ha_report.incident.model import Event, Source
+from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.operations.failures import agent_message, failures, lines_of_agent
+from ha_report.incident.operations.reported_failures import events_with_results
 from ha_report.incident.phrases import clean, clock, listed
 from ha_report.incident.resource_names import base_name
+from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.knowledge.base import daemon_symptoms, is_harmless
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -45,50 +45,91 @@ _OF_OPERATIONS = (
     "fencing-result",
 )  # beginnings of kinds for which there are other rules
 _GRAVE = ("error", "crit")
-_SHOWN = 6  # groups that are quoted
+_WARNING = when_used(r"(?<!\S)(?i:warn(?:ing)?):\s")
+_SHOWN, _QUOTED = 6, 3  # errors in the proof, and in the text
 _LONGEST = 200  # characters of a message in a title
 _VARIABLE = when_used(r"\b(?:0x)?[0-9a-f]*\d[0-9a-f]*\b")
 _LEVEL = when_used(r"^\s*(?:error|crit|emerg|alert): ", re.IGNORECASE)
 _FUNCTION = when_used(r"^\s*\w+:\s+")  # the daemon's function, which old versions name first
 
 
-class Complaint(NamedTuple):
-    """All lines of a program on a node that differ only in their numbers."""
+class _Complaint(NamedTuple):
+    """All errors of a program on a node that differ only in their numbers."""
 
-    program: str
-    node: str | None
-    events: tuple[Event, ...]
-
-    @property
-    def words(self) -> str:
-        """Return the first of the messages."""
-        return _message_of(self.events[0])[:_LONGEST]
+    first: PastedLine
+    times: int
 
 
 def unexplained_errors(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Quote the errors of cluster daemons and agents that no other finding explains, the clearest first.
 
-    Messages that healthy clusters log at a start or stop are left out.
+    Messages that healthy clusters log at a start or stop are left out.  If nothing else is found, the pasted errors of
+    other programs count, too.
     """
-    complaints = _complaints(incident, _explained(incident, findings))
-    lines = pasted_lines(incident) if is_unanswered(incident, findings) else []
-    if known := known_error(incident, open_lines(incident) if lines else []):
-        yield known
-    elif complaints and not _is_clearer(lines, complaints):
+    complaints = _of_cluster(incident, _explained(incident, findings))
+    if is_unanswered(incident, findings):
+        if known := row_without_context(_open(incident, complaints)):
+            yield _finding_of_row(incident, *known)
+            return
+        complaints = _with_pasted(incident, complaints)
+    if complaints:
         yield _finding(incident, complaints)
-    elif lines and (with_header := [line for line in lines if line.is_sure] or pasted_warnings(incident)):
-        yield unknown_error(with_header)
-    elif not findings and _has_only_errors(incident) and (harmless := [*filter(_is_harmless, _errors(incident))]):
+    elif not findings and (harmless := _only_errors(incident)):
         yield _finding_of_harmless(incident, harmless)
 
 
-def _has_only_errors(incident: Incident) -> bool:
-    """Say whether the files have nothing but errors, which somebody must have picked."""
-    return sum(map(len, whole_text(incident).values())) == len(_errors(incident))
+def _of_cluster(incident: Incident, covered: set[str]) -> list[_Complaint]:
+    """Return the errors of daemons and agents whose shapes are not `covered`: the critical ones, the clearest, the most frequent."""
+    groups: dict[tuple[str | None, ...], list[Event]] = defaultdict(list)
+    set_up_us = end_of_set_up(incident)
+    for event in _errors(incident):
+        if not (is_of_set_up(event.time_us, set_up_us) or is_harmless(event.text)) and _shape(event) not in covered:
+            groups[event.resource or event.program or crashed_script(event.text), event.writer, _shape(event)].append(
+                event
+            )
+    ranked = sorted(
+        groups.items(), key=lambda pair: (pair[1][0].level != "crit", -clarity(pair[1][0].text), -len(pair[1]))
+    )
+    return [_Complaint(_line_of(events[0], key[0]), len(events)) for key, events in ranked]
 
 
-def _is_harmless(event: Event) -> bool:
-    return is_harmless(event.text)
+def _line_of(event: Event, writer: str | None) -> PastedLine:
+    line = Evidence(event.file, event.line, event.text)
+    agent = event.program if event.kind == "agent-error" else None
+    return PastedLine(line, event.writer, writer, _message_of(event), True, clarity(event.text), agent, event)
+
+
+def _open(incident: Incident, complaints: Sequence[_Complaint]) -> list[PastedLine]:
+    """Return the lines after which the cluster did not recover; what succeeded is no problem."""
+    gathered = (each.first for each in complaints[:_SHOWN] if each.first.line.file in incident.gathered)
+    lines = (line for line in gathered if not is_overtaken(incident, line.source, line.event and line.event.time_us))
+    answered = {base_name(event.resource) for event in events_with_results(incident) if event.resource}
+    # Plugins of fence devices do not say whose they are.
+    return [
+        line
+        for line in (*open_lines(incident), *lines)
+        if line.writer not in answered and not (answered and "/" in (line.writer or ""))
+    ]
+
+
+def _with_pasted(incident: Incident, complaints: list[_Complaint]) -> list[_Complaint]:
+    """Return the pasted errors if one is clearer than those of the cluster; without any error, the pasted warnings."""
+    lines = [line for line in open_lines(incident) if line.is_sure]
+    others = [line for line in lines if not (line.event and _is_grave(line.event))]
+    if complaints and not (others and others[0].clarity > max(each.first.clarity for each in complaints)):
+        return complaints
+    if not (lines or incident.snapshots or has_worked(incident)):
+        lines = [line for line in open_lines(incident) if line.writer and _WARNING.search(line.line.text)]
+    return [_Complaint(line._replace(message=bare_message(line.message)), 1) for line in lines]
+
+
+def _only_errors(incident: Incident) -> list[Event]:
+    """Return the errors if the cluster logged nothing else: somebody must have picked them."""
+    errors = _errors(incident)
+    is_all = len(errors) == len(incident.event_rows) and not (
+        incident.snapshots or incident.gathered or pasted_lines(incident)
+    )
+    return [event for event in errors if is_all and is_harmless(event.text)]
 
 
 def _finding_of_harmless(incident: Incident, events: list[Event]) -> Finding:
@@ -103,13 +144,6 @@ def _finding_of_harmless(incident: Incident, events: list[Event]) -> Finding:
         time=utc(events[0].time_us),
         evidence=quotes(incident, events[:_SHOWN]),
         remedy=(Phrase("If something is down, give ha-report the full cluster log for that time."),),
-    )
-
-
-def _is_clearer(lines: list[PastedLine], complaints: list[Complaint]) -> bool:
-    """Say whether a line of another program, such as the kernel, names a reason more clearly than the cluster's errors."""
-    return (
-        bool(lines) and lines[0].is_sure and lines[0].clarity > max(clarity(each.events[0].text) for each in complaints)
     )
 
 
@@ -153,27 +187,6 @@ def _errors(incident: Incident) -> list[Event]:
     return [event for event in incident.event_rows if _is_grave(event) and not event.kind.startswith(_OF_OPERATIONS)]
 
 
-def _complaints(incident: Incident, explained: set[str]) -> list[Complaint]:
-    groups: dict[tuple[str, str | None, str], list[Event]] = defaultdict(list)
-    set_up_us = end_of_set_up(incident)
-    for event in _errors(incident):
-        is_past = is_of_set_up(event.time_us, set_up_us)
-        if not (is_past or _is_harmless(event)) and (shape := _shape(event)) not in explained:
-            groups[event.resource or event.program or crashed_script(event.text) or "", event.writer, shape].append(
-                event
-            )
-    found = [Complaint(name, node, tuple(events)) for (name, node, _), events in groups.items()]
-    return sorted(
-        found,
-        key=lambda complaint: (
-            complaint.events[0].level != "crit",
-            -clarity(complaint.events[0].text),
-            -len(complaint.events),
-            complaint.events[0].time_us or 0,
-        ),
-    )
-
-
 def _is_grave(event: Event) -> bool:
     """Say whether a line is an error; a line that was copied without its header can begin with the level."""
     return event.level in _GRAVE or (event.level is None and _LEVEL.match(event.text) is not None)
@@ -189,14 +202,18 @@ def _shape(event: Event) -> str:
     return _VARIABLE.sub("N", _message_of(event))
 
 
-def _finding(incident: Incident, complaints: list[Complaint]) -> Finding:
-    first, count = complaints[0], sum(len(complaint.events) for complaint in complaints)
-    where = Phrase(" on {node}", node=first.node) if first.node else ""
+def _writer(line: PastedLine, unknown: str) -> str:
+    writer = line.writer or unknown
+    if line.event and line.event.kind == "agent-output" and line.event.operation:
+        writer = Phrase("The {operation} of {resource}", operation=line.event.operation, resource=writer)
+    return Phrase("{program} on {node}", program=writer, node=line.node) if line.node else writer
+
+
+def _finding(incident: Incident, complaints: list[_Complaint]) -> Finding:
+    """Return the finding on errors of which nothing is known."""
+    first = complaints[0].first
     title = Phrase(
-        "{program}{where} reports: {words}",
-        program=first.program or Phrase("A program"),
-        where=where,
-        words=first.words,
+        "{writer} reports: {words}", writer=_writer(first, Phrase("The log")), words=first.message[:_LONGEST]
     )
     if len(complaints) > 1:
         title = Phrase.counted(
@@ -205,37 +222,59 @@ def _finding(incident: Incident, complaints: list[Complaint]) -> Finding:
             len(complaints) - 1,
             first=title,
         )
-    writers = listed(complaint.program for complaint in complaints if complaint.program)
+    others = (each.first for each in complaints[1:_QUOTED] if each.first.message != first.message)
     return Finding(
         rule="unexplained-errors",
         severity="warning",
         confidence="possible",
         claim=Claim(depth=Depth.QUOTATION),
         title=title,
-        cause=Phrase.joined(
-            [
-                Phrase(
-                    "ha-report does not know what these messages mean for the cluster. They are quoted as the programs"
-                    " wrote them."
-                ),
-                Phrase.counted(
-                    "{count} line with an error from {programs}, first at {time}.",
-                    "{count} lines with errors from {programs}, first at {time}.",
-                    count,
-                    programs=writers or Phrase("unknown programs"),
-                    time=clock(
-                        min(
-                            (complaint.events[0].time_us for complaint in complaints if complaint.events[0].time_us),
-                            default=None,
-                        )
-                    ),
-                ),
-            ]
+        cause=Phrase(
+            "ha-report does not know what these messages mean for the cluster. They are quoted as the programs wrote them."
+        ),
+        parts=(
+            *(
+                also_relevant(line.writer, bare_message(line.message).rstrip(".! "), quotes(incident, [line.source]))
+                for line in others
+            ),
+            *_how_often(complaints),
         ),
         node=first.node,
-        time=utc(first.events[0].time_us),
-        evidence=quotes(incident, [complaint.events[0] for complaint in complaints[:_SHOWN]]),
-        remedy=(Phrase("Read the lines around them in the same log. The first error usually causes the others."),),
+        time=utc(first.event and first.event.time_us),
+        evidence=quotes(incident, [each.first.source for each in complaints[:_SHOWN]]),
+        remedy=(
+            Phrase("Read the lines around them in the same log. The first error usually causes the others.")
+            if first.line.file in incident.gathered or has_worked(incident)
+            else Phrase(
+                "Give ha-report the full cluster log for that time. It will show what failed because of this problem."
+            ),
+        ),
+    )
+
+
+def _how_often(complaints: list[_Complaint]) -> Iterator[Part]:
+    times = [each.first.event.time_us for each in complaints if each.first.event and each.first.event.time_us]
+    if times and (count := sum(each.times for each in complaints)) > 1:
+        sentence = Phrase.counted(
+            "{count} line with an error from {programs}, first at {time}.",
+            "{count} lines with errors from {programs}, first at {time}.",
+            count,
+            programs=listed(filter(None, (each.first.writer for each in complaints))) or Phrase("unknown programs"),
+            time=clock(min(times)),
+        )
+        yield Part(Aspect.IMPACT, sentence)
+
+
+def _finding_of_row(incident: Incident, found: FoundSymptom, line: PastedLine) -> Finding:
+    """Return the finding on an error that a row of an agent knows, though no failed operation is known."""
+    draft = Finding(
+        "unexplained-errors", "error", "likely", "", "", node=line.node, evidence=quotes(incident, [line.source])
+    )
+    writer = _writer(line, Phrase("A service"))
+    frame = Frame(lambda fault: Phrase("{writer} reports a problem: {fault}", writer=writer, fault=fault))
+    trouble = Trouble(TroubleKind.MESSAGE, None, line.node)
+    return explained(
+        incident, draft, explain(incident, trouble, hypothesis_of(draft), found._replace(agent_known=False)), frame
     )
 
 

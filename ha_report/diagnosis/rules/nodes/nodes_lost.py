@@ -6,28 +6,27 @@ heartbeat.c of Heartbeat.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
+from functools import partial
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import boot_history, journal, look_for_node, watch
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
 from ha_report.diagnosis.frozen_nodes import blind_cause, blind_title, deciding_timeout, look_at_stall
 from ha_report.diagnosis.impact.fenced_nodes import fenced_for, how_it_was_fenced, moves_from
-from ha_report.diagnosis.investigation.candidate_tests import Scene
+from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.network_cards import card_fault
-from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, symptom_in_messages
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.nodes.lonely_nodes import cut_off, lonely_nodes
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_nodes
-from ha_report.diagnosis.symptom_search import cause_of, examined, names_of
+from ha_report.incident import troubles
 from ha_report.incident.cache import per_incident
 from ha_report.incident.claim import Claim, Depth, Topic
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, quotes, written_by
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.daemon_deaths import causing_death
 from ha_report.incident.nodes.fence_devices import fencing_is_off
@@ -36,7 +35,7 @@ from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.nodes.members_left import name_of
 from ha_report.incident.nodes.partitions import seen_only_by_cut_off
 from ha_report.incident.nodes.separated_nodes import separated_nodes
-from ha_report.incident.nodes.stalls import blind_observer, stall_of
+from ha_report.incident.nodes.stalls import Stall, blind_observer, stall_of
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, result_lines
 from ha_report.incident.phrases import clock
@@ -48,7 +47,6 @@ if TYPE_CHECKING:
 
 _SOON = 120 * SECOND
 _CLOCKS = 2 * SECOND  # difference between the clocks of nodes, and because of whole seconds
-_SBD = re.compile(r"\bsbd(?:\[\d+\])?: .*(?:Latency: |is outdated|Majority of devices lost)")
 
 
 def node_lost(incident: Incident) -> Iterator[Finding]:
@@ -90,87 +88,62 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
         *(fence.results[:1] if fence else []),
     ]
     lines = [line for failure in remote for line in result_lines(incident, failure)]
-    reset = system_lines(incident, departure.node, departure.time_us, _SBD)[:3]
-    found_symptom = symptom_in_messages("sbd", [line.text for line in reset])
-    verdict = None
-    if found_symptom:
-        scene = Scene(names_of(incident, found_symptom, None, departure.node), node=departure.node)
-        found_symptom, verdict = examined(incident, found_symptom, scene)
-    card = None if found_symptom or frozen else card_fault(incident, departure.node, departure.time_us)
-    fault = (
-        verdict.title
-        if verdict
-        else Phrase("it was frozen {length}", length=frozen.length)
-        if frozen
-        else card.fault
-        if card
-        else None
-    )
+    card = None if frozen else card_fault(incident, departure.node, departure.time_us)
+    fault = Phrase("it was frozen {length}", length=frozen.length) if frozen else card.fault if card else None
     moved, moves = moves_from(incident, departure)
-    return Finding(
+    steps = _steps(incident, departure, fence, blind)
+    draft = Finding(
         rule="node-lost",
         severity="notice"
         if departure.kind == "left"
         else "warning"
         if fence is not None and not fence.done
         else "error",
-        confidence=_confidence(found_symptom, is_known=bool(fault or blind)) if sure else "likely",
+        confidence="likely" if not sure else "certain" if fault or blind else OPEN_CAUSE,
         title=blind_title(departure, blind, fence) if blind and not fault else _lost_title(incident, departure, fault),
-        cause=Phrase.joined(
-            [
-                *(cause_of(found_symptom, verdict, reset) if found_symptom and verdict else ()),
-                *(blind_cause(departure, blind) if blind else ()),
-                *_lost_cause(incident, departure, fence, last),
-                *moved,
-            ]
-        ),
+        cause=Phrase.joined(blind_cause(departure, blind) if blind else ()),
         resource=departure.node if remote else None,
         node=name_of(departure.node),
         time=utc(departure.time_us),
-        evidence=joined(lines, quotes(incident, sources), reset, card.lines if card else (), quotes(incident, moves)),
-        remedy=(
-            *(
-                look_for_node(
-                    incident,
-                    departure.node,
-                    departure.reports[0].writer,
-                    fenced=fence is not None and fence.done,
-                )
-                if is_node_up(incident, departure.node) is not True
-                else ()
-            ),
-            *(look_at_stall(incident, blind.node, blind.seconds) if blind else ()),
-            Phrase(
-                "Find out what happened to {node} just before {time}: power, hardware, kernel, hypervisor or network:",
-                node=departure.node,
-                time=clock(departure.time_us),
-            ),
-            boot_history(incident).on(departure.node),
-            journal(incident, departure.time_us).on(departure.node),
-            *(card.remedy if card else ()),
-            *(verdict.remedy if verdict else ()),
-        ),
+        evidence=joined(lines, quotes(incident, sources), card.lines if card else (), quotes(incident, moves)),
+        remedy=(*steps, *(card.remedy if card else ())),
         verify=(
             Phrase("The node must be online again, and fencing must work before this happens again:"),
             watch(incident),
         ),
         references=('corosync: "Failed to receive the leave message" means that the node did not say that it leaves',),
         parts=(
-            *(verdict.parts if verdict else ()),
+            *(Part(Aspect.CAUSE, sentence) for sentence in _signs(incident, departure, last)),
+            *_fate(incident, departure, fence, last),
+            *(Part(Aspect.IMPACT, sentence) for sentence in moved),
             *(deciding_timeout(incident, departure.node) if blind or frozen else ()),
         ),
-        symptom=found_symptom.symptom.id if found_symptom else None,
         claim=Claim(
             depth=Depth.CAUSE if fault or blind or corosync or departure.kind == "left" else Depth.FAILURE,
             includes_quorum=_lost_quorum(incident, departure) is not None,
         ),
     )
+    explanation = explain(
+        incident, troubles.of_lost_node(incident, departure.node, departure.time_us), hypothesis_of(draft)
+    )
+    finding = explained(incident, draft, explanation, Frame(partial(_lost_title, incident, departure), steps))
+    return finding if sure else finding._replace(confidence="likely")
 
 
-def _confidence(found_symptom: FoundSymptom | None, *, is_known: bool) -> str:
-    """Return the confidence in the reason for a proved loss."""
-    is_proved = is_known and (found_symptom is None or found_symptom.proof == "certain")
-    return "certain" if is_proved else OPEN_CAUSE
+def _steps(incident: Incident, departure: Departure, fence: Fencing | None, blind: Stall | None) -> tuple[str, ...]:
+    node, observer = departure.node, departure.reports[0].writer
+    is_fenced = fence is not None and fence.done
+    return (
+        *(() if is_node_up(incident, node) else look_for_node(incident, node, observer, fenced=is_fenced)),
+        *(look_at_stall(incident, blind.node, blind.seconds) if blind else ()),
+        Phrase(
+            "Find out what happened to {node} just before {time}: power, hardware, kernel, hypervisor or network:",
+            node=node,
+            time=clock(departure.time_us),
+        ),
+        boot_history(incident).on(node),
+        journal(incident, departure.time_us).on(node),
+    )
 
 
 def _lost_title(incident: Incident, departure: Departure, fault: str | None) -> Phrase:
@@ -275,7 +248,8 @@ def last_line(incident: Incident, departure: Departure) -> Event | None:
     return before[-1] if before and not after else None
 
 
-def _lost_cause(incident: Incident, departure: Departure, fence: Fencing | None, last: Event | None) -> Iterator[str]:
+def _signs(incident: Incident, departure: Departure, last: Event | None) -> Iterator[str]:
+    """Yield what shows how the node left."""
     links = [event for event in departure.proof if event.kind == "link-lost"]
     if links:
         yield Phrase(
@@ -283,14 +257,6 @@ def _lost_cause(incident: Incident, departure: Departure, fence: Fencing | None,
             writer=links[-1].writer,
             time=clock(links[-1].time_us),
         )
-    if _lost_quorum(incident, departure) is not None:
-        yield Phrase(
-            "Without quorum it starts nothing, and by default stops its resources. These files do not show whether"
-            " {node} is still running.",
-            node=departure.node,
-        )
-    elif not (departure.proof or last or fence or departure.back_us):
-        yield Phrase("These files do not show whether it was shut down, crashed or lost its network.")
     if any(event.kind == "node-left-unclean" for event in departure.proof):
         yield Phrase("It did not send the leave message that a node sends when it shuts down.")
     corosync = _without_corosync(incident, departure)
@@ -302,10 +268,26 @@ def _lost_cause(incident: Incident, departure: Departure, fence: Fencing | None,
         )
     elif last is not None:
         yield Phrase("Its own log ends at {time}.", time=clock(last.time_us))
-    if fence is not None or fencing_is_off(incident) or _lost_quorum(incident, departure) is None:
-        yield from how_it_was_fenced(incident, departure, fence)
+
+
+def _fate(incident: Incident, departure: Departure, fence: Fencing | None, last: Event | None) -> Iterator[Part]:
+    """Yield what became of the node and of the cluster."""
+    has_quorum = _lost_quorum(incident, departure) is None
+    if not has_quorum:
+        sentence = Phrase(
+            "Without quorum it starts nothing, and by default stops its resources. These files do not show whether"
+            " {node} is still running.",
+            node=departure.node,
+        )
+        yield Part(Aspect.IMPACT, sentence)
+    elif not (departure.proof or last or fence or departure.back_us):
+        yield Part(
+            Aspect.OPEN, Phrase("These files do not show whether it was shut down, crashed or lost its network.")
+        )
+    if fence is not None or fencing_is_off(incident) or has_quorum:
+        yield from (Part(Aspect.IMPACT, sentence) for sentence in how_it_was_fenced(incident, departure, fence))
     if departure.back_us is not None:
-        yield Phrase("It was back at {time}.", time=clock(departure.back_us))
+        yield Part(Aspect.IMPACT, Phrase("It was back at {time}.", time=clock(departure.back_us)))
 
 
 RULES = (

@@ -8,13 +8,19 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import CLEAN_UP, cluster_daemons, watch
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
+from ha_report.diagnosis.advice import cluster_daemons
+from ha_report.diagnosis.build_finding import (
+    Conclusion,
+    clean_up,
+    finding_from,
+    related_failures,
+)
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.investigation.quotations import original_words
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.claim import Claim
+from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.lines.message_form import bare_message
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
@@ -37,23 +43,21 @@ def _why(incident: Incident, group: list[Failure]) -> Conclusion:
     first, node = group[0], group[0].resource
     inside = [state.id for state in incident.resources if state.node == node and state.failed]
     logged = [problem.events[0] for problem in daemon_problems(incident) if problem.symptom.id.startswith("remote-")]
+    words = bare_message(logged[0].text if logged else first.reason or "")
+    also_failed = Phrase("The resources that ran there also count as failed: {resources}.", resources=listed(inside))
     return Conclusion(
         rule="remote-connection-failed",
         confidence="likely" if logged else OPEN_CAUSE,
         title=Phrase("The cluster cannot connect to the remote node {node}", node=node)
         if first.operation == "start"
         else Phrase("The cluster lost its connection to the remote node {node}", node=node),
-        cause=Phrase.joined(
-            [
-                Phrase(
-                    "pacemaker-remoted is not running there, the machine is down, TCP port 3121 is blocked, or the"
-                    " keys in /etc/pacemaker/authkey differ."
-                ),
-                *original_words(logged[0].text if logged else first.reason or ""),
-                Phrase("The resources that ran there also count as failed: {resources}.", resources=listed(inside))
-                if inside
-                else "",
-            ]
+        cause=Phrase(
+            "pacemaker-remoted is not running there, the machine is down, TCP port 3121 is blocked, or the"
+            " keys in /etc/pacemaker/authkey differ."
+        ),
+        parts=(
+            *([Part(Aspect.SAID, Phrase("The message: {words}.", words=words), words=words)] if words else ()),
+            *([Part(Aspect.IMPACT, also_failed)] if inside else ()),
         ),
         remedy=(
             Phrase(
@@ -63,10 +67,8 @@ def _why(incident: Incident, group: list[Failure]) -> Conclusion:
             cluster_daemons.REMOTE_SERVICE,
             cluster_daemons.REMOTE_PORT,
             cluster_daemons.REMOTE_KEY,
-            CLEAN_UP,
-            *cleanups(incident, group),
+            *clean_up(incident, group),
         ),
-        verify=(watch(incident),),
         claim=Claim(resources=tuple(inside)),
     )
 

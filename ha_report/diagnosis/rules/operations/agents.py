@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
+from functools import partial
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import (
@@ -23,18 +24,20 @@ from ha_report.diagnosis.advice import (
     validate,
     watch,
 )
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
+from ha_report.diagnosis.build_finding import (
+    Conclusion,
+    clean_up,
+    findings_on,
+    related_failures,
+)
 from ha_report.diagnosis.drbd_devices import failures_by_split
-from ha_report.diagnosis.investigation.agent_words import NO_ROW, agent_words
-from ha_report.diagnosis.investigation.quotations import of_agent
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.addresses.attempts import attempt_of
 from ha_report.diagnosis.rules.operations.silent_answers import what_may_be_missing
-from ha_report.diagnosis.symptom_search import findings_by_cause
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.addresses import is_address, is_link_down
 from ha_report.incident.configuration_lookups import agent_of, parameters_of, resource_of
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_network import ip_of
 from ha_report.incident.operations.failure import Failure
@@ -86,12 +89,12 @@ def agent_missing(incident: Incident) -> Iterator[Finding]:
     ):
         not_executable = [failure for failure in failures if _is_not_executable(failure)]
         if not_executable:
-            yield finding_from(incident, not_executable, _not_executable(incident, not_executable))
+            yield from findings_on(incident, not_executable, partial(_not_executable, incident))
         missing = [failure for failure in failures if failure not in not_executable]
         harmless = [failure for failure in missing if runs_elsewhere(incident, failure)]
         for part in (harmless, [failure for failure in missing if failure not in harmless]):
             if part:
-                yield from findings_by_cause(incident, part, lambda same_cause: _missing(incident, same_cause))
+                yield from findings_on(incident, part, partial(_missing, incident))
 
 
 def _is_missing(failure: Failure) -> bool:
@@ -138,8 +141,7 @@ def _not_executable(incident: Incident, failures: list[Failure]) -> Conclusion:
             ),
             system.AGENT_FILE.given(path=path),
             system.AGENT_INTERPRETER.given(path=path),
-            CLEAN_UP,
-            *cleanups(incident, failures),
+            *clean_up(incident, failures),
         ),
         verify=(*check(incident, first.resource), watch(incident)),
         references=("OCF resource agent API: 4, OCF_ERR_PERM, is a hard error on that node",),
@@ -192,16 +194,14 @@ def _missing(incident: Incident, failures: list[Failure]) -> Conclusion:
         rule="agent-missing",
         confidence="certain" if (absent or no_agent) and not other else "likely",
         title=failure_title(failures, absent or what),
-        cause=Phrase.joined([cause, *outcome]),
-        outcome=outcome,
-        parts=(*of_agent(incident, first), *(what_may_be_missing(incident, first) if is_open else ())),
+        cause=cause,
+        parts=(*outcome, *(what_may_be_missing(incident, first) if is_open else ())),
         sources=tuple(event for event in lines if _ABSENT.search(agent_message(event)))[:2],
         remedy=(
             *(_other_agent(incident, first) if no_such_agent else ()),
             *(look_closer(incident, first.resource, first.node, first.time_us) if is_open else ()),
             *(() if no_such_agent or is_open else _provide(first, nodes, other=other)),
-            CLEAN_UP,
-            *cleanups(incident, failures),
+            *clean_up(incident, failures),
         ),
         verify=(*validate(incident, first.resource), watch(incident)),
         references=("OCF resource agent API: 5, OCF_ERR_INSTALLED, is a hard error on that node",),
@@ -257,13 +257,16 @@ def _provide(first: Failure, nodes: str, *, other: bool) -> Iterator[str]:
         )
 
 
-def _elsewhere(first: Failure, nodes: str) -> tuple[str, ...]:
+def _elsewhere(first: Failure, nodes: str) -> tuple[Part, ...]:
     """Return the sentence that nothing is wrong if the node should not run the resource."""
     return (
-        Phrase(
-            "Only a probe failed, and {resource} is running on another node. If it should never run on {nodes}, a location constraint with resource-discovery=never avoids the probe.",
-            resource=first.resource,
-            nodes=nodes,
+        Part(
+            Aspect.IMPACT,
+            Phrase(
+                "Only a probe failed, and {resource} is running on another node. If it should never run on {nodes}, a location constraint with resource-discovery=never avoids the probe.",
+                resource=first.resource,
+                nodes=nodes,
+            ),
         ),
     )
 
@@ -273,8 +276,8 @@ def agent_misconfigured(incident: Incident) -> Iterator[Finding]:
 
     rc 6 (not configured) is fatal for the whole cluster, rc 2 (invalid parameter) on that node.
     """
-    for failures in related_failures(incident, lambda failure: _is_wrong(incident, failure), whole=True):
-        yield from findings_by_cause(incident, failures, lambda part: _misconfigured(incident, part))
+    for failures in related_failures(incident, partial(_is_wrong, incident), whole=True):
+        yield from findings_on(incident, failures, partial(_misconfigured, incident))
 
 
 def _is_wrong(incident: Incident, failure: Failure) -> bool:
@@ -346,10 +349,9 @@ def _misconfigured(incident: Incident, failures: list[Failure]) -> Conclusion:
         rule="agent-misconfigured",
         confidence="possible" if blind else "certain" if named and named[0] != "a parameter" else "likely",
         title=failure_title(failures, fault),
-        cause=NO_ROW
+        cause=""
         if reason and not named
         else Phrase("{agent} rejects its parameters.", agent=first.agent or Phrase("The agent")),
-        parts=agent_words(incident, first),
         sources=source,
         remedy=(
             *_correct(incident, first.resource, named[0] if named else None, reason or ""),

@@ -1,33 +1,58 @@
-"""Failed operations that are best explained by the agent's own reason: promote, demote, migrate, start, monitor.
+"""Failed operations of which the cluster knows only the return code and the agent's reason.
 
 Sources: OCF resource agent API; `unpack_rsc_op_failure()` of the scheduler for the cluster's reaction.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import CLEAN_UP, look_again, look_closer, watch
+from ha_report.diagnosis.advice import look_again, look_closer, watch
 from ha_report.diagnosis.advice.failed_primary import steps_for_data
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
+from ha_report.diagnosis.build_finding import (
+    Conclusion,
+    clean_up,
+    cleanups,
+    finding_from,
+    findings_on,
+    possibly_running,
+    related_failures,
+)
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.investigation.agent_words import NO_ROW, agent_words
+from ha_report.diagnosis.impact.fenced_nodes import blocked_or_fenced
+from ha_report.diagnosis.investigation.leads import leads_of
+from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.operations.failed_stops import blocked_or_fenced
 from ha_report.diagnosis.rules.operations.silent_answers import meaning_of, steps_of
-from ha_report.diagnosis.symptom_search import findings_by_cause, symptom_of_failure
+from ha_report.diagnosis.rules.operations.simultaneous_failures import failed_alike
+from ha_report.diagnosis.subjects import explained_failures
+from ha_report.incident import troubles
 from ha_report.incident.addresses import is_link_down
+from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.finding import Finding
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import answer_text, failure_title, reported_reason, where
-from ha_report.incident.operations.failures import failures
+from ha_report.incident.operations.failures import failures, is_complete
+from ha_report.incident.operations.stale_failures import stale_failures
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
+_OF_CONFIGURATION = (OcfRc.INVALID_PARAM, OcfRc.NOT_INSTALLED, OcfRc.NOT_CONFIGURED)
+_OTHER_ROLE = (OcfRc.OK, OcfRc.RUNNING_PROMOTED)
+_STATES: dict[tuple[str, int | None], str] = {
+    ("monitor", OcfRc.RUNNING_PROMOTED): Phrase(
+        "it is running as promoted, but the cluster expects it to be unpromoted"
+    ),
+    ("monitor", OcfRc.FAILED_PROMOTED): Phrase("the promoted instance has failed"),
+    ("monitor", OcfRc.OK): Phrase("it runs unpromoted where the cluster expects it promoted"),
+    ("stop", OcfRc.RUNNING_PROMOTED): Phrase("the agent refuses to stop an instance that is promoted"),
+}
+_ON_FAIL = "Pacemaker Explained: on-fail; a failed stop means fencing, or block where there is none"
 _SOON = 60_000_000  # microseconds: a stop that fails this soon after a failed demote fails because of it
 _WHOLE_SECONDS = 2_000_000  # microseconds: snapshots have the start of an operation, in whole seconds
 
@@ -39,9 +64,7 @@ def _of(*operations: str) -> Callable[[Failure], bool]:
         and not failure.timed_out
         and not failure.is_fence_device
         and not failure.is_remote_connection
-        and (
-            failure.rc not in (OcfRc.NOT_INSTALLED, OcfRc.NOT_CONFIGURED, OcfRc.INVALID_PARAM) or is_link_down(failure)
-        )
+        and (failure.rc not in _OF_CONFIGURATION or is_link_down(failure))
     )
 
 
@@ -58,12 +81,6 @@ def demote_failed(incident: Incident) -> Iterator[Finding]:
     """
     for group in related_failures(incident, _of("demote")):
         yield from _findings(incident, "demote-failed", group)
-
-
-def _findings(incident: Incident, rule: str, failures: list[Failure]) -> Iterator[Finding]:
-    return findings_by_cause(
-        incident, failures, lambda part: _why(incident, rule, part), lambda part: _followed(incident, part)
-    )
 
 
 def _followed(incident: Incident, reported: list[Failure]) -> list[Failure]:
@@ -112,18 +129,8 @@ def monitor_failed(incident: Incident) -> Iterator[Finding]:
             continue
         if not any(reported_reason(incident, failure) for failure in group) and group[0].rc in _OTHER_ROLE:
             yield finding_from(incident, group, _in_other_role(incident, group))
-        elif any(reported_reason(incident, failure) or failure.rc in _STATES for failure in group):
+        elif any(reported_reason(incident, failure) or ("monitor", failure.rc) in _STATES for failure in group):
             yield from _findings(incident, "monitor-failed", group)
-
-
-_STATES = {
-    OcfRc.RUNNING_PROMOTED: Phrase("it is running as promoted, but the cluster expects it to be unpromoted"),
-    OcfRc.FAILED_PROMOTED: Phrase("the promoted instance has failed"),
-    OcfRc.OK: Phrase("it runs unpromoted where the cluster expects it promoted"),
-}
-
-
-_OTHER_ROLE = (OcfRc.OK, OcfRc.RUNNING_PROMOTED)
 
 
 def _in_other_role(incident: Incident, failures: list[Failure]) -> Conclusion:
@@ -132,7 +139,7 @@ def _in_other_role(incident: Incident, failures: list[Failure]) -> Conclusion:
     return Conclusion(
         rule="monitor-failed",
         confidence="likely",
-        title=failure_title(failures, _STATES[first.rc]),  # type: ignore[index]
+        title=failure_title(failures, _STATES["monitor", first.rc]),
         cause=Phrase(
             "It works, but its role was changed outside the cluster. Alternatively, it was already running in this role when the cluster started, and the probe did not detect that. The cluster treats this as a failure and restarts it, which interrupts the service."
         ),
@@ -143,10 +150,8 @@ def _in_other_role(incident: Incident, failures: list[Failure]) -> Conclusion:
                 "Change roles only through the cluster. After work in maintenance mode, have the cluster check what is running before you leave that mode:"
             ),
             look_again(incident, first.resource),
-            CLEAN_UP,
-            *cleanups(incident, failures),
+            *clean_up(incident, failures),
         ),
-        verify=(watch(incident),),
         references=("OCF resource agent API: 8, running promoted",),
     )
 
@@ -169,66 +174,113 @@ def _by_hand(incident: Incident, failures: list[Failure]) -> Conclusion:
             Phrase("If this was a test, clean up:"),
             *cleanups(incident, failures),
         ),
-        verify=(watch(incident),),
     )
 
 
-def _why(incident: Incident, rule: str, failures: list[Failure]) -> Conclusion:
+def stop_failed(incident: Incident) -> Iterator[Finding]:
+    """Say that a stop failed, why, and whether the resource is blocked or its node was fenced.
+
+    A failed stop is the worst failure: the cluster no longer knows whether the resource is down.
+    """
+    for group in related_failures(incident, lambda failure: failure.operation == "stop" and not failure.timed_out):
+        yield from _findings(incident, "stop-failed", group)
+
+
+def unexplained(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
+    """Say that an operation failed and its cause is not known.
+
+    Every failure that no other rule explains gets such a finding.  Past failures that are in no log are left to
+    failure-still-listed.
+    """
+    are_over = {stale.failure for stale in stale_failures(incident) if stale.only_shown}
+    covered = explained_failures(incident, findings)
+    for group in related_failures(incident, lambda failure: failure not in are_over):
+        if not covered.issuperset(group):
+            yield from _findings(incident, "unexplained", group)
+
+
+def _findings(incident: Incident, rule: str, failures: list[Failure]) -> Iterator[Finding]:
+    return findings_on(incident, failures, partial(_of_result, incident, rule), partial(_followed, incident))
+
+
+def _of_result(incident: Incident, rule: str, failures: list[Failure]) -> Conclusion:
+    """Return what the return code and the agent's reason say by themselves."""
     first = failures[0]
     reason = next((words for failure in failures if (words := reported_reason(incident, failure))), None)
-    state = _STATES.get(first.rc) if first.operation == "monitor" and first.rc is not None else None  # type: ignore[call-overload]
-    after = blocked_or_fenced(incident, first) if first.operation == "demote" else None
-    outcome = (after.sentence,) if after and _followed(incident, failures) else ()
+    state = None if reason else _STATES.get((first.operation, first.rc))
     answer = None if reason or state else meaning_of(first)
+    clause = reason or state or (answer and answer.title)
+    has_outcome = first.operation == "stop" or (first.operation == "demote" and _followed(incident, failures))
+    is_bare = clause is None and rule == "unexplained"
     return Conclusion(
         rule=rule,
-        confidence=OPEN_CAUSE if reason and first.operation in ("promote", "demote") else "likely",
-        title=failure_title(
-            failures,
-            reason
-            or state
-            or (answer and answer.title)
-            or Phrase("its agent returned {answer}", answer=answer_text(first)),
+        confidence="possible"
+        if is_bare or (rule == "unexplained" and not first.agent_type)
+        else _confidence(first, reason),
+        title=failure_title(failures, clause or _result(first)),
+        cause=answer.cause if answer else _without_line(incident, first) if is_bare else _returned(first, reason),
+        parts=(
+            *(failed_alike(incident, first) if is_bare else ()),
+            *(blocked_or_fenced(incident, first) if has_outcome else ()),
         ),
-        cause=Phrase.joined([answer.cause if answer else _answered(first, reason), NO_ROW if reason else "", *outcome]),
-        parts=next(filter(None, (agent_words(incident, failure) for failure in failures)), ()),
-        outcome=outcome,
-        sources=after.sources if after else (),
+        claim=Claim(depth=Depth.FAILURE if is_bare else Depth.CAUSE),
         remedy=(
-            *_possibly_running(first),
-            *(
-                (Phrase("Fix the error that the agent reports{where}.", where=where([first])),)
-                if reason
-                else (Phrase("Find out why it failed{where}. The agent gives no reason.", where=where([first])),)
-            ),
-            *(steps_of(incident, first, answer) if answer else ()),
-            *look_closer(incident, first.resource, first.node, first.time_us),
+            *(() if rule == "unexplained" else possibly_running(failures)),
+            *(steps_of(incident, first, answer) if answer else _look_closer(incident, first, reason)),
             *steps_for_data(incident, first),
-            CLEAN_UP,
-            *cleanups(incident, failures),
+            *clean_up(incident, failures),
         ),
-        verify=(watch(incident),),
-        references=("OCF resource agent API: return codes",),
+        verify=(Phrase("The resource must be neither FAILED nor blocked:"), watch(incident))
+        if first.operation == "stop"
+        else (),
+        references=(_ON_FAIL if first.operation == "stop" else "OCF resource agent API: return codes",),
     )
 
 
-def _possibly_running(failure: Failure) -> Iterator[Phrase]:
-    """Yield that the resource may still be running, after a failure that leaves this open."""
-    if failure.operation in ("monitor", "demote", "migrate_to", "migrate_from"):
-        yield Phrase(
-            "{resource} may still be running{where}. Do not start it anywhere by hand.",
-            resource=failure.resource,
-            where=where([failure]),
-        )
+def _confidence(failure: Failure, reason: str | None) -> str:
+    """Return the confidence in an agent's reason: that for a stop or a change of role proves that these failed."""
+    if reason is None or not is_complete(failure) or failure.operation not in ("stop", "promote", "demote"):
+        return "likely"
+    return "certain" if failure.operation == "stop" and failure.rc in _OF_CONFIGURATION else OPEN_CAUSE
 
 
-def _answered(failure: Failure, reason: str | None) -> str:
+def _result(failure: Failure) -> str:
+    if failure.timed_out:
+        return Phrase("it did not finish in time")
+    if failure.operation == "start" and failure.rc == OcfRc.NOT_RUNNING:
+        return Phrase("it was not running right after its start")
+    if failure.has_result:
+        return Phrase("its agent returned {answer}", answer=answer_text(failure))
+    return Phrase("its result is not known")
+
+
+def _without_line(incident: Incident, failure: Failure) -> str:
+    return (
+        ""
+        if leads_of(incident, troubles.of_failure(incident, failure))
+        else Phrase("No line in these files shows why.")
+    )
+
+
+def _returned(failure: Failure, reason: str | None) -> str:
     """Return the sentence on the agent's return code."""
     if not reason:
         return Phrase("The agent returned {answer} without a reason.", answer=answer_text(failure))
     if failure.rc is None and failure.first.rc_text is None and failure.first.status is None:
         return ""
     return Phrase("The agent returned {answer}.", answer=answer_text(failure))
+
+
+def _look_closer(incident: Incident, failure: Failure, reason: str | None) -> Iterator[str]:
+    if reason and failure.operation != "stop":
+        yield Phrase("Fix the error that the agent reports{where}.", where=where([failure]))
+    yield from look_closer(incident, failure.resource, failure.node, failure.time_us)
+    if failure.operation == "stop" and failure.rc in _OF_CONFIGURATION:
+        yield Phrase(
+            "The agent rejects its configuration, so another stop would also fail. Correct the parameter first."
+        )
+    elif failure.operation == "stop":
+        yield Phrase("Fix what keeps it from stopping. After the clean-up, the cluster retries the stop.")
 
 
 RULES = (
@@ -284,5 +336,24 @@ RULES = (
         ),
         example="pgsql_monitor_10000 on db1 'unknown error' (1): call=40, status=complete, exitreason='Failed to show my xlog location.'",
         general=True,
+    ),
+    Rule(
+        id="stop-failed",
+        find=stop_failed,
+        looks_at=(
+            "a stop with a return code other than 0",
+            "the agent's messages and output",
+            "whether the node was then fenced, or the resource is shown as blocked or unmanaged",
+        ),
+        example="Nov 23 02:02:59.927 node02 pacemaker-execd     [92] (log_op_output) \tinfo: r_app_stop_0[139] error output [ badapp: cannot"
+        " stop, session still open ]",
+        general=True,
+    ),
+    Rule(
+        id="unexplained",
+        find=unexplained,
+        looks_at=("every failed operation that no other rule explains",),
+        example="res_IPaddr2_web_start_0 (node=node01, call=14, rc=1, status=complete): unknown error",
+        last_resort=True,
     ),
 )

@@ -8,17 +8,18 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.investigation.candidate_tests import Line, Scene
-from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
+from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
+from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.symptom_search import cause_of, examined
 from ha_report.files.safe_regex import when_used
+from ha_report.incident import troubles
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.lines.message_clarity import clarity, clearest_message
 from ha_report.incident.model import Source
 from ha_report.incident.operations.haresources import FailedScript, failed_scripts
 from ha_report.incident.phrases import clock
+from ha_report.incident.trouble import TroubleKind
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -60,30 +61,32 @@ def haresources_failed(incident: Incident) -> Iterator[Finding]:
 
 
 def _finding(incident: Incident, failed: FailedScript) -> Finding:
+    """Return the finding on a script.  Most run the OCF agent of the same name, but the steps of rows are for Pacemaker."""
     node = failed.node or Phrase("this node")
-    gave_up = any(event.kind == "resources-given-up" for event in failed.results)
-    went_on = any(event.kind == "resource-script-not-compliant" for event in failed.results)
+    kinds = {event.kind for event in failed.results}
+    gave_up = Phrase("heartbeat then gave up the resources of this group on {node}.", node=node)
     reason = _reason(incident, failed, node)
-    return Finding(
+    draft = Finding(
         rule="haresources-failed",
         severity="error",
         confidence=reason.confidence,
         title=reason.title,
-        cause=Phrase.joined(
-            [
-                reason.cause,
-                Phrase("heartbeat then gave up the resources of this group on {node}.", node=node) if gave_up else "",
-            ]
-        ),
+        cause=reason.cause,
+        parts=(Part(Aspect.IMPACT, gave_up),) if "resources-given-up" in kinds else (),
         node=failed.node,
         time=utc(failed.first.time_us),
         evidence=quotes(incident, [*failed.complaints[:_QUOTED], *failed.results[:_QUOTED]]),
-        remedy=(
-            *reason.remedy,
-            *(() if went_on else (_restart(node),)),
-        ),
+        remedy=(*reason.remedy, *(() if "resource-script-not-compliant" in kinds else (_restart(node),))),
         verify=(Phrase("The log must show no new errors:"), cluster_daemons.HEARTBEAT_LOG),
     )
+    if reason.confidence == "certain" or not failed.complaints:
+        return draft
+    trouble = troubles.of_reports(
+        incident, TroubleKind.OPERATION, failed.complaints, {"resource": failed.name}, failed.name
+    )
+    frame = Frame(lambda why: Phrase("{what} failed on {node}: {reason}", what=_what(failed), node=node, reason=why))
+    finding = explained(incident, draft, explain(incident, trouble, hypothesis_of(draft)), frame)
+    return finding._replace(remedy=draft.remedy, verify=draft.verify)
 
 
 def _restart(node: str) -> Phrase:
@@ -111,23 +114,7 @@ def _reason(incident: Incident, failed: FailedScript, node: str) -> _Reason:
         )
     if any(event.kind == "resource-script-not-compliant" for event in failed.results):
         return _stopped_already(failed, node)
-    return _by_symptom(incident, failed, node) or _other(incident, failed, node)
-
-
-def _by_symptom(incident: Incident, failed: FailedScript, node: str) -> _Reason | None:
-    """Return the known meaning of a script's errors: most scripts run the OCF agent of the same name."""
-    found = symptom_in_messages(failed.name, [event.text for event in failed.complaints])
-    if found is None or found.symptom.restates:
-        return None
-    names = {"node": node, "nodes": node, "resource": failed.name, **found.groups}
-    found, verdict = examined(incident, found, Scene(names, tuple(Line(event.text) for event in failed.complaints)))
-    title = Phrase("{what} failed on {node}: {reason}", what=_what(failed), node=node, reason=verdict.title)
-    return _Reason(
-        title,
-        Phrase.joined([*cause_of(found, verdict), *(part.sentence for part in verdict.parts)]),
-        _read_log(node),
-        found.proof,
-    )
+    return _other(incident, failed, node)
 
 
 def _read_log(node: str) -> tuple[str, ...]:

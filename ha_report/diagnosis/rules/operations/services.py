@@ -6,31 +6,41 @@ Sources: OCF resource agent API (7, not running); messages of the kernel's OOM k
 from __future__ import annotations
 
 import re
+from bisect import bisect_left
 from collections.abc import Iterator
+from functools import partial
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import CLEAN_UP, journal, networking, watch
+from ha_report.diagnosis.advice import journal, networking
 from ha_report.diagnosis.advice.failed_primary import steps_for_data
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
+from ha_report.diagnosis.build_finding import (
+    Conclusion,
+    clean_up,
+    finding_from,
+    findings_on,
+    related_failures,
+)
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.investigation.leads import lead_of
-from ha_report.diagnosis.investigation.progress import command_to_end, request_to_end
-from ha_report.diagnosis.investigation.quotations import of_agent, of_statement
+from ha_report.diagnosis.explained_finding import quotation
+from ha_report.diagnosis.investigation.leads import leads_of, request_to_end
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.addresses.attempts import attempt_of, start_without_nic
-from ha_report.diagnosis.symptom_search import findings_by_cause
 from ha_report.files.safe_regex import when_used
+from ha_report.incident import troubles
 from ha_report.incident.addresses import is_address, is_gone, other_stopped, sharing
+from ha_report.incident.changes.change import COMMAND, Change
+from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import between, results_of
 from ha_report.incident.finding import Finding
 from ha_report.incident.lines.message_clarity import Clarity, clarity
-from ha_report.incident.lines.system_log import names_service, system_lines, words_of
+from ha_report.incident.lines.system_log import system_lines, words_of
 from ha_report.incident.model import Event, Evidence, OcfRc, Source
 from ha_report.incident.nodes.node_network import canonical_form
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import reported_reason, where
 from ha_report.incident.phrases import clock, listed
+from ha_report.incident.trouble import Trouble
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -48,6 +58,7 @@ _NETWORK = when_used(
     r"|systemd-networkd.*(?:Lost carrier|Removing)"
 )
 
+_ENDS = when_used(r"^p?kill(?:all)? |(?<!\S)(?:(?:graceful-)?stop|quit|shutdown)(?!\S)")
 _OF_PROCESS = when_used(r"(?i)\bpid|\bprocess|\bdaemon|\bservice")
 _REPLICATION_SERVER = when_used(r"ERS(?:_|-)?\d\d(?!\d)|(?:^|[_-])ERS(?:[_-]|$)")
 
@@ -70,7 +81,7 @@ def service_died(incident: Incident) -> Iterator[Finding]:
             and not failures[0].is_fence_device
             and not _was_stopped(incident, failures[0])
         ):
-            yield from findings_by_cause(incident, failures, lambda part: _service(incident, part))
+            yield from findings_on(incident, failures, partial(_service, incident))
 
 
 def _is_address(incident: Incident, failure: Failure) -> bool:
@@ -184,7 +195,7 @@ def _address(incident: Incident, failures: list[Failure]) -> Conclusion:
                 )
             ),
             networking.KEEP_SECONDARIES,
-            *_clear(incident, failures),
+            *clean_up(incident, failures),
         ),
         verify=(
             Phrase("On the node that runs {resource}, this must show the address:", resource=first.resource),
@@ -196,11 +207,14 @@ def _address(incident: Incident, failures: list[Failure]) -> Conclusion:
 
 def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
     first = failures[0]
+    trouble = troubles.of_failure(incident, first)
     last, near = _last_good(incident, first), system_lines(incident, first.node, first.time_us, _KILLED)
-    of_service = [line for line in near if names_service(first, line.text)]
+    of_service = [
+        line for line in near if any(name in line.text.partition(": ")[2].lower() for name in trouble.speakers)
+    ]
     lines = (of_service or [line for line in near if _OUT_OF_MEMORY.search(line.text)])[:3]
-    request = request_to_end(incident, first)
-    command = command_to_end(incident, first)
+    request = request_to_end(incident, trouble)
+    command = _command_to_end(incident, trouble)
     how = _how(lines) or (_TOLD if request or command else None)
     return Conclusion(
         rule="service-died",
@@ -217,12 +231,12 @@ def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
                 Phrase("At that time the log says: {line}.", line=words_of(lines[0]))
                 if lines
                 else ""
-                if request or command or lead_of(incident, first)
+                if request or command or leads_of(incident, trouble)
                 else Phrase("The service's own log should show why it stopped."),
                 *(_ended_by_itself(first) if not lines else ()),
             ]
         ),
-        parts=(of_statement(incident, first, request),) if request else of_agent(incident, first),
+        parts=(quotation(incident, trouble, request),) if request else (),
         sources=(
             *([last] if last else []),
             *(Source(line.file, line.line) for line in lines),
@@ -230,11 +244,24 @@ def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
         remedy=(
             *(_by_hand if command else _who_stopped if how in (_STOPPED, _TOLD) else _why_ended)(incident, failures),
             *steps_for_data(incident, first),
-            *_clear(incident, failures),
+            *clean_up(incident, failures),
         ),
-        verify=(watch(incident),),
         references=("OCF resource agent API: 7, OCF_NOT_RUNNING",),
     )
+
+
+def _command_to_end(incident: Incident, trouble: Trouble) -> Change | None:
+    """Return the command by which somebody ended the service, shortly before a monitor found it gone."""
+    if (period := trouble.period) is None:
+        return None
+    changes = changes_of(incident)
+    first, last = (bisect_left(changes, time_us, key=lambda change: change.time_us) for time_us in period)
+    for change in changes[first:last]:
+        command = change.command or ""
+        is_by_hand = change.kind == COMMAND and change.node == trouble.node and not command.startswith(("crm", "pcs"))
+        if is_by_hand and _ENDS.search(command) and not trouble.speakers.isdisjoint(re.findall(r"[a-z]{3,}", command)):
+            return change
+    return None
 
 
 def _why_ended(incident: Incident, failures: list[Failure]) -> Iterator[str]:
@@ -262,14 +289,6 @@ def _who_stopped(incident: Incident, failures: list[Failure]) -> Iterator[str]:
         time=clock(first.time_us),
     )
     yield journal(incident, first.time_us, words=("sudo", "session", "systemctl", "reloading", "stopping"))
-
-
-def _clear(incident: Incident, failures: list[Failure]) -> tuple[str, ...]:
-    """Return the clean-up on each node on which it failed."""
-    return (
-        CLEAN_UP,
-        *cleanups(incident, failures),
-    )
 
 
 _STOPPED = Phrase("stopped by systemd")

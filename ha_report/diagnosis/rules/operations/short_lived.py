@@ -5,24 +5,26 @@ from __future__ import annotations
 from bisect import bisect_right
 from collections import Counter, defaultdict
 from collections.abc import Iterator
+from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.advice import CLEAN_UP, agent_log, watch
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, joined
+from ha_report.diagnosis.advice import agent_log, watch
+from ha_report.diagnosis.build_finding import clean_up, joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.investigation.conclusions import with_lead
-from ha_report.diagnosis.investigation.faults.explanation import with_faults
-from ha_report.diagnosis.investigation.leads import lead_of
+from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
+from ha_report.diagnosis.investigation.explain import explain
+from ha_report.diagnosis.investigation.leads import leads_of
+from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.symptom_search import symptom_of_failure
 from ha_report.files.safe_regex import when_used
+from ha_report.incident import troubles
 from ha_report.incident.addresses import is_address
 from ha_report.incident.configuration_lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes, results_of
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.model import Event, OcfRc
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failure_wording import reported_reason
+from ha_report.incident.operations.failure_wording import failure_title, reported_reason
 from ha_report.incident.operations.failures import failures, result_lines
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, microseconds, utc
@@ -111,9 +113,11 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
         Phrase("Read the service's own log on {nodes}, and what the agent logged:", nodes=nodes),
         agent_log(incident, resource),
     )
-    has_lead = lead_of(incident, failures[0]) is not None
-    why = Conclusion(
+    trouble = troubles.of_failure(incident, failures[0])
+    has_lead = bool(leads_of(incident, trouble))
+    draft = Finding(
         rule="ends-after-start",
+        severity="error",
         confidence=OPEN_CAUSE,
         title=Phrase(
             "{resource} exits within {seconds} s of each start: {count} times on {nodes}",
@@ -132,29 +136,21 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
                 ""
                 if has_lead
                 else Phrase("Look for the reason in the service's own log, or in what it prints when it starts."),
-                *([forgiven] if expiry else []),
             ]
         ),
-        remedy=(*(() if has_lead else read_log), CLEAN_UP, *cleanups(incident, failures)),
-    )
-    why = with_faults(incident, failures, with_lead(incident, failures, why))
-    return Finding(
-        rule=why.rule,
-        severity=why.severity,
-        confidence=why.confidence,
-        title=why.title,
-        cause=why.cause,
-        parts=why.parts,
+        parts=(Part(Aspect.IMPACT, forgiven),) if expiry else (),
         resource=resource,
         node=first.start.node,
         time=utc(first.end_us),
         evidence=joined(
             *(result_lines(incident, failure) for failure in failures),
-            quotes(incident, [*why.sources, *(run.start for run in runs[:_QUOTED])]),
+            quotes(incident, (run.start for run in runs[:_QUOTED])),
         ),
-        remedy=why.remedy,
         verify=(Phrase("It must still be running two minutes after it starts:"), watch(incident)),
+        remedy=(*(() if has_lead else read_log), *clean_up(incident, failures)),
     )
+    frame = Frame(partial(failure_title, failures), after=clean_up(incident, failures))
+    return explained(incident, draft, explain(incident, trouble, hypothesis_of(draft)), frame)
 
 
 RULES = (

@@ -8,12 +8,19 @@ where only debug names the signal: otherwise lrmd logs the start of such a run, 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import partial
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import CLEAN_UP, kernel_log, look_closer, watch
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
+from ha_report.diagnosis.advice import kernel_log, look_closer
+from ha_report.diagnosis.build_finding import (
+    Conclusion,
+    clean_up,
+    finding_from,
+    findings_on,
+    related_failures,
+)
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.investigation.conclusions import with_lead
+from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.addresses import is_address
 from ha_report.incident.event_lookups import between, events_of, file_rank
@@ -108,10 +115,8 @@ def _why_killed(incident: Incident, failures: list[Failure], killed: list[Event]
             Phrase("Find out what killed it{where}: a person, a watchdog, or the kernel because memory ran out:",
                    where=where(failures)),
             kernel_log(incident, first.resource, first.time_us),
-            CLEAN_UP,
-            *cleanups(incident, failures),
+            *clean_up(incident, failures),
         ),
-        verify=(watch(incident),),
         references=("Pacemaker: a signal that ends an agent counts as an answer of 1 (error)",),
     )  # fmt: skip
 
@@ -129,19 +134,16 @@ def agent_silent(incident: Incident) -> Iterator[Finding]:
     The detail log has everything that agents print and log.  So their silence is proved only if that log has the same run,
     and no lines were dropped at that time.
     """
-    for failures in related_failures(incident, lambda failure: _is_silent(incident, failure)):
-        runs = {failure: run for failure in failures if (run := _ended_run(incident, failure))}
-        if runs:
-            why = _why_silent(incident, list(runs), list(runs.values()))
-            yield finding_from(incident, list(runs), with_lead(incident, list(runs), why))
+    for failures in related_failures(incident, partial(_is_silent, incident)):
+        if ended := [failure for failure in failures if _ended_run(incident, failure)]:
+            yield from findings_on(incident, ended, partial(_why_silent, incident))
 
 
 def _is_silent(incident: Incident, failure: Failure) -> bool:
     """Say whether only the return code is known; for addresses, another rule examines the network."""
     generic = failure.rc == OcfRc.UNKNOWN_ERROR and is_complete(failure)
-    return (
-        generic and _is_run_of_agent(failure) and not is_address(failure) and reported_reason(incident, failure) is None
-    )
+    is_mute = generic and _is_run_of_agent(failure) and reported_reason(incident, failure) is None
+    return is_mute and not is_address(failure) and symptom_of_failure(incident, failure) is None
 
 
 def _ended_run(incident: Incident, failure: Failure) -> Event | None:
@@ -151,8 +153,8 @@ def _ended_run(incident: Incident, failure: Failure) -> Event | None:
     return _of_run(_near(incident, failure, "operation-ended"), failure)
 
 
-def _why_silent(incident: Incident, failures: list[Failure], runs: list[Event]) -> Conclusion:
-    first = failures[0]
+def _why_silent(incident: Incident, failures: list[Failure]) -> Conclusion:
+    first, runs = failures[0], [run for failure in failures if (run := _ended_run(incident, failure))]
     return Conclusion(
         rule="agent-silent",
         confidence="likely",
@@ -164,18 +166,13 @@ def _why_silent(incident: Incident, failures: list[Failure], runs: list[Event]) 
             process=Phrase(" (process {pid})", pid=runs[0].value) if runs[0].value else "",
         ),
         sources=tuple(runs),
-        remedy=tuple(_remedy(incident, failures)),
-        verify=(watch(incident),),
+        remedy=(
+            *look_closer(incident, first.resource, first.node, first.time_us),
+            Phrase("Read the service's own log as well."),
+            *clean_up(incident, failures),
+        ),
         references=("OCF resource agent API: 1, OCF_ERR_GENERIC, tells nothing but that it failed",),
     )
-
-
-def _remedy(incident: Incident, failures: list[Failure]) -> Iterator[str]:
-    first = failures[0]
-    yield from look_closer(incident, first.resource, first.node, first.time_us)
-    yield Phrase("Read the service's own log as well.")
-    yield CLEAN_UP
-    yield from cleanups(incident, failures)
 
 
 RULES = (

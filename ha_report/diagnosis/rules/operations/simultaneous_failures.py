@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.incident.cache import per_incident
+from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
@@ -20,24 +21,30 @@ if TYPE_CHECKING:
 _TOGETHER = 60 * SECOND
 
 
-def failed_alike(incident: Incident, failure: Failure) -> Iterator[Phrase]:
+def failed_alike(incident: Incident, failure: Failure) -> Iterator[Part]:
     """Yield which other resources failed in the same way at the same time, as one cause is likelier than several."""
     at = failure.time_us
     alike = _by_result(incident).get((failure.node, failure.operation, failure.rc, failure.timed_out))
     near = alike.touching(at - _TOGETHER, at + _TOGETHER) if alike and at is not None else []
     names = [other.resource for other in near if other.resource != failure.resource]
     if names and failure.node and failure.timed_out:
-        yield Phrase(
-            "{resources} timed out on {node} at the same time, so the cause is more likely the node (its load or its"
-            " disks) than any one resource.",
-            resources=listed(names),
-            node=failure.node,
+        yield Part(
+            Aspect.OPEN,
+            Phrase(
+                "{resources} timed out on {node} at the same time, so the cause is more likely the node (its load or its"
+                " disks) than any one resource.",
+                resources=listed(names),
+                node=failure.node,
+            ),
         )
     elif names and failure.node:
-        yield Phrase(
-            "{resources} failed on {node} in the same way at that time, perhaps for the same reason.",
-            resources=listed(names),
-            node=failure.node,
+        yield Part(
+            Aspect.OPEN,
+            Phrase(
+                "{resources} failed on {node} in the same way at that time, perhaps for the same reason.",
+                resources=listed(names),
+                node=failure.node,
+            ),
         )
 
 

@@ -7,23 +7,28 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from functools import partial
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import CLEAN_UP, look_closer, set_timeout, watch, watch_operations
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, related_failures
+from ha_report.diagnosis.advice import look_closer, set_timeout, watch_operations
+from ha_report.diagnosis.build_finding import (
+    Conclusion,
+    clean_up,
+    findings_on,
+    related_failures,
+)
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.investigation.leads import is_stuck, lead_of
-from ha_report.diagnosis.investigation.progress import last_progress
+from ha_report.diagnosis.impact.fenced_nodes import blocked_or_fenced
+from ha_report.diagnosis.investigation.leads import is_stuck, last_progress, leads_of
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.operations.failed_stops import blocked_or_fenced
 from ha_report.diagnosis.rules.operations.simultaneous_failures import failed_alike
-from ha_report.diagnosis.symptom_search import findings_by_cause
 from ha_report.files.safe_regex import when_used
+from ha_report.incident import troubles
 from ha_report.incident.cache import per_incident
 from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.configuration_lookups import resource_of
-from ha_report.incident.event_lookups import between, events_of, results_of
-from ha_report.incident.finding import Finding
+from ha_report.incident.event_lookups import between, events_of, quotes, results_of
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.operations.agent_log import last_lines, words_in
@@ -54,7 +59,7 @@ def operation_timeout(incident: Incident) -> Iterator[Finding]:
     """
     are_over = {stale.failure for stale in stale_failures(incident) if stale.only_shown}  # for failure-still-listed
     for failures in related_failures(incident, lambda failure: _is_timeout(failure) and failure not in are_over):
-        yield from findings_by_cause(incident, failures, lambda part: _why(incident, part))
+        yield from findings_on(incident, failures, partial(_why, incident))
 
 
 def _is_timeout(failure: Failure) -> bool:
@@ -66,20 +71,14 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
     limit, source = _limit(incident, first)
     after_limit = Phrase(" after {seconds}", seconds=_seconds(limit)) if limit else ""
     reason = reported_reason(incident, first)
-    in_vain = is_stuck(incident, first)
-    slow = [] if in_vain else _stalls(incident, failures)
+    trouble = troubles.of_failure(incident, first)
+    in_vain = is_stuck(incident, trouble)
     busy = [] if in_vain else _busy(incident, first, limit)
-    progress = None if in_vain else last_progress(incident, first)
-    after = blocked_or_fenced(incident, first) if first.operation == "stop" else None
-    load = (Phrase("The host was under load at that time."),) if slow or busy else ()
-    outcome = (after.sentence,) if after else ()
-    logged = (
-        []
-        if reason
-        else [line for place in sources_of(first)[:1] for line in last_lines(incident, first.resource, place)]
-    )
-    clue = lead_of(incident, first)
-    last = () if (busy or clue) and not (reason or logged) else _last_message(reason, logged)
+    load = () if in_vain else (*_stalls(incident, failures), *quotes(incident, busy[:2]))
+    progress = None if in_vain else last_progress(incident, trouble)
+    places = () if reason else sources_of(first)[:1]
+    logged = [line for place in places for line in last_lines(incident, first.resource, place)][-2:]
+    has_clue = bool(reason or busy or leads_of(incident, trouble))
     working = Phrase("The service was still busy: {words}.", words=progress.words) if progress else ""
     longer = max(2 * _longest_s(incident, failures, limit), _SHORTEST_ADVISED_S)
     more_time = set_timeout(incident, first.resource, first.operation, _interval_s(incident, first), longer)
@@ -94,24 +93,24 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
             operation=first.operation,
             after=after_limit,
         ),
-        cause=Phrase.joined([*last, working, *load, *failed_alike(incident, first), *outcome]),
-        outcome=outcome,
-        claim=Claim(depth=Depth.CAUSE if reason or logged or clue or busy else Depth.FAILURE),
+        cause=Phrase.joined([_last_messages(logged) if logged or not has_clue else "", working]),
+        parts=(
+            *([Part(Aspect.OPEN, Phrase("The host was under load at that time."), load)] if load else ()),
+            *failed_alike(incident, first),
+            *(blocked_or_fenced(incident, first) if first.operation == "stop" else ()),
+        ),
+        claim=Claim(depth=Depth.CAUSE if has_clue or logged else Depth.FAILURE),
         sources=(
             *_executor_lines(incident, first),
-            *((source,) if source else ()),
-            *(Source(line.file, line.line) for line in logged[-2:]),
-            *((progress.source,) if progress else ()),
-            *(after.sources if after else ()),
+            *filter(None, (source, progress and progress.source)),
+            *(Source(line.file, line.line) for line in logged),
         ),
-        circumstances=(*(Source(line.file, line.line) for line in slow), *busy[:2]),
         remedy=(
             *look_closer(incident, first.resource, first.node, first.time_us),
             *(() if in_vain else more_time),
-            CLEAN_UP,
-            *cleanups(incident, failures),
+            *clean_up(incident, failures),
         ),
-        verify=(watch(incident),)
+        verify=()
         if in_vain
         else (
             Phrase("Its run time (exec-time) must stay well below the timeout:"),
@@ -137,15 +136,12 @@ def _busy(incident: Incident, failure: Failure, limit_ms: int | None) -> list[Ev
     ]
 
 
-def _last_message(error: str | None, logged: list[Evidence]) -> Iterator[Phrase]:
-    """Yield the agent's last messages before the timeout."""
-    if error:
-        yield Phrase("The agent's last error: {message}.", message=error)
-    elif logged:
-        messages = Phrase.joined([words_in(line).rstrip(".") for line in logged[-2:]], "; ")
-        yield Phrase("The agent's last messages: {messages}.", messages=messages)
-    else:
-        yield Phrase("No line in these files shows what the agent was waiting for.")
+def _last_messages(logged: list[Evidence]) -> Phrase:
+    """Return the sentence on what the agent logged last before the timeout."""
+    if not logged:
+        return Phrase("No line in these files shows what the agent was waiting for.")
+    messages = Phrase.joined([words_in(line).rstrip(".") for line in logged], "; ")
+    return Phrase("The agent's last messages: {messages}.", messages=messages)
 
 
 def _limit(incident: Incident, failure: Failure) -> tuple[int | None, Source | None]:

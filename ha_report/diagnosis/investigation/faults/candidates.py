@@ -8,7 +8,7 @@ from pathlib import PurePosixPath
 from types import MappingProxyType
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.advice.command_type import real
+from ha_report.diagnosis.investigation.faults.inquiry import Inquiry
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.constraints import is_tied, outermost
 from ha_report.incident.history.last_state import whereabouts
@@ -29,29 +29,7 @@ _AT_ONCE = 2 * SECOND  # starts that end this close together may have run side b
 _DENIAL = r'(?:avc: +denied(?!.*permissive=1)|apparmor="DENIED").*[/"]{name}"'
 
 
-class Line(NamedTuple):
-    """A message that belongs to a failure."""
-
-    text: str
-    source: Source | None = None
-
-
-class Scene(NamedTuple):
-    """Where and when a symptom was found, with the values for the names in its texts."""
-
-    names: Mapping[str, str]
-    lines: tuple[Line, ...] = ()
-    resource: str | None = None
-    node: str | None = None
-    time_us: int | None = None
-
-    @property
-    def subject(self) -> str | None:
-        """The path or name that the symptom is about."""
-        return real(self.names).get("subject")
-
-
-class Outcome(NamedTuple):
+class TestResult(NamedTuple):
     """What the files say of a candidate."""
 
     holds: bool | None  # None: they do not tell
@@ -59,45 +37,46 @@ class Outcome(NamedTuple):
     sources: tuple[Source, ...] = ()
     names: Mapping[str, str] = MappingProxyType({})  # values for the candidate's texts
     is_sure: bool = True  # False: the fact is of another time, or does not exclude other causes
-    message: str | None = None  # the line that has the candidate's words
 
 
 class NamedTest(NamedTuple):
     """A test, and the names that it can fill."""
 
-    run: Callable[[Incident, Scene], Outcome]
+    run: Callable[[Inquiry], TestResult]
     names: tuple[str, ...] = ()
 
 
-def _provider_not_first(incident: Incident, scene: Scene) -> Outcome:
+def _provider_not_first(inquiry: Inquiry) -> TestResult:
     """Test whether the resource can start without the resource that mounts or activates its path."""
-    name, path = scene.resource, scene.subject
-    if not (name and path and any(configuration.is_whole for configuration in configurations(incident))):
-        return Outcome(None)
-    if (provider := provider_of(incident, path, name)) is None:
-        return Outcome(holds=False)
+    name, path = inquiry.resource, inquiry.subject
+    if not (name and path and any(configuration.is_whole for configuration in configurations(inquiry.incident))):
+        return TestResult(None)
+    if (provider := provider_of(inquiry.incident, path, name)) is None:
+        return TestResult(holds=False)
     words = {"resource": name, "provider": provider.id, "path": path}
-    stays = stays_of(incident, provider.id) if scene.time_us is not None and scene.node else []
-    at = scene.time_us or 0
-    there = [stay for stay in stays if stay.node == scene.node and stay.begin_us < at - _AT_ONCE < (stay.end_us or at)]
+    stays = stays_of(inquiry.incident, provider.id) if inquiry.trouble.time_us is not None and inquiry.node else []
+    at = inquiry.trouble.time_us or 0
+    there = [
+        stay for stay in stays if stay.node == inquiry.node and stay.begin_us < at - _AT_ONCE < (stay.end_us or at)
+    ]
     if there:
-        fact = Phrase("{provider} was running on {node} at that time.", provider=provider.id, node=scene.node)
-        return Outcome(holds=False, fact=fact, sources=(there[0].source,))
-    if scene.names.get("operation") != "start":
-        return Outcome(None)  # a probe runs on every node, and before anything starts
-    is_ordered = is_tied(incident, "order", name, provider.id)
-    if is_ordered and is_tied(incident, "colocation", name, provider.id):
+        fact = Phrase("{provider} was running on {node} at that time.", provider=provider.id, node=inquiry.node)
+        return TestResult(holds=False, fact=fact, sources=(there[0].source,))
+    if inquiry.named.get("operation") != "start":
+        return TestResult(None)  # a probe runs on every node, and before anything starts
+    is_ordered = is_tied(inquiry.incident, "order", name, provider.id)
+    if is_ordered and is_tied(inquiry.incident, "colocation", name, provider.id):
         fact = Phrase("{resource} is configured to start after {provider}, on the same node.", **words)
-        return Outcome(holds=False, fact=fact, sources=(provider.source,))
+        return TestResult(holds=False, fact=fact, sources=(provider.source,))
     if is_ordered and not stays:
-        return Outcome(None)
+        return TestResult(None)
     fact = (
         Phrase("{provider} provides {path}, but nothing keeps {resource} on the same node.", **words)
         if is_ordered
         else Phrase("{provider} provides {path}, but nothing makes {resource} wait for it.", **words)
     )
-    names = {"provider": provider.id, **_how_to_tie(incident, name, provider.id)}
-    return Outcome(holds=True, fact=fact, sources=(provider.source,), names=names, is_sure=bool(stays))
+    names = {"provider": provider.id, **_how_to_tie(inquiry.incident, name, provider.id)}
+    return TestResult(holds=True, fact=fact, sources=(provider.source,), names=names, is_sure=bool(stays))
 
 
 def _how_to_tie(incident: Incident, name: str, provider: str) -> dict[str, str]:
@@ -109,83 +88,85 @@ def _how_to_tie(incident: Incident, name: str, provider: str) -> dict[str, str]:
     return {"first": first, "then": then, **{kind: kind for kind in kinds}}
 
 
-def _not_mounted(incident: Incident, scene: Scene) -> Outcome:
+def _not_mounted(inquiry: Inquiry) -> TestResult:
     """Test whether the file system that /etc/fstab has for the path was not mounted when the files were gathered."""
-    system = system_of(incident, scene.node or "")
-    if not (scene.subject and system.fstab and system.mounts):
-        return Outcome(None)
+    system = system_of(inquiry.incident, inquiry.node)
+    if not (inquiry.subject and system.fstab and system.mounts):
+        return TestResult(None)
     holders = [
         mount
         for mount in system.fstab
-        if PurePosixPath(scene.subject).is_relative_to(mount.directory) and "noauto" not in mount.options
+        if PurePosixPath(inquiry.subject).is_relative_to(mount.directory) and "noauto" not in mount.options
     ]
     mounted = {PurePosixPath(mount.directory) for mount in system.mounts}
     missing = next((mount for mount in holders if PurePosixPath(mount.directory) not in mounted), None)
-    if missing is None or provider_of(incident, scene.subject, scene.resource):
-        return Outcome(holds=False)
-    fact = Phrase("/etc/fstab of {node} has {mount}, but it is not mounted.", node=scene.node, mount=missing.directory)
-    return Outcome(holds=True, fact=fact, sources=(missing.source,), names={"mount": missing.directory})
+    if missing is None or provider_of(inquiry.incident, inquiry.subject, inquiry.resource):
+        return TestResult(holds=False)
+    fact = Phrase(
+        "/etc/fstab of {node} has {mount}, but it is not mounted.", node=inquiry.node, mount=missing.directory
+    )
+    return TestResult(holds=True, fact=fact, sources=(missing.source,), names={"mount": missing.directory})
 
 
-def _fails_everywhere(incident: Incident, scene: Scene) -> Outcome:
+def _fails_everywhere(inquiry: Inquiry) -> TestResult:
     """Rule out a cause in the resource's parameters if it runs on another node."""
-    places = whereabouts(incident, scene.resource) if scene.resource and scene.node else None
-    if places is None or not places.running or scene.node in places.running:
-        return Outcome(None)
+    places = whereabouts(inquiry.incident, inquiry.resource) if inquiry.resource and inquiry.node else None
+    if places is None or not places.running or inquiry.node in places.running:
+        return TestResult(None)
     fact = Phrase("The same configuration works on {nodes}.", nodes=listed(places.running))
-    return Outcome(holds=False, fact=fact, sources=places.sources[:1])
+    return TestResult(holds=False, fact=fact, sources=places.sources[:1])
 
 
-def _mounted_at_boot(incident: Incident, scene: Scene) -> Outcome:
+def _mounted_at_boot(inquiry: Inquiry) -> TestResult:
     """Test whether /etc/fstab mounts the device or the directory of a Filesystem resource."""
-    fstab = system_of(incident, scene.node or "").fstab
-    own = {scene.names.get("device"), scene.names.get("directory", "").rstrip("/")}
+    fstab = system_of(inquiry.incident, inquiry.node).fstab
+    own = {inquiry.named.get("device"), inquiry.named.get("directory", "").rstrip("/")}
     for mount in fstab:
         if own & {mount.device, mount.directory} and "noauto" not in mount.options:
-            fact = Phrase("/etc/fstab of {node} mounts {mount} at boot.", node=scene.node, mount=mount.directory)
-            return Outcome(holds=True, fact=fact, sources=(mount.source,), names={"mount": mount.directory})
-    return Outcome(holds=False if fstab else None)
+            fact = Phrase("/etc/fstab of {node} mounts {mount} at boot.", node=inquiry.node, mount=mount.directory)
+            return TestResult(holds=True, fact=fact, sources=(mount.source,), names={"mount": mount.directory})
+    return TestResult(holds=False if fstab else None)
 
 
-def _enabled_at_boot(incident: Incident, scene: Scene) -> Outcome:
+def _enabled_at_boot(inquiry: Inquiry) -> TestResult:
     """Test whether a service is enabled whose name begins with one of the words of the subject."""
-    units = system_of(incident, scene.node or "").unit_files
+    units = system_of(inquiry.incident, inquiry.node).unit_files
     if any(unit.name == "postgresql@.service" for unit in units):
-        return Outcome(None)  # Debian: postgresql.service is always enabled, and start.conf decides
+        return TestResult(None)  # Debian: postgresql.service is always enabled, and start.conf decides
     for unit in units:
         if (
             unit.state == "enabled"
-            and unit.name.startswith(tuple((scene.subject or "").split()))
+            and unit.name.startswith(tuple((inquiry.subject or "").split()))
             and _is_server(unit.name)
         ):
-            fact = Phrase("{unit} is enabled on {node}.", unit=unit.name, node=scene.node)
-            return Outcome(holds=True, fact=fact, sources=(unit.source,), names={"unit": unit.name}, is_sure=False)
-    return Outcome(None)  # an init script can start it, too
+            fact = Phrase("{unit} is enabled on {node}.", unit=unit.name, node=inquiry.node)
+            return TestResult(holds=True, fact=fact, sources=(unit.source,), names={"unit": unit.name}, is_sure=False)
+    return TestResult(None)  # an init script can start it, too
 
 
 def _is_server(unit: str) -> bool:
     return re.fullmatch(r"[a-z]+(?:-server|-?[\d.]+|@[^.]+)?\.service", unit) is not None
 
 
-def _denied_by_policy(incident: Incident, scene: Scene) -> Outcome:
+def _denied_by_policy(inquiry: Inquiry) -> TestResult:
     """Test whether SELinux or AppArmor logged a denial for the path at that time."""
-    name = PurePosixPath(scene.subject or "").name
+    name = PurePosixPath(inquiry.subject or "").name
     pattern = re.compile(_DENIAL.format(name=re.escape(name)))
-    lines = system_lines(incident, scene.node, scene.time_us, pattern) if name else []
+    lines = system_lines(inquiry.incident, inquiry.node, inquiry.trouble.time_us, pattern) if name else []
     if not lines:
-        return Outcome(None)  # most denials are only in the audit log
+        return TestResult(None)  # most denials are only in the audit log
     fact = Phrase("At that time the log says: {line}.", line=words_of(lines[0]))
-    return Outcome(holds=True, fact=fact, sources=(Source(lines[0].file, lines[0].line),))
+    return TestResult(holds=True, fact=fact, sources=(Source(lines[0].file, lines[0].line),))
 
 
-def _short_token(incident: Incident, scene: Scene) -> Outcome:
+def _short_token(inquiry: Inquiry) -> TestResult:
     """Test whether corosync's token timeout is below the default of every version."""
-    timeout = token_timeout(incident, scene.node)
+    timeout = token_timeout(inquiry.incident, inquiry.node or None)
     if timeout is None or not timeout.is_token:
-        return Outcome(holds=False)
+        return TestResult(holds=False)
     names = {"token": f"{timeout.length_ms:g}", "default": str(DEFAULT_MS)}
     holds = True if timeout.length_ms < LOWEST_DEFAULT_MS else False if timeout.length_ms >= DEFAULT_MS else None
-    return Outcome(holds, timeout.sentence, (timeout.source,), names, is_sure=False)
+    return TestResult(holds, timeout.sentence, (timeout.source,), names, is_sure=False)
 
 
 # schema.json lists the same names.

@@ -1,0 +1,261 @@
+"""Puts the explanation of a trouble into words: the title, the labelled parts and the steps of its finding."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from pathlib import PurePosixPath
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.diagnosis.advice import Command, agent_log, watch
+from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis, Status
+from ha_report.diagnosis.investigation.statements import Origin, Statement
+from ha_report.incident.claim import Depth, Tested
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.lines.message_form import Weight, is_mentioned, shape_of
+from ha_report.incident.model import Evidence, Source
+from ha_report.incident.operations.failures import is_logged
+from ha_report.incident.phrases import clock
+from ha_report.incident.trouble import TroubleKind
+from ha_report.incident.troubles import UNKNOWN_FENCE_AGENT
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.trouble import Trouble
+
+_MOST_OTHER_FAULTS = 3  # sentences on them
+_MOST_NODES = 3  # whose lines are quoted
+
+
+class Frame(NamedTuple):
+    """What a finding keeps when its rule's own hypothesis is not the cause."""
+
+    title_for: Callable[[str], str] = lambda clause: clause  # makes the title of the clause of a cause
+    before: tuple[str, ...] = ()  # the steps before the fix
+    after: tuple[str, ...] = ()
+
+
+def hypothesis_of(draft: Finding) -> Hypothesis:
+    """Return what a rule sees by itself, as the draft of its finding says it."""
+    sources = tuple(Source(line.file, line.line) for line in draft.evidence)
+    return Hypothesis(
+        Basis.RULE, draft.confidence, draft.title, draft.cause, sources=sources, fix=draft.remedy, verify=draft.verify
+    )
+
+
+def explained(
+    incident: Incident, draft: Finding, explanation: Explanation, frame: Frame, alike: Sequence[Explanation] = ()
+) -> Finding:
+    """Return a rule's draft with the words of the explanation; `alike` are those of the same trouble on other nodes.
+
+    The draft's cause, and its parts that are left open, give way to another cause.  Its other parts stay.
+    """
+    cause, known = explanation.cause, explanation.known
+    is_own = cause.basis is Basis.RULE
+    row = known.row if known else None
+    sources = (*cause.sources, *(other.known.said.source for other in alike if other.known and other.known.said))
+    tested = (
+        Tested(each.basis.value, each.status.name, each.clause, _is_same(each, cause))
+        for each in explanation.hypotheses
+    )
+    said = [*_quotations(incident, explanation, alike)]
+    return draft._replace(
+        confidence=cause.confidence,
+        title=_title(draft, explanation, frame),
+        cause=Phrase.joined([_caveat(explanation), cause.cause]),
+        parts=(
+            *said,
+            *(part for part in draft.parts if is_own or cause.time_helps or part.aspect is not Aspect.OPEN),
+            *_facts(incident, explanation),
+        ),
+        evidence=(
+            *draft.evidence,
+            *(line for part in said for line in part.proof),
+            *(() if is_own else quotes(incident, sources)),
+        ),
+        remedy=_remedy(incident, explanation, frame, draft.remedy),
+        verify=draft.verify if is_own else _verify(incident, draft, explanation),
+        references=(f"{row.id}: {row.versions}", *row.references) if row and not row.event else draft.references,
+        symptom=row.id if row and not row.event else draft.symptom,
+        claim=draft.claim._replace(
+            depth=draft.claim.depth if is_own else Depth.CAUSE,
+            faulty=cause.thing if cause.basis is Basis.FAULT else draft.claim.faulty,
+            tested=tuple(each for each in tested if each.clause),
+        ),
+    )
+
+
+def _is_same(hypothesis: Hypothesis, cause: Hypothesis) -> bool:
+    return (hypothesis.basis, hypothesis.clause) == (cause.basis, cause.clause)
+
+
+def _title(draft: Finding, explanation: Explanation, frame: Frame) -> str:
+    cause, headline = explanation.cause, explanation.headline
+    if cause.basis is Basis.RULE:
+        title = draft.title
+    elif (
+        (known := explanation.known)
+        and known is not cause
+        and explanation.trouble.agent is None
+        and not explanation.trouble.failure
+    ):
+        title = Phrase("{title}: {why}", title=known.clause, why=cause.clause)  # the row of a daemon says what is down
+    elif cause.time_helps:
+        title = Phrase("{title}: {why}", title=draft.title, why=cause.clause)
+    else:
+        title = frame.title_for(cause.clause)
+    if headline is None:
+        is_unknown = cause.basis is Basis.RULE and cause.status is Status.OPEN and draft.claim.is_cause_unknown
+        return Phrase("{title}; the cause is not known", title=title) if is_unknown else title
+    if not _has_speaker(headline):
+        return with_clue(title, headline.words)
+    return Phrase("{title}; {quotation}", title=title, quotation=_in_passing(headline))
+
+
+def with_clue(title: str, words: str) -> Phrase:
+    """Return a title that says only that something failed, with the words of the line that shows best why."""
+    return Phrase("{title}; the log says: {words}", title=title, words=words)
+
+
+def _has_speaker(line: Statement) -> bool:
+    return bool(line.speaker) and line.origin not in (Origin.AGENT, Origin.PASTE)
+
+
+def _in_passing(line: Statement) -> Phrase:
+    """Return a clause with a line and its speaker."""
+    if line.speaker.startswith("/"):
+        return Phrase("{log} says: {words}", log=PurePosixPath(line.speaker).name, words=line.words)
+    return Phrase("{program} logged: {words}", program=line.speaker, words=line.words)
+
+
+def _caveat(explanation: Explanation) -> str:
+    """Return what a quotation in the title is worth."""
+    headline, trouble = explanation.headline, explanation.trouble
+    if headline is None or not _has_speaker(headline):
+        return ""
+    if headline.origin is Origin.BYSTANDER and trouble.resource:
+        return Phrase(
+            "That message is from the same time, but it may have nothing to do with {resource}.",
+            resource=trouble.resource,
+        )
+    node = trouble.node or Phrase("the node")
+    return Phrase("The quoted error was logged on {node} at that time. It is a lead, not a proven cause.", node=node)
+
+
+def _quotations(incident: Incident, explanation: Explanation, alike: Sequence[Explanation]) -> Iterator[Part]:
+    """Yield what the programs said, the line that decides first, and none whose words are known by then."""
+    trouble, known, fault = explanation.trouble, explanation.known, explanation.fault
+    message = known.said if known and known.row and not (known.row.restates or known.row.event) else None
+    reason = explanation.reason if known is None or (fault and message is None) else None
+    sentences = {
+        message: Phrase("The message: {words}.", words=message and message.words),
+        reason: Phrase("The agent's message: {said}.", said=reason and reason.words),
+    }
+    lines = [(trouble, line) for line in (fault and fault.said, explanation.headline, message, reason) if line]
+    lines = [(trouble, line) for _, line in lines if line.source or line in sentences]
+    lines += [*((trouble, line) for line in explanation.leads), *_on_other_nodes(explanation, alike)]
+    known_words: list[str] = []
+    for its_trouble, line in lines:
+        if not (known_words and is_mentioned(line.words, *known_words)):
+            known_words.append(line.words)
+            yield quotation(incident, its_trouble, line, sentences.get(line))
+
+
+def _on_other_nodes(explanation: Explanation, alike: Sequence[Explanation]) -> Iterator[tuple[Trouble, Statement]]:
+    """Yield the reasons that differ from the first lead."""
+    shapes = {shape_of(line.words) for line in explanation.leads}
+    for other in alike[:_MOST_NODES]:
+        for lead in other.leads[:1] if other.trouble.node != explanation.trouble.node else ():
+            is_own_reason = lead.origin <= Origin.AGENT and lead.weight is Weight.REASON
+            if (is_own_reason or not shapes) and shape_of(lead.words) not in shapes:
+                yield other.trouble, lead
+
+
+def quotation(incident: Incident, trouble: Trouble, line: Statement, sentence: str | None = None) -> Part:
+    """Return the part that quotes a line of a trouble."""
+    speaker = _agent_name(trouble) if line.origin is Origin.AGENT else PurePosixPath(line.speaker).name or None
+    return Part(Aspect.SAID, sentence or _sentence(trouble, line), quotes(incident, [line.source]), speaker, line.words)
+
+
+def also_relevant(speaker: str | None, words: str, proof: tuple[Evidence, ...]) -> Part:
+    """Return the part that quotes an error of which nothing shows that it belongs to the finding."""
+    if speaker:
+        sentence = Phrase("This message from {writer} may also be relevant: {words}.", writer=speaker, words=words)
+    else:
+        sentence = Phrase("This message may also be relevant: {words}.", words=words)
+    return Part(Aspect.OPEN, sentence, proof)
+
+
+def _sentence(trouble: Trouble, line: Statement) -> str:
+    if line.origin is Origin.PASTE:
+        return Phrase("The most relevant line around that time: {words}.", words=line.words)
+    if line.origin is Origin.AGENT:
+        return Phrase("The agent also wrote: {lines}.", lines=line.words)
+    if not line.speaker:  # a test of its configuration, or the status of its unit
+        return Phrase("On {node|the node}, the service reports: {words}.", node=trouble.node, words=line.words)
+    node = trouble.node or Phrase("the node")
+    return Phrase("At that time on {node}, {quotation}.", node=node, quotation=_in_passing(line))
+
+
+def _agent_name(trouble: Trouble) -> str | None:
+    return None if trouble.agent == UNKNOWN_FENCE_AGENT else trouble.agent_type
+
+
+def _facts(incident: Incident, explanation: Explanation) -> Iterator[Part]:
+    """Yield the facts that bear on the cause, and what is ruled out or still open."""
+    cause, fault = explanation.cause, explanation.fault
+    yield from cause.parts
+    yield from fault.parts if fault and fault is not cause else ()
+    yield from [part for other in explanation.other_faults for part in other.parts][:_MOST_OTHER_FAULTS]
+    candidates = [each for each in explanation.hypotheses if each.basis is Basis.CANDIDATE and cause.basis is Basis.ROW]
+    for each in candidates:
+        for fact in each.parts if each.status is Status.RULED_OUT else ():  # without a fact it does not apply at all
+            verdict = Phrase("The files rule out that {cause}.", cause=each.clause)
+            yield fact._replace(sentence=Phrase.joined([verdict, fact.sentence]))
+    if still_open := [each for each in candidates if each.status is Status.OPEN]:
+        causes = Phrase.joined((each.clause for each in still_open), "; ")
+        yield Part(
+            Aspect.OPEN,
+            Phrase.counted("Possible cause: {causes}.", "Possible causes: {causes}.", len(still_open), causes=causes),
+        )
+        yield from (fact for each in still_open for fact in each.parts)
+    trouble = explanation.trouble
+    if trouble.failure and trouble.timed_out and cause.basis is not Basis.RULE and not cause.time_helps:
+        at = Phrase(" at {time}", time=clock(trouble.time_us)) if is_logged(incident, trouble.failure) else ""
+        words = {"resource": trouble.resource, "operation": trouble.operation, "at": at}
+        yield Part(Aspect.IMPACT, Phrase("{resource} kept waiting until its {operation} timed out{at}.", **words))
+
+
+def _remedy(incident: Incident, explanation: Explanation, frame: Frame, own: tuple[str, ...]) -> tuple[str, ...]:
+    """Return the steps: the fix of a fault replaces those that search for the cause, unless a row has them."""
+    trouble, known, fault, headline = explanation.trouble, explanation.known, explanation.fault, explanation.headline
+    if fault and fault.fix and (fault is explanation.cause or known is None):
+        return *frame.before, *fault.fix, *frame.after
+    steps = (*frame.before, *known.fix, *(own if known.time_helps else frame.after)) if known else own
+    spoken = headline or (known.said if known and known.row and not known.row.restates else None)
+    if spoken and spoken.origin is Origin.SERVICE and trouble.resource:
+        steps = _without(agent_log(incident, trouble.resource), steps)
+    is_lead = headline and _has_speaker(headline) and headline.origin is not Origin.BYSTANDER
+    if is_lead and trouble.operation not in (
+        "stop",
+        None,
+    ):  # the steps after a failed stop protect the data, and stay first
+        steps = Phrase("Start with the quoted error on {node}.", node=trouble.node or Phrase("the node")), *steps
+    return *(fault.fix if fault else ()), *steps
+
+
+def _without(search: Command, steps: tuple[str, ...]) -> tuple[str, ...]:
+    """Return the steps without the one that searches the cluster's log: the service wrote its reason elsewhere."""
+    place = steps.index(search) if search in steps else 0
+    if not place or any(isinstance(step, Command) for step in (steps[place - 1], *steps[place + 1 : place + 2])):
+        return steps
+    return *steps[: place - 1], *steps[place + 1 :]
+
+
+def _verify(incident: Incident, draft: Finding, explanation: Explanation) -> tuple[str, ...]:
+    """Return how to see that the fix of a cause worked."""
+    if explanation.trouble.kind is TroubleKind.MESSAGE:
+        return draft.verify
+    then = (watch(incident),) if explanation.trouble.failure else draft.verify
+    return tuple(dict.fromkeys((*explanation.cause.verify, *then)))

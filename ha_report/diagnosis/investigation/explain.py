@@ -1,0 +1,203 @@
+"""Tests the hypotheses on a trouble, and chooses its cause.  Nothing else chooses one."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.investigation.fault_hypotheses import fault_hypotheses
+from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis, Status
+from ha_report.diagnosis.investigation.leads import has_given_up, leads_of
+from ha_report.diagnosis.investigation.row_hypotheses import row_hypotheses
+from ha_report.diagnosis.investigation.row_search import row_for
+from ha_report.diagnosis.investigation.statements import Origin, Statement, statement_with, statements_of
+from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, symptom_in_messages
+from ha_report.incident.finding import Aspect
+from ha_report.incident.lines.message_clarity import Clarity, clarity
+from ha_report.incident.lines.message_form import Level, Weight, clause_of, is_general, is_mentioned
+from ha_report.incident.operations.failure_wording import reported_reason
+from ha_report.incident.trouble import Trouble, TroubleKind
+from ha_report.knowledge.model import FAULT, OPEN_CAUSE
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_MOST_LEADS = 5  # that are tested, and in which the names of faulty things are looked for
+_MOST_QUOTED = 3  # lines of an agent whose reason no row knows
+
+
+def explain(
+    incident: Incident,
+    trouble: Trouble,
+    of_rule: Hypothesis,
+    found: FoundSymptom | None = None,
+    nodes: str | None = None,
+) -> Explanation:
+    """Return the explanation of a trouble.
+
+    A fault that a message names explains most, then a known message, then what the rule sees by itself.  `found` is
+    the row by which the rule knows of the trouble, and `nodes` are all on which it happened.
+    """
+    found = found or row_for(incident, trouble)
+    of_rows = row_hypotheses(incident, trouble, found, nodes) if found else []
+    confirmed = (each for each in of_rows[1:] if each.row)
+    known = _as_sure_as_its_words(next(confirmed, of_rows[0]), found, of_rule) if found else None
+    stated = known or of_rule
+    reason = _reason(incident, trouble)
+    leads = _new_leads(incident, trouble, known, of_rule)
+    quoted = _worth_quoting(trouble, stated, leads)
+    own = [line for line in leads if line.origin <= Origin.AGENT and stated.status is not Status.SHOWN]
+    said = [line for line in (known.said if known and not _restates(known) else reason, *quoted, *own) if line]
+    faults = fault_hypotheses(incident, trouble, tuple(dict.fromkeys(line.words for line in said)))
+    fault = _naming(faults[0], said) if faults and _explains_more(faults, stated) else None
+    cause = fault if fault and fault.clause else stated
+    return Explanation(
+        trouble,
+        cause,
+        (of_rule, *of_rows, *faults, *(Hypothesis(Basis.LEAD, "possible", line.words) for line in leads)),
+        known,
+        fault,
+        tuple(other for other in faults[bool(fault) :] if _is_worth_telling(other, fault, stated)),
+        reason,
+        quoted if known else (*quoted, *_other_errors(incident, trouble, reason)),
+        None if cause is fault else _headline(incident, trouble, stated, found, reason, quoted),
+    )
+
+
+def _restates(hypothesis: Hypothesis) -> bool:
+    return hypothesis.row is not None and hypothesis.row.restates and hypothesis.basis is Basis.ROW
+
+
+def _is_of_device(found: FoundSymptom) -> bool:
+    return found.symptom.agents[0].startswith("stonith:")
+
+
+def _general_words(found: FoundSymptom | None) -> str | None:
+    """Return the whole message of a row that matched only a text that any program writes, such as "Permission denied"."""
+    match = found.symptom.search(found.message) if found and found.symptom.agents and not _is_of_device(found) else None
+    is_vague = match is not None and is_general(match[0]) and not any(match.groupdict().values())
+    return clause_of(found.message) if found and is_vague else None
+
+
+def _as_sure_as_its_words(known: Hypothesis, found: FoundSymptom, of_rule: Hypothesis) -> Hypothesis:
+    """Return the hypothesis of a row with the confidence that its message gives it."""
+    if known.status is Status.SHOWN and _general_words(found):
+        return known._replace(confidence="likely")
+    return (
+        known._replace(confidence=of_rule.confidence)
+        if known.time_helps and known.status is not Status.SHOWN
+        else known
+    )
+
+
+def _reason(incident: Incident, trouble: Trouble) -> Statement | None:
+    if trouble.failure is None:
+        return next((line for line in leads_of(incident, trouble) if line.origin is Origin.AGENT), None)
+    words = reported_reason(incident, trouble.failure)
+    return statement_with(incident, trouble, words)._replace(words=words, origin=Origin.AGENT) if words else None
+
+
+def _new_leads(incident: Incident, trouble: Trouble, known: Hypothesis | None, of_rule: Hypothesis) -> list[Statement]:
+    """Return the best leads, without the message of the row and the lines on which the rule rests."""
+    row = known.row if known else None
+    leads = (line for line in leads_of(incident, trouble) if not (row and row.regex and row.pattern.search(line.words)))
+    return [line for line in leads if row or line.origin is Origin.AGENT or line.source not in of_rule.sources][
+        :_MOST_LEADS
+    ]
+
+
+def _worth_quoting(trouble: Trouble, stated: Hypothesis, leads: Sequence[Statement]) -> tuple[Statement, ...]:
+    """Return the best lead if it tells more than the hypothesis does; a service can survive its first error, so also its last."""
+    if not leads or (stated.row and not _restates(stated) and not _adds_to_row(trouble, stated, leads[0])):
+        return ()
+    lead, later = leads[0], [line for line in leads[1:] if line.origin is Origin.SERVICE]
+    if lead.origin is Origin.SERVICE and lead.level is not Level.FATAL and later:
+        return lead, max(later, key=lambda line: (line.level, line.time_us, line.source or ()))
+    return (lead,)
+
+
+def _other_errors(incident: Incident, trouble: Trouble, reason: Statement | None) -> list[Statement]:
+    """Return the last lines that an agent wrote besides a reason that no row knows."""
+    lines = (
+        line for line in statements_of(incident, trouble) if line.origin is Origin.AGENT and line.level > Level.LOW
+    )
+    return [line for line in lines if not is_mentioned(line.words, reason.words)][-_MOST_QUOTED:] if reason else []
+
+
+def _adds_to_row(trouble: Trouble, known: Hypothesis, lead: Statement) -> bool:
+    """Say whether a lead is worth reading beside a row; beside a proved cause, only the service's own reason is."""
+    if (known.said and is_mentioned(lead.words, known.said.words)) or lead.origin > Origin.AGENT:
+        return False
+    is_vague = lead.weight < Weight.REASON and clarity(lead.words) < Clarity.EVENT
+    if is_vague and symptom_in_messages(trouble.agent, [lead.words]):
+        return False  # another row knows it, and lost against this one
+    is_own_reason = lead.origin is Origin.SERVICE and lead.weight is Weight.REASON
+    return known.status is not Status.SHOWN or (is_own_reason and trouble.kind is TroubleKind.OPERATION)
+
+
+def _headline(
+    incident: Incident,
+    trouble: Trouble,
+    stated: Hypothesis,
+    found: FoundSymptom | None,
+    reason: Statement | None,
+    quoted: Sequence[Statement],
+) -> Statement | None:
+    """Return the line that belongs in the title, if that names no reason yet."""
+    if (
+        quoted
+        and not is_mentioned(quoted[0].words, stated.clause)
+        and _needs(incident, trouble, stated, reason, quoted[0])
+    ):
+        return quoted[0]
+    words = _general_words(found)
+    is_news = words and not is_general(words) and not is_mentioned(words, stated.clause)
+    return Statement(None, words, Level.NONE, Origin.PASTE) if words and is_news else None
+
+
+def _needs(incident: Incident, trouble: Trouble, stated: Hypothesis, reason: Statement | None, lead: Statement) -> bool:
+    """Say whether the title of a hypothesis needs a lead."""
+    if not _is_close(trouble, lead):
+        return False
+    is_own_reason = lead.origin <= Origin.AGENT and lead.weight is Weight.REASON
+    is_final = is_own_reason and trouble.timed_out and has_given_up(incident, trouble)
+    if stated.row:
+        has_ended = bool(stated.row.programs) and stated.row.down != FAULT and stated.confidence == OPEN_CAUSE
+        is_last_word = has_ended and lead.origin is Origin.SERVICE
+        return _restates(stated) or is_last_word or (is_final and stated.status is not Status.SHOWN)
+    if trouble.timed_out or trouble.failure is None:
+        return is_final
+    if reason is None:
+        return lead.origin is not Origin.PASTE or stated.status is Status.OPEN
+    if lead.origin is not Origin.AGENT:
+        return is_own_reason or clarity(reason.words) < Clarity.EVENT
+    is_only_reason = is_mentioned(reason.words, stated.clause) and not is_mentioned(lead.words, reason.words)
+    return is_only_reason and (is_mentioned(reason.words, lead.words) or clarity(reason.words) < Clarity.EVENT)
+
+
+def _is_close(trouble: Trouble, lead: Statement) -> bool:
+    """Say whether a lead is close enough for a title: in a long time, some program always complains."""
+    if lead.origin is Origin.BYSTANDER:
+        return trouble.operation in ("start", None) and not trouble.timed_out
+    return lead.origin is not Origin.KERNEL or lead.weight is Weight.REASON
+
+
+def _explains_more(faults: Sequence[Hypothesis], stated: Hypothesis) -> bool:
+    """Say whether the closest fault explains more than a row or the rule; one that no message names must be the only one."""
+    if faults[0].status is not Status.OPEN:
+        return True
+    return len(faults) == 1 and stated.row is None and stated.status is not Status.SHOWN
+
+
+def _naming(fault: Hypothesis, lines: Sequence[Statement]) -> Hypothesis:
+    """Return a fault with the first line that names the faulty thing."""
+    names = fault.thing or "", (fault.thing or "").rpartition("/")[2]
+    return fault._replace(said=next((line for name in names for line in lines if name in line.words), None))
+
+
+def _is_worth_telling(other: Hypothesis, fault: Hypothesis | None, stated: Hypothesis) -> bool:
+    """Say whether a fault besides the cause is worth a sentence: the table of differences has all of them."""
+    if fault is None:
+        return stated.status is not Status.SHOWN
+    differs = any(part.aspect is Aspect.DIFFERS for part in other.parts)
+    return other.status is Status.SHOWN or (fault.status is not Status.SHOWN and differs)

@@ -1,0 +1,138 @@
+"""Makes hypotheses of what the facts of a node show to be wrong with the things that a trouble names."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from itertools import chain
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import Command, is_command
+from ha_report.diagnosis.investigation.faults.addresses import address_faults
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry, closest
+from ha_report.diagnosis.investigation.faults.named import Message
+from ha_report.diagnosis.investigation.faults.parameters import changed_parameters, misspelt_parameters
+from ha_report.diagnosis.investigation.faults.paths import path_faults
+from ha_report.diagnosis.investigation.faults.software import software_faults
+from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
+from ha_report.diagnosis.investigation.leads import leads_of
+from ha_report.diagnosis.investigation.statements import Origin, statements_of
+from ha_report.incident import troubles
+from ha_report.incident.addresses import is_address
+from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.finding import Part
+from ha_report.incident.history.last_state import cluster_nodes, whereabouts
+from ha_report.incident.history.stays import stays_of
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.phrases import listed
+from ha_report.incident.trouble import Trouble, TroubleKind
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_CONFIDENCES = {Bearing.PROVED: "certain", Bearing.NAMED: "likely", Bearing.NEARBY: "possible"}
+_MOST_LINES = 50  # of the trouble, in which further names are looked for
+
+
+@per_incident
+def fault_hypotheses(incident: Incident, trouble: Trouble, messages: tuple[str, ...]) -> tuple[Hypothesis, ...]:
+    """Return the faults of the trouble's node, the closest first; that one with its fix for all nodes that have it.
+
+    The facts are of the time of the gathering, so they say nothing of a trouble that is over.  A start can fail for any
+    thing that the resource uses; of other troubles only what their messages prove counts.
+    """
+    if trouble.node is None or trouble.lasts is False or not incident.facts:
+        return ()
+    if trouble.failure and is_address(trouble.failure):  # the rules on addresses compare the networks
+        return ()
+    lines = [line.words for line in statements_of(incident, trouble) if line.origin <= Origin.AGENT][-_MOST_LINES:]
+    parameters = parameters_of(incident, trouble.resource or "") or {}
+    context = tuple(map(Message, dict.fromkeys((*parameters.values(), *lines))))
+    peers = tuple(node for node in _peers(incident, trouble.resource or "") if node != trouble.node)
+    inquiry = Inquiry(incident, trouble, trouble.node, peers, tuple(map(Message.of, messages)), context)
+    faults = _faults(inquiry)
+    if trouble.failure is None or trouble.kind is not TroubleKind.OPERATION or trouble.operation == "stop":
+        faults = [fault for fault in faults if fault.bearing is Bearing.PROVED]
+    others = [dict(_elsewhere(inquiry, fault)) if fault is faults[0] else {} for fault in faults]
+    return tuple(_hypothesis(inquiry.node, *each) for each in zip(faults, others, strict=True))
+
+
+def _hypothesis(node: str, fault: Fault, others: Mapping[str, Fault]) -> Hypothesis:
+    return Hypothesis(
+        Basis.FAULT,
+        _CONFIDENCES[fault.bearing],
+        fault.title,
+        parts=(*fault.parts, *_also_on(fault, others)),
+        fix=tuple(_for_all_nodes({node: fault, **others})),
+        verify=fault.verify,
+        key=(fault.thing, fault.title),
+        thing=fault.thing,
+        also_on=tuple(others),
+    )
+
+
+def _faults(inquiry: Inquiry) -> list[Fault]:
+    finders = (
+        misspelt_parameters,
+        changed_parameters,
+        software_faults,
+        path_faults,
+        address_faults,
+    )  # the deepest cause first
+    return closest(chain.from_iterable(find(inquiry) for find in finders))
+
+
+@per_incident
+def _lasting(incident: Incident, resource: str) -> dict[str | None, Trouble]:
+    """Return for each node the last failure of a resource, if that lasts."""
+    last_ones = {failure.node: failure for failure in failures(incident) if failure.resource == resource}
+    return {node: trouble for node, last in last_ones.items() if (trouble := troubles.of_failure(incident, last)).lasts}
+
+
+@per_incident
+def _peers(incident: Incident, resource: str) -> tuple[str, ...]:
+    """Return the nodes on which no failure of a resource lasts; first where it runs, then where it ran."""
+    ran = (stay.node for stay in reversed(stays_of(incident, resource)))
+    nodes = dict.fromkeys((*whereabouts(incident, resource).running, *ran, *cluster_nodes(incident)))
+    return tuple(node for node in nodes if node not in _lasting(incident, resource))
+
+
+def _elsewhere(first: Inquiry, cause: Fault) -> Iterator[tuple[str, Fault]]:
+    """Yield the same fault of the other nodes, also of those on which the resource was not tried."""
+    incident = first.incident
+    for node in cluster_nodes(incident):
+        if node != first.node and node not in whereabouts(incident, first.resource).running:
+            inquiry = first._replace(node=node, peers=tuple(peer for peer in first.peers if peer != node))
+            own = _lasting(incident, first.resource).get(node)
+            is_alike = own and any(cause.thing in line.words for line in leads_of(incident, own))
+            faults = _faults(inquiry._replace(trouble=own) if own and is_alike else inquiry)
+            yield from ((node, fault) for fault in faults if (fault.thing, fault.title) == (cause.thing, cause.title))
+
+
+def _also_on(cause: Fault, others: Mapping[str, Fault]) -> Iterator[Part]:
+    """Yield that other nodes have the same fault, unless it is one of the configuration."""
+    if cause.parts and (
+        different := {
+            node: fault.parts[0] for node, fault in others.items() if fault.parts and fault.parts != cause.parts
+        }
+    ):
+        proof = tuple(line for part in different.values() for line in part.proof[:1])
+        yield Part(cause.parts[0].aspect, Phrase("The same is true of {nodes}.", nodes=listed(different)), proof)
+
+
+def _for_all_nodes(faults: Mapping[str, Fault]) -> Iterator[str]:
+    """Yield the fixes, each once with all nodes that need the same commands."""
+    nodes_by_commands: dict[tuple[str, ...], list[str]] = defaultdict(list)
+    for node, fault in faults.items():
+        key = fault.thing, *filter(is_command, fault.fix)
+        nodes_by_commands[key].append(node)
+    for first, *others in nodes_by_commands.values():
+        for step in faults[first].fix:
+            if others and isinstance(step, Command):
+                yield step.on(None)
+            elif others and isinstance(step, Phrase) and step.template and "node" in step.words:
+                yield Phrase(step.template, **{**step.words, "node": listed([first, *others])})
+            else:
+                yield step

@@ -1,0 +1,83 @@
+"""A hypothesis: something that may explain a trouble, and what the files say of it."""
+
+from __future__ import annotations
+
+from enum import Enum, IntEnum
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.knowledge.model import OPEN_CAUSE
+
+if TYPE_CHECKING:
+    from ha_report.diagnosis.investigation.statements import Statement
+    from ha_report.incident.finding import Part
+    from ha_report.incident.model import Source
+    from ha_report.incident.trouble import Trouble
+    from ha_report.knowledge.model import Symptom
+
+RULED_OUT = "ruled out"  # instead of a confidence
+
+
+class Status(IntEnum):
+    """What the files say of a hypothesis, the strongest first."""
+
+    SHOWN = 0  # the message itself states it, or a message and a fact agree
+    INFERRED = 1  # one of them points to it, and nothing contradicts it
+    OPEN = 2  # the files lack the fact that would decide
+    RULED_OUT = 3  # a fact contradicts it
+
+
+_STATUSES = {
+    "certain": Status.SHOWN,
+    OPEN_CAUSE: Status.INFERRED,
+    "likely": Status.INFERRED,
+    "possible": Status.OPEN,
+    RULED_OUT: Status.RULED_OUT,
+}
+
+
+class Basis(Enum):
+    """Where a hypothesis comes from."""
+
+    RULE = "rule"  # what the result or the state says by itself
+    ROW = "row"  # a known message
+    CANDIDATE = "candidate"  # one of the causes that a row lists
+    FAULT = "fault"  # in the facts of a node
+    LEAD = "lead"  # a line of unknown meaning
+
+
+class Hypothesis(NamedTuple):
+    """A possible cause, with all that a finding says if it is chosen."""
+
+    basis: Basis
+    confidence: str
+    clause: str  # what is wrong, for a title; empty if the program's own words are the better title
+    cause: str = ""  # sentences
+    said: Statement | None = None  # the message on which it rests
+    parts: tuple[Part, ...] = ()  # the facts that bear on it
+    sources: tuple[Source, ...] = ()  # further proof
+    fix: tuple[str, ...] = ()
+    verify: tuple[str, ...] = ()
+    row: Symptom | None = None
+    key: tuple[str, ...] = ()  # is equal for the same cause on another node
+    thing: str | None = None  # what is faulty, such as a path or a port
+    also_on: tuple[str, ...] = ()  # other nodes on which the same cause waits
+    time_helps: bool = False  # the operation timed out, and may only have needed longer
+
+    @property
+    def status(self) -> Status:
+        """What the files say of it."""
+        return _STATUSES[self.confidence]
+
+
+class Explanation(NamedTuple):
+    """What was found out about a trouble."""
+
+    trouble: Trouble
+    cause: Hypothesis
+    hypotheses: tuple[Hypothesis, ...]  # all that were tested
+    known: Hypothesis | None = None  # of the row that knows its message, or of that row's confirmed candidate
+    fault: Hypothesis | None = None  # that is to be fixed first; it is the cause unless it has no clause
+    other_faults: tuple[Hypothesis, ...] = ()  # that are worth a sentence
+    reason: Statement | None = None  # that its agent gave
+    leads: tuple[Statement, ...] = ()  # that are worth quoting, the best first
+    headline: Statement | None = None  # the line that belongs in the title, as that names no reason

@@ -1,0 +1,212 @@
+"""Makes hypotheses of a row and of the causes that it lists, and tests these: each is confirmed, ruled out, or open."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import groupby
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice.command_type import filled_in, real
+from ha_report.diagnosis.advice.symptom_steps import lines_of
+from ha_report.diagnosis.investigation.faults.candidates import TESTS, TestResult
+from ha_report.diagnosis.investigation.faults.inquiry import Inquiry
+from ha_report.diagnosis.investigation.hypothesis import RULED_OUT, Basis, Hypothesis
+from ha_report.diagnosis.investigation.statements import statement_with
+from ha_report.diagnosis.investigation.symptom_match import SEARCHED, FoundSymptom, sentence, values_in
+from ha_report.incident.configuration import OpenFile
+from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.history.last_state import cluster_nodes, whereabouts
+from ha_report.incident.lines.system_log import system_lines, words_of
+from ha_report.incident.nodes.path_users import named, path_users
+from ha_report.incident.operations.failures import agent_message
+from ha_report.incident.phrases import clean
+from ha_report.incident.troubles import UNKNOWN_FENCE_AGENT
+from ha_report.knowledge.base import needs_service
+from ha_report.knowledge.model import OPEN_CAUSE, Advice, Candidate, Run, Step, Symptom
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.trouble import Trouble
+
+_MOST_LINES = 30  # of an agent, its last ones: one that waits repeats its messages
+_MOST_PROOF = 3  # lines of the system log, and of lsof or fuser
+_DEFAULTS = {"pgdata": "/var/lib/pgsql/data"}  # of agents; they hold only if it is known that nothing else is set
+_WORDS = ("reason", "why", "error", "words")  # groups with a clause of the message, not with a name
+_READ_LOG = (Phrase("Read what its agent logged:"), Advice("agent_log", ("{resource}",)))
+
+
+def row_hypotheses(incident: Incident, trouble: Trouble, found: FoundSymptom, nodes: str | None) -> list[Hypothesis]:
+    """Return the hypothesis of a row, and then those of its candidates; `nodes` are all on which it happened."""
+    row = found.symptom
+    inquiry = Inquiry(incident, trouble, trouble.node or "", named=_names(incident, trouble, found, nodes))
+    pattern = re.compile(row.system_log) if row.system_log else None
+    proof = system_lines(incident, trouble.node, trouble.time_us, pattern)[:_MOST_PROOF] if pattern else []
+    users = _users(incident, trouble, row, inquiry.named)[:_MOST_PROOF]
+    texts = [
+        found.message,
+        *map(agent_message, trouble.reports[-_MOST_LINES:]),
+        *trouble.reasons,
+        *map(words_of, proof),
+    ]
+    results = [(candidate, *_tested(inquiry, candidate, texts)) for candidate in row.candidates]
+    checks = _checks([candidate for candidate, result, _ in results if result.holds is None])
+    logged = Phrase("At that time the log says: {line}.", line=words_of(proof[0])) if proof else ""
+    is_shared = row.is_of_configuration and row.confidence == "certain"
+    of_row = Hypothesis(
+        Basis.ROW,
+        "likely" if users and found.proof == OPEN_CAUSE else found.proof,
+        _worded(row, row.title, inquiry.named),
+        _worded(row, row.cause, inquiry.named),
+        statement_with(incident, trouble, found.message),
+        parts=(Part(Aspect.CAUSE, logged, tuple(proof)),) if proof else (),
+        sources=tuple(user.source for user in users),
+        fix=_remedy(inquiry, (*checks, *row.remedy)),
+        verify=tuple(lines_of(incident, row.verify, inquiry.named)),
+        row=row,
+        key=(row.id, sentence(row.title, found.groups)),
+        also_on=tuple(cluster_nodes(incident)) if is_shared else (),
+        time_helps=trouble.timed_out and row.time_helps and not found.of_service,
+    )
+    return [of_row, *(_of_candidate(inquiry, found, of_row, *each) for each in results)]
+
+
+def _tested(inquiry: Inquiry, candidate: Candidate, texts: Sequence[str]) -> tuple[TestResult, str | None]:
+    """Return what the files say of a candidate, and the message that has its words.
+
+    Words that no line has rule nothing out: the line may be cut or lost.
+    """
+    if candidate.test:
+        return TESTS[candidate.test].run(inquiry), None
+    return found_words(candidate, texts) if candidate.words else (TestResult(None), None)
+
+
+def found_words(candidate: Candidate, texts: Sequence[str]) -> tuple[TestResult, str | None]:
+    """Return the values of a candidate's words, and the first text that has them; they can also span several texts."""
+    lines = [clean(text)[:SEARCHED] for text in texts]
+    whole = "; ".join(lines)[:SEARCHED]
+    found = [match for line in (*lines, whole) for match in candidate.pattern.finditer(line)]
+    if not found:
+        return TestResult(None), None
+    names = max(map(values_in, found), key=len)
+    return TestResult(holds=True, names=names), found[0].string if found[0].string in lines else None
+
+
+def _of_candidate(
+    inquiry: Inquiry,
+    found: FoundSymptom,
+    of_row: Hypothesis,
+    candidate: Candidate,
+    result: TestResult,
+    message: str | None,
+) -> Hypothesis:
+    incident, row = inquiry.incident, found.symptom
+    inquiry = inquiry._replace(named={**inquiry.named, **result.names})
+    clause = sentence(candidate.say, inquiry.named)
+    if not result.holds:
+        aspect, confidence = (Aspect.OPEN, "possible") if result.holds is None else (Aspect.RULED_OUT, RULED_OUT)
+        facts = (Part(aspect, result.fact, quotes(incident, result.sources)),) if result.fact else ()
+        return Hypothesis(Basis.CANDIDATE, confidence, clause, parts=facts)
+    because = Phrase("{title}, because {why}", title=_worded(row, row.title, inquiry.named), why=clause)
+    waiting = (
+        node
+        for node in cluster_nodes(incident)
+        if candidate.everywhere or (candidate.test and TESTS[candidate.test].run(inquiry._replace(node=node)).holds)
+    )
+    return of_row._replace(
+        basis=Basis.CANDIDATE,
+        confidence=candidate.confidence if result.is_sure and found.agent_known else "likely",
+        clause=_worded(row, candidate.title, inquiry.named) if candidate.title else because,
+        cause=Phrase.joined([_worded(row, candidate.cause or row.cause, inquiry.named), result.fact]),
+        said=statement_with(incident, inquiry.trouble, message) if message else of_row.said,
+        sources=(*result.sources, *of_row.sources),
+        fix=_remedy(inquiry, candidate.fix or row.remedy),
+        key=(*of_row.key, candidate.say),
+        also_on=tuple(waiting),
+        time_helps=of_row.time_helps and candidate.time_helps,
+    )
+
+
+def _names(incident: Incident, trouble: Trouble, found: FoundSymptom, nodes: str | None) -> dict[str, str]:
+    """Return the values for the names in a row's texts."""
+    row = found.symptom
+    names = {**(_of_resource(incident, trouble, nodes) if row.agents else {}), **found.groups, **trouble.named}
+    names["sid"] = (names.get("sap_sid") or names.get("SID", "")).lower()  # SAP names accounts so
+    if users := _users(incident, trouble, row, names):
+        names["users"] = Phrase(" by {processes}", processes=named(users))
+    subject = filled_in(row.subject, real(names))
+    return {**names, "subject": subject} if subject else names
+
+
+def _of_resource(incident: Incident, trouble: Trouble, nodes: str | None) -> dict[str, str]:
+    """Return the parameters of a resource and what failed; of a fence device, also its agent and its likeliest plug."""
+    configured = parameters_of(incident, trouble.resource) if trouble.resource else None
+    parameters = {} if configured is None else {**_DEFAULTS, **configured}
+    names = {name: value for name, value in parameters.items() if value and not re.search(r"[{}\0]", value)}
+    if (trouble.agent or "").startswith("stonith:") and trouble.agent != UNKNOWN_FENCE_AGENT:
+        plug = names.get("plug") or names.get("port") or names.get("pcmk_host_list", "").split(" ")[0]
+        names |= {"agent": trouble.agent_type or "", "plug": plug}
+    node = trouble.node or Phrase("the node")
+    return names | {
+        "resource": trouble.resource or Phrase("the resource"),
+        "node": node,
+        "nodes": nodes or node,
+        "operation": trouble.operation or "operation",
+        "agent_type": agent_type(agent_of(incident, trouble.resource)) or "" if trouble.resource else "",
+        "time_us": str(trouble.time_us or ""),
+    }
+
+
+def _users(incident: Incident, trouble: Trouble, row: Symptom, names: Mapping[str, str]) -> list[OpenFile]:
+    """Return what uses the path that a row reports as in use."""
+    return path_users(incident, trouble.resource, trouble.node, str(sentence(row.in_use, names))) if row.in_use else []
+
+
+def _worded(row: Symptom, template: str, names: Mapping[str, str]) -> str:
+    """Return a text of a row.  Those of daemons are whole sentences, so the words that begin one get a capital letter."""
+    if row.programs and template.startswith("{"):
+        names = {**names, **{name: names[name][:1].upper() + names[name][1:] for name in _WORDS if name in names}}
+        if template.startswith("{node") and isinstance(names.get("node"), Phrase):
+            names = {**names, "node": Phrase("This node")}
+    return sentence(template, names)
+
+
+def _checks(candidates: Sequence[Candidate]) -> Iterator[Step]:
+    """Yield the checks of candidates, without those that an earlier one includes."""
+    known: set[Step] = set()
+    for candidate in candidates:
+        if not known.issuperset(candidate.check):
+            known.update(candidate.check)
+            yield from candidate.check
+
+
+def _remedy(inquiry: Inquiry, steps: Sequence[Step]) -> tuple[str, ...]:
+    """Return the steps that work in the cluster's last state: a service that is stopped cannot be asked."""
+    incident, resource = inquiry.incident, inquiry.resource
+    if any(map(_asks_service, steps)) and resource and inquiry.node in whereabouts(incident, resource).stopped:
+        steps = [*_without_questions(steps)]
+        steps = [*_READ_LOG, *steps] if all(isinstance(step, str) for step in steps) else steps
+    return tuple(lines_of(incident, steps, inquiry.named))
+
+
+def _without_questions(steps: Sequence[Step]) -> Iterator[Step]:
+    """Yield the steps without those that ask the service; where a sentence leads to one, without all that it leads to."""
+    sentences: list[Step] = []
+    for are_sentences, run in groupby(steps, key=lambda step: isinstance(step, str)):
+        if are_sentences:
+            sentences = [*run]
+            continue
+        commands = [*run]
+        if _asks_service(commands[0]):
+            yield from (step for step in sentences if not str(step).endswith(":"))
+        else:
+            yield from (*sentences, *(step for step in commands if not _asks_service(step)))
+        sentences = []
+    yield from sentences
+
+
+def _asks_service(step: Step) -> bool:
+    return isinstance(step, Run) and needs_service(step.name)

@@ -1,0 +1,28 @@
+"""The lines of any program in files that somebody chose, such as a paste or a single log; not in a collector's bundle."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ha_report.incident.cache import per_incident
+from ha_report.incident.model import Evidence, InputFile, Source
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_REACH = 2000  # lines before the end of a file; further back, only the lines around a trouble are read again
+_UNPACKED = 10_000  # lines: so far a compressed file is unpacked a second time
+
+
+@per_incident
+def pasted_text(incident: Incident) -> dict[str, list[Evidence]]:
+    """Return the last lines of each such file, without routine lines."""
+    chosen = (entry for entry in incident.inputs if entry.skipped is None and entry.path not in incident.gathered)
+    return {entry.path: _last_lines(incident, entry) for entry in chosen}
+
+
+def _last_lines(incident: Incident, entry: InputFile) -> list[Evidence]:
+    if entry.lines > _UNPACKED and incident.quotes.is_compressed(entry.path):
+        return []
+    lines = incident.quotes.around(Source(entry.path, incident.quotes.length(entry.path) or entry.lines), _REACH, 0)
+    return [line for line in lines if line.text]

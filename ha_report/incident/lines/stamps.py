@@ -1,0 +1,52 @@
+"""The time at the head of a line of any program, as it is written: without a year or a zone."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from ha_report.times import instant
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.trouble import Trouble
+
+DAY_S = 86400
+_HEAD = 80  # characters
+_CLOCK = when_used(r"(?<![\d:])(\d{1,2}):(\d\d):(\d\d)(?![\d:])")
+_MONTHS = {name: number for number, name in enumerate("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(), 1)}
+_DATE = when_used(
+    r"\d{4}[-/](?P<month>\d\d)[-/](?P<day>\d\d)|(?P<day_2>\d\d?)[- /](?P<name>[A-Z][a-z]{2})[- /]\d{4}|(?P<name_2>[A-Z][a-z]{2}) +(?P<day_3>\d\d?)\b"
+)
+
+
+class Stamp(NamedTuple):
+    """A written time."""
+
+    second: int  # of the day
+    day: tuple[int, int] | None  # month and day
+
+    def is_near(self, other: Stamp, before_s: int, after_s: int) -> bool:
+        """Say whether it is at most so long before or after another time."""
+        if self.day and other.day and self.day != other.day:
+            return False
+        return -after_s <= (other.second - self.second + DAY_S // 2) % DAY_S - DAY_S // 2 <= before_s
+
+
+def stamp_of(text: str) -> Stamp | None:
+    """Return the time at the head of a line."""
+    if (found := _CLOCK.search(text, 0, _HEAD)) is None:
+        return None
+    date = _DATE.search(text, 0, _HEAD)
+    name = date and (date["name"] or date["name_2"])
+    month = _MONTHS.get(name, 0) if name else int(date["month"]) if date else 0
+    day = int(date["day"] or date["day_2"] or date["day_3"]) if date else 0
+    return Stamp(int(found[1]) * 3600 + int(found[2]) * 60 + int(found[3]), (month, day) if month else None)
+
+
+def stamps_of(incident: Incident, trouble: Trouble) -> list[Stamp]:
+    """Return when a trouble happened as the logs of its node may write it: in their own time, and in UTC."""
+    texts = [incident.quotes.evidence(source).text for source in sorted(trouble.sources)[:3]]
+    if trouble.time_us is not None:
+        texts.append(instant(trouble.time_us).strftime("%Y-%m-%d %H:%M:%S"))
+    return [stamp for text in texts if (stamp := stamp_of(text))]
