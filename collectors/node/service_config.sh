@@ -11,6 +11,7 @@
 
 most_configurations=100  # files
 deepest_include=5
+longest_setting=4096  # characters of a line; a shell takes quadratic time to cut one
 largest_configuration=65536  # bytes, without its comments
 
 # Prints the paths at which the services on standard input may have configuration files, or folders of them.
@@ -170,16 +171,16 @@ configurations_in() {
 
 # Passes on a configuration without its comments, up to its limit, and prints what it includes on descriptor 4.
 without_comments() {
-    comment_end='' text_size=0 text_empty=''
+    comment_end='' text_size=0
     while IFS= read -r text_line; do
+        [ ${#text_line} -le $longest_setting ] || { echo '# ha-report: a long line is left out'; continue; }
         cut_comments
-        case $text_line in *[![:space:]]*) ;; *) text_empty=$text_empty$newline; continue ;; esac
-        if [ $((text_size += ${#text_empty} + ${#text_line} + 1)) -gt $largest_configuration ]; then
+        case $text_line in *[![:space:]]*) ;; *) text_line='' ;; esac
+        if [ $((text_size += ${#text_line} + 1)) -gt $largest_configuration ]; then
             echo '# ha-report: the rest is left out'
             break
         fi
-        printf '%s%s\n' "$text_empty" "$text_line"
-        text_empty=''
+        printf '%s\n' "$text_line"
         case $text_line in *[Ii]nclude* | *conf-* | *_file*) note_include ;; esac
     done
 }

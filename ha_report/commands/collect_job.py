@@ -51,7 +51,7 @@ class Job:
             ha_logs=tuple(self.asked["ha_logs"]),
             extra_logs=tuple(self.asked["extra_logs"]),
             quick=self.asked["quick"],
-            service_config=self.asked.get("service_config", "failed"),
+            service_config=self.asked.get("service_config", "none"),  # an older bundle's description names none
             nodes=tuple(self.wanted),
             wait_s=self.wait_s,
             cap_bytes=self.asked["log_limit"] << 20,

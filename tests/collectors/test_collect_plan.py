@@ -8,6 +8,7 @@ from click.testing import CliRunner
 
 from collectors import retry_merge
 from collectors.collect import this_node
+from collectors.description import description
 from collectors.node import collected_items
 from collectors.node.program import Window, program
 from collectors.node.ssh import Access
@@ -45,6 +46,20 @@ def job(*arguments):
 def flow(text):
     """Return the steps of a node's program."""
     return [line.strip() for line in text.rpartition("phases() {\n")[2].partition("\n}\n")[0].splitlines()]
+
+
+@pytest.mark.parametrize(
+    ("arguments", "choice", "words"),
+    [
+        ((), "failed", "every account on the node may read"),
+        (("--service-config", "all", "--no-redact"), "all", "secrets are NOT masked"),
+        (("--service-config", "none"), "none", "of services: none\n"),
+    ],
+)
+def test_the_nodes_and_the_description_are_told_which_configurations_to_gather(arguments, choice, words):
+    planned = job(*arguments)
+    assert f"\nservice_config={choice} " in program(planned.window)
+    assert words in description(planned.manifest)
 
 
 def test_a_program_sends_the_most_valuable_first():

@@ -89,6 +89,11 @@ def test_a_long_file_is_cut_at_64_kb_of_settings(node):
     assert 65000 < text.index("# ha-report: the rest is left out") <= 65536
 
 
+def test_a_very_long_line_is_left_out_and_the_next_keeps_its_number(node):
+    with_config(node, '"a" ' * 50_000 + "# b\nc\n")
+    assert node.files() == {"/app/app.conf": "# ha-report: a long line is left out\nc"}
+
+
 @pytest.mark.parametrize(
     ("status", "choice", "is_gathered"),
     [

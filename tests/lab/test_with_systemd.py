@@ -109,6 +109,15 @@ def test_the_report_names_the_broken_unit(broken):
     assert {outage["resource"] for outage in report["state"]["outages"]} & {"shop", "g_shop"}
 
 
+def test_the_bundle_has_the_unit_and_the_configuration_and_owners_of_the_failed_service(broken):
+    units = (broken / "node02/units.txt").read_text().splitlines()
+    assert {"Id=shop.service", "Id=pacemaker.service", "User=shop", "EnvironmentFile=/etc/shop/env"} <= set(units)
+    assert "==> /etc/shop/env\nPORT=8080\n" in (broken / "node01/service_config.txt").read_text()
+    assert "==> /var/lib/shop\nitself\t" in (broken / "node02/data_folders.txt").read_text()
+    assert " UTC" in (broken / "node02/boots.txt").read_text()
+    assert "systemd-tmpfiles-clean.timer" in (broken / "node02/jobs.txt").read_text()
+
+
 @pytest.mark.usefixtures("broken")
 def test_a_fenced_node_boots_again_and_keeps_its_journal(lab):
     before = lab("exec", "node02", "sh", "-c", f"journalctl --sync; cat {BOOT_ID}")
