@@ -69,9 +69,9 @@ FAULTS = {
         f"primitive svc ocf:halab:Shop {MONITOR} on-fail=block", f"rm {AGENT}", 'Shop is not installed on node01.*"not installed"',
         r"(?i)svc.st(art|op).*node01.*not installed", INSTALL,
     ),
-    "program-removed": Fault(PROGRAM, "rm /opt/shop/serve", "serve exists on node02, but not", r"svc.start.*node01", INSTALL),
-    "program-not-executable": Fault(PROGRAM, "chmod 644 /opt/shop/serve", "serve is not executable", r"svc.start.*node01"),
-    "account-removed": Fault(PROGRAM, "userdel shop", "account shop exists on node02, but not", r"svc.start.*node01", INSTALL),
+    "program-removed": Fault(PROGRAM, "rm /opt/shop/serve", "serve; node01 does not", r"svc.start.*node01", INSTALL),
+    "program-not-executable": Fault(PROGRAM, "chmod 644 /opt/shop/serve", "serve is root:root 644 on node01", r"svc.start.*node01"),
+    "account-removed": Fault(PROGRAM, "userdel shop", "node02 has the account shop", r"svc.start.*node01", INSTALL),
     "node-not-in-host-list": Fault(
         DUMMY, "crm_resource -r st -p pcmk_host_list -v node01", "No fence device is configured for node02", UNCLEAN
     ),

@@ -114,7 +114,7 @@ def test_a_file_may_come_with_a_file_system_that_starts_first(tmp_path):
 def test_an_address_may_use_the_route_that_another_one_brings(tmp_path):
     first = service("first", "IPaddr2", ip="198.51.100.49", nic="eth0", cidr_netmask="24")
     text = cib(f'<group id="g">{first}{address()}</group>', states=[running("first", "app")])
-    files = {"node01/ip_addr.txt": addresses(eth0="192.0.2.1/24"), "node02/ip_addr.txt": WITHOUT}
+    files = {"node01/ip_addr.txt": addresses(eth0="198.51.100.49/24"), "node02/ip_addr.txt": WITHOUT}
     assert told(rehearsed(tmp_path, text, files)) == []
 
 

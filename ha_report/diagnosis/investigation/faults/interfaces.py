@@ -124,7 +124,7 @@ def _off_segment(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault 
     """Return that no interface is in the network of the address.  With nic and cidr_netmask it starts all the same."""
     others, is_needed = interfaces_in_segment(inquiry.incident, address), needs_route(inquiry.trouble.named)
     others.pop(inquiry.node, None)
-    if not is_needed and not others:
+    if not is_needed and not _has_static_address(inquiry.incident, address):
         return None
     segments = network.segments()
     words = {"node": inquiry.node, "segment": _segment(inquiry, address)}
@@ -156,6 +156,15 @@ def _off_segment(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault 
         parameter="ip",
         rc=OcfRc.UNKNOWN_ERROR if is_needed and ":" not in address else None,  # for IPv6, any route will do
     )
+
+
+def _has_static_address(incident: Incident, address: str) -> bool:
+    """Say whether any node is in the network of an address by itself, and not through an address of the cluster."""
+    moving = {ip_of(other) for _, other in addresses(incident)}
+    static = [
+        row for network in last_networks(incident) for row in network.addresses if ip_of(row.address) not in moving
+    ]
+    return bool(NodeNetwork("", None, addresses=static).in_segment(address))
 
 
 def _segment(inquiry: Inquiry, address: str) -> str:
