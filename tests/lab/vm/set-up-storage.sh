@@ -1,5 +1,6 @@
 #!/bin/bash
-# Three services: nginx (systemd unit) and PostgreSQL on XFS on shared LVM on node1, NFS on ext4 on DRBD on node2.
+# After set-up-web.sh: PostgreSQL on XFS on shared LVM on node1, and NFS on ext4 on DRBD on node2.
+# Emulated nodes need a whole core each for this, or operations time out.
 # shellcheck source=tests/lab/vm/lib.sh
 . "$(dirname "$0")/lib.sh"
 on all <<EOT
@@ -36,29 +37,11 @@ mount /dev/vgdb/data /srv/db; cp -a /var/lib/postgresql/15/main /srv/db/; umount
 vgchange -an vgdb
 EOT
 
-# The XML is made here, since crm and pcs take minutes under emulation.
-# primitive ID CLASS:PROVIDER:TYPE MONITOR-INTERVAL [NAME=VALUE ...]
-primitive() {
-    local id=$1 every=$3 class provider type p
-    IFS=: read -r class provider type <<<"$2"
-    shift 3
-    echo "<primitive id='$id' class='$class' ${provider:+provider=\"$provider\"} type='$type'><instance_attributes id='$id-ia'>"
-    for p; do echo "<nvpair id='$id-${p%%=*}' name='${p%%=*}' value='${p#*=}'/>"; done
-    echo "</instance_attributes><operations><op id='$id-monitor' name='monitor' interval='$every' timeout='100s'/>"
-    [ "$type" != drbd ] || echo "<op id='$id-promoted' name='monitor' role='Promoted' interval='59s' timeout='100s'/>"
-    echo "</operations></primitive>"
-}
-nv() { local id=$1 p; shift; echo "<meta_attributes id='$id'>"; for p; do echo "<nvpair id='$id-${p%%=*}' name='${p%%=*}' value='${p#*=}'/>"; done; echo "</meta_attributes>"; }
-# Under emulation Pacemaker would throttle itself to one action at a time.
-on node1 'crm_attribute -n load-threshold -v 2000%; crm_attribute -n node-action-limit -v 4'
 ocf=ocf:heartbeat pg=/usr/lib/postgresql/15/bin
 on node1 <<EOT
 cibadmin -M -c -o configuration --xml-pipe <<'XML'
 <configuration><resources>
-<group id='g-web'>
-$(primitive vip-web $ocf:IPaddr2 120s ip=10.77.0.101 cidr_netmask=24)
-$(primitive web systemd::nginx 10s)
-</group><group id='g-db'>
+<group id='g-db'>
 $(primitive vg-db $ocf:LVM-activate 120s vgname=vgdb vg_access_mode=system_id)
 $(primitive fs-db $ocf:Filesystem 120s device=/dev/vgdb/data directory=/srv/db fstype=xfs)
 $(primitive db $ocf:pgsql 45s pgctl=$pg/pg_ctl psql=$pg/psql pgdata=/srv/db/main config=/etc/postgresql/15/main/postgresql.conf socketdir=/var/run/postgresql logfile=/var/log/postgresql/postgresql-15-main.log)
@@ -72,12 +55,10 @@ $(primitive export-nfs $ocf:exportfs 120s directory=/srv/nfs/share clientspec=10
 </group></resources><constraints>
 <rsc_colocation id='nfs-with-drbd' score='INFINITY' rsc='g-nfs' with-rsc='cl-drbd-nfs' with-rsc-role='Promoted'/>
 <rsc_order id='drbd-before-nfs' first='cl-drbd-nfs' first-action='promote' then='g-nfs' then-action='start'/>
-<rsc_location id='web-prefers-node1' rsc='g-web' node='node1' score='50'/>
 <rsc_location id='db-prefers-node1' rsc='g-db' node='node1' score='50'/>
 <rsc_location id='nfs-prefers-node2' rsc='g-nfs' node='node2' score='50'/>
 </constraints>
-<rsc_defaults>$(nv rsc-options resource-stickiness=100 migration-threshold=3)</rsc_defaults>
-<op_defaults>$(nv op-options timeout=100s)</op_defaults></configuration>
+</configuration>
 XML
 EOT
 settle node1
