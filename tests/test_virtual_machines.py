@@ -1,0 +1,55 @@
+"""Bundles from nodes with a kernel of their own (tests/lab/vmlab), which is too slow to run in a test.
+
+Each folder of tests/data/machines has the name of the script in tests/lab/vm that made its incident.  Incidents followed
+one another on the same machines, so a bundle can also hold what an earlier one left.
+"""
+
+from functools import cache
+from pathlib import Path
+
+import pytest
+
+from benchmarks.incidents.score import report_on
+
+MACHINES = Path(__file__).parent / "data/machines"
+
+
+@cache
+def report_of(name):
+    return report_on(MACHINES / name)
+
+
+def errors_of(name):
+    return [finding for finding in report_of(name)["findings"] if finding["severity"] == "error"]
+
+
+def proof_of(finding):
+    return "\n".join(line["text"] for line in finding["evidence"])
+
+
+@pytest.mark.parametrize(
+    ("name", "resource", "line"),
+    [
+        ("oom-kill", "web", "Memory cgroup out of memory: Killed process 2967 (nginx)"),
+        ("unit-apparmor", "web", "/etc/nginx/conf.d/upload.conf"),
+        ("sbd-disk-lost", None, "/dev/disk/by-id/scsi-0QEMU_QEMU_HARDDISK_sbd"),
+    ],
+)
+def test_the_first_finding_has_the_deciding_line_of_the_journal(name, resource, line):
+    first = errors_of(name)[0]
+    assert (first["resource"], first["node"]) == (resource, "node1")
+    assert line in proof_of(first)
+
+
+@pytest.mark.parametrize("name", ["oom-kill", "unit-apparmor"])
+def test_a_service_that_recovered_is_not_down(name):
+    state = report_of(name)["state"]
+    assert (state["nodes_online"], state["resources_running"], state["outages"]) == (2, 8, [])
+
+
+def test_a_node_whose_kernel_panicked_was_lost_without_a_shutdown():
+    assert [node["node"] for node in report_of("kernel-panic")["state"]["nodes_down"]] == ["node2"]
+    assert any(
+        finding["node"] == "node2" and "Failed to receive the leave message" in proof_of(finding)
+        for finding in errors_of("kernel-panic")
+    )
