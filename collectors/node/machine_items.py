@@ -45,7 +45,7 @@ MACHINE = (
 SERVICES = (
     Item("service_config.txt", "service_configurations | titled service-config", _LOADS_UNITS, 15),
     Item("boot_ends.txt", "boot_ends", NOTHING, 20, needs="journalctl"),
-    Item("jobs.txt", "jobs_that_ran | titled jobs", NOTHING, 20),
-    Item("sar.txt", "sar_reports | titled sar", NOTHING, needs="sar"),
+    Item("jobs.txt", "unless_slow && jobs_that_ran | titled jobs", NOTHING, 20),
+    Item("sar.txt", "unless_slow && sar_reports | titled sar", NOTHING, needs="sar"),
     Item("data_folders.txt", "data_folders | titled data-folders", _LOADS_UNITS, 15),
 )

@@ -243,12 +243,12 @@ note_include() {
 }
 
 service_configurations() {
-    case $service_config in none) return 0 ;; failed) config_wanted=$(failed_resources) ;; *) config_wanted='*' ;; esac
-    [ -n "$config_wanted" ] || return 0
+    case $service_config in none) return 0 ;; failed) note_failed_services ;; *) services=$(services_named '*' | with_defaults) ;; esac
+    [ -n "$services" ] || return 0
     newline='
 ' no_text=$(printf '\001\002\003\004\005\006\007\010\016\017\020\021\022\023\024\025\026\027\030\031\032') config_seen='' config_count=0
     note_mounts
-    services_named "$config_wanted" | with_defaults | configuration_candidates | local_first | while IFS= read -r config_path; do
+    printf '%s\n' "$services" | configuration_candidates | local_first | while IFS= read -r config_path; do
         config_top=${config_path%/*}
         if [ -d "$config_path" ]; then configurations_in "${config_path%/}" 0 "$config_path" 0
         else configuration_file "$config_path" 0 "$config_path" 0

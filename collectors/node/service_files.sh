@@ -10,8 +10,7 @@ most_data_folders=10
 
 # Prints the names of the resources that have a failure in the CIB, or had one in the window and were cleaned up since.
 failed_resources() {
-    if [ -e "$work/failed-resources" ]; then cat "$work/failed-resources"; return; fi
-    failed_names=$({
+    {
         the_cib | matching 'fail-count-\|_last_failure_0'
         recent_lines 'Setting fail-count-\|for: fail-count-' 300 "$(one_a_line /var/log/pacemaker/pacemaker.log \
             /var/log/pacemaker.log /var/log/cluster/corosync.log /var/log/ha-log)"
@@ -28,16 +27,22 @@ failed_resources() {
         *) continue ;;
         esac
         printf '%s ' "${failed_name%%[!A-Za-z0-9._-]*}"
-    done)
-    printf %s "$failed_names" >"$work/failed.${lane-}" && mv "$work/failed.${lane-}" "$work/failed-resources"
-    printf %s "$failed_names"
+    done
 } 2>/dev/null
+
+# Sets services: the lines of `with_defaults` for the resources that failed.  They are looked for once.
+note_failed_services() {
+    if [ -e "$work/failed-services" ]; then services=$(cat "$work/failed-services"); return; fi
+    services=$(failed_resources)
+    [ -z "$services" ] || services=$(services_named "$services" | with_defaults)
+    printf %s "$services" >"$work/failed.${lane-}" && mv "$work/failed.${lane-}" "$work/failed-services"
+}
 
 # Prints "agent CLASS PROVIDER TYPE" and "parameter NAME VALUE" of the resources $1, or of all for "*", and of the templates
 # that they refer to.  Fence devices are no services, and those in containers have their files there.
 services_named() {
-    [ -n "$1" ] || return 0
     named_lines=$(the_cib | matching '<primitive \|<template \|<nvpair \|</primitive>\|</template>\|bundle\|<status')
+    case $named_lines in *' template="'*) ;; *) printf '%s\n' "$named_lines" | services_among "$1"; return ;; esac
     named_templates=$(printf '%s\n' "$named_lines" | services_among "$1" | tee "$work/services.${lane-}" | while read -r named_kind named_id; do
         [ "$named_kind" != template ] || printf '%s ' "$named_id"
     done)
@@ -137,10 +142,10 @@ done
 
 # Prints a summary of each data folder of the resources that failed; it has no names of files.
 data_folders() {
-    folders_failed=$(failed_resources)
-    [ -n "$folders_failed" ] || return 0
+    note_failed_services
+    [ -n "$services" ] || return 0
     note_mounts
-    services_named "$folders_failed" | with_defaults | data_paths | sort -u | local_first | {
+    printf '%s\n' "$services" | data_paths | sort -u | local_first | {
         folders_count=0
         while IFS= read -r folders_path && [ $folders_count -lt $most_data_folders ]; do
             case ${folders_path%/}/ in
