@@ -117,7 +117,7 @@ def test_a_hostile_node_is_contained_and_named(collect, name):
     script = (collect.fake / "bin/ssh").read_text()
     case = f'{name}) printf "{first}\\n"; {then} ;;\n'
     (collect.fake / "bin/ssh").write_text(script.replace("case $node in\n", "case $node in\n" + case))
-    done = collect("-n", f"node01 {name}", "--node-limit", "8", "--log-limit", "1", "--ssh-timeout", "1", "-d", "x")
+    done = collect("-n", f"node01 {name}", "--node-limit", "8", "--log-limit", "1", "-d", "x")
     assert "\x1b" not in done.stderr + done.stdout
     nodes = nodes_of(collect.here / "x")
     assert nodes["node01"]["state"] == "complete"
