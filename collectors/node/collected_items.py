@@ -164,7 +164,7 @@ for p in /proc/[0-9]*; do
         echo "$p $c"; set -- "$@" "$p/limits" ;;
     esac
 done
-[ $# = 0 ] || head -v -n 99 "$@"
+[ $# = 0 ] || head -v -n 99 "$@" 2>/dev/null || true  # a process may have ended meanwhile
 """, NOTHING),
     Item("permissions.txt", "ls -ld / /var /var/lib /var/lib/pacemaker /var/lib/pacemaker/* /var/lib/heartbeat /var/lib/heartbeat/*"
          " /var/lib/corosync /var/log/pacemaker /var/log/cluster /etc/corosync /etc/corosync/* /etc/pacemaker /etc/pacemaker/*"

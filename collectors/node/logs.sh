@@ -12,6 +12,7 @@ longest_name=95  # with "out/", what fits into one block of a tar header
 # Prints the files that are logs of this node, one a line: those that the user named, those that the configuration
 # names, and those where they usually are.
 log_paths() {
+    if [ -s "$work/log-paths" ]; then cat "$work/log-paths"; return; fi
     printf '%s\n' "$ha_logs" "$extra_logs"
     log_settings /etc/corosync/corosync.conf /etc/ais/openais.conf /etc/ha.d/ha.cf /etc/logd.cf \
         /etc/ha.d/logd.cf /etc/sysconfig/pacemaker /etc/default/pacemaker
@@ -84,7 +85,11 @@ log_facts() {
     [ $# = 0 ] || stat -L -c '%s %Y %d:%i %n' -- "$@"
 } 2>/dev/null
 
-find_logs() { log_paths | log_facts; }
+find_logs() {
+    found_paths=$(log_paths)
+    printf '%s\n' "$found_paths" >"$work/log-paths"
+    log_facts <"$work/log-paths"
+}
 
 # Sends the newest piece of each log, and notes in $work/older what remains.
 logs() (

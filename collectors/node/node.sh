@@ -271,6 +271,7 @@ main() {
     begin_lane main
     choose_compressor
     choose_switcher
+    note_closed_folders
     now=$(date +%s) this_node=$(uname -n) own_id=$(id -u) items_took=0
     # The window is given by the clock of the machine that collects.  If this node's clock differs by more than a minute,
     # the window is shifted.  A slow login looks like a clock that is ahead, and must not cost the start of the window.

@@ -69,6 +69,23 @@ shared() {
     case $(stat -c %a -- "$1") in *[0145][0145]) return 1 ;; esac
 }
 
+# Sets closed_folders: those of the usual folders that only root can write or replace.  One stat spares one for each file.
+note_closed_folders() {
+    closed_folders=' '
+    for closed in $(stat -c '%u:%A:%n' / /etc /etc/corosync /etc/default /etc/sysconfig /etc/pacemaker /etc/logrotate.d \
+        /etc/systemd /etc/systemd/system /usr /usr/bin /usr/sbin /usr/lib /usr/lib/ocf /usr/lib/ocf/resource.d \
+        /usr/lib/ocf/resource.d/heartbeat /usr/lib/systemd /usr/lib/systemd/system /var /var/lib /var/log /srv /opt); do
+        case $closed in 0:d????-??-?:*) closed=${closed##*:} ;; *) continue ;; esac
+        closed_above=${closed%/*}
+        case "$closed$closed_folders" in '/ ' | *" ${closed_above:-/} "*) closed_folders="$closed_folders$closed " ;; esac
+    done
+} 2>/dev/null
+
+is_closed() {
+    case $PWD in *' '*) return 1 ;; esac
+    case ${closed_folders-} in *" $PWD "*) ;; *) return 1 ;; esac
+}
+
 # Changes to the folder of the path $1, or to the last one before a link of another account.  Sets:
 #   leaf     the rest of the path
 #   account  whose rights count there; empty for ours
@@ -115,7 +132,7 @@ resolve_link() {
 }
 
 choose_rights() {
-    if [ -z "$account" ] && shared .; then
+    if [ -z "$account" ] && ! is_closed && shared .; then
         strict=yes
         [ ! -f "$leaf" ] || note_owner "$leaf"
     fi

@@ -192,7 +192,7 @@ def test_a_big_log_takes_no_memory_on_the_node(tmp_path, run):
             file.write(f"{yesterday} node01 crmd: info: something\n" * ((1 << 20) // 45))
         file.write(f"{now} node01 crmd: info: the end\n")
     window = window_of(NOW - 600, NOW + 60, extra_logs=(str(log),))
-    text = assembled(window, {}, ["logs"]).replace("log_paths | log_facts", 'echo "$extra_logs" | log_facts')
+    text = assembled(window, {}, ["logs"]).replace("found_paths=$(log_paths)", "found_paths=$extra_logs")
     came, _ = run(["sh", "-c", "ulimit -v 128000; export MALLOC_ARENA_MAX=1; exec sh -s", "sh"], text)
     assert came["out", "big.log"].endswith(b"the end\n")
     assert len(came["out", "big.log"]) < 1 << 18

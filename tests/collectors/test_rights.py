@@ -195,3 +195,14 @@ def test_the_manifest_and_the_command_name_what_was_left_out(collect, service, p
     assert f"node01: left out {service}/x.log: {why}" in done.stderr
     assert nodes_of(collect.here / "x")["node01"]["left_out"] == [{"path": f"{service}/x.log", "why": why}]
     assert subprocess.run(["grep", "-rq", SECRET.strip(), collect.here], check=False).returncode == 1
+
+
+@pytest.mark.parametrize(
+    ("etc", "closed"),
+    [("0:drwxr-xr-x", "/ /etc /etc/default"), ("0:drwxrwxr-x", "/"), ("7:drwxr-xr-x", "/"), ("0:lrwxrwxrwx", "/")],
+)
+def test_a_folder_is_known_to_be_closed_only_if_those_above_it_are(etc, closed, run):
+    stat = f"stat() {{ echo 0:drwxr-xr-x:/ {etc}:/etc 0:drwxr-xr-x:/etc/default; }}"
+    row = Item("a.txt", f"{stat}; note_closed_folders; echo $closed_folders")
+    came, _ = run(["dash"], assembled(Window(0, 0, 0), {"test": (row,)}, ["phase test"]))
+    assert came["out", "a.txt"].decode().strip() == closed
