@@ -13,6 +13,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from dataclasses import dataclass, field
+from datetime import datetime, timezone
 from functools import partial
 from pathlib import Path
 from typing import TypeVar
@@ -53,6 +54,7 @@ class Gathering:
     here: str | None = None  # the node that is this machine, which needs no ssh
     limits: stream.Limits = stream.LIMITS
     stopped: bool = False
+    status_came: datetime | None = None  # from the last node; an open window ends there
     sessions: dict[str, ssh.Session] = field(default_factory=dict)
     lock: threading.RLock = field(default_factory=threading.RLock)  # a signal may call `stop` inside `stop`
     # For the checksums of files.  It goes to the nodes on standard input, and is written nowhere.
@@ -130,6 +132,8 @@ class Gathering:
 
         def receive(arrival: stream.Arrival) -> None:
             receiver.receive(arrival)
+            if (arrival.kind, arrival.name) == ("status", "status"):
+                self.status_came = datetime.now(timezone.utc)
             if tells_items and arrival.kind not in ("err", "status"):
                 tell(arrival.name)
 

@@ -19,6 +19,7 @@ LOGIN = "the login"
 # What ssh says when the node has accepted the connection, and sshd was too slow for ConnectTimeout.
 _SLOW_SSHD = re.compile(r"timed out during banner exchange|Connection to \S+ port \d+ timed out")
 _QUIET_S = 3  # a wait that is worth telling
+_SILENT_S = 20  # without a word, what a node said last is out of date
 
 
 @dataclass
@@ -34,6 +35,7 @@ class Conversation:
     greeting: stream.Greeting | None = None  # None: the node has not answered
     _wire: stream.Wire | None = field(default=None, repr=False)
     _waits_for: str = LOGIN
+    _heard: float = 0.0  # when the node last said what it works on
 
     @property
     def received_bytes(self) -> int:
@@ -85,7 +87,10 @@ class Conversation:
     def _gets_on(self, session: ssh.Session, last_data: float) -> bool:
         """Return whether the node has said since the last call that it is working."""
         news = session.waits_for()
-        self._waits_for = harmless(news) if news else self._waits_for
+        if news:
+            self._waits_for, self._heard = harmless(news), time.monotonic()
+        elif self.greeting and time.monotonic() - max(self._heard, last_data) >= _SILENT_S:
+            self._waits_for = f"a sign of life (at most {self.access.patience_s} s)"
         if time.monotonic() - last_data >= _QUIET_S:
             self.tell_wait(self._waits_for)
         return bool(news)

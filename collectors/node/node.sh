@@ -252,6 +252,12 @@ compress() {
     esac
 }
 
+# Extends the window to this moment: the logs must show what the status shows, however long the node took for it.
+end_window_now() {
+    now=$(date +%s)
+    [ "$now" -le "$to" ] || to=$now
+}
+
 main() {
     exec 3<&0 </dev/null
     echo 'ha-report-waits: its first files' >&2

@@ -55,6 +55,7 @@ class Window:
     service_config: str = "failed"  # a key of machine_items.SERVICE_CONFIG
     item_timeout_s: int = ITEM_TIMEOUT_S  # all limits grow with it
     login_s: int = 0  # the program may begin so long after `asked_s`
+    is_open: bool = False  # it ends "now": on each node, when that has taken the cluster's status
 
 
 def program(window: Window, only: Collection[str] | None = None, key: str = "") -> str:
@@ -70,6 +71,8 @@ def program(window: Window, only: Collection[str] | None = None, key: str = "") 
     items = {row.file for rows in collected_items.PHASES.values() for row in rows} | {"wait.txt"}
     logs = only is None or any(name not in items and "/" not in name for name in only)
     flow = _flow(phases, folders, logs=logs)
+    if window.is_open and "phase status" in flow:
+        flow.insert(flow.index("phase status") + 1, "end_window_now")
     return assembled(window, phases, flow if only is None else ["patient=yes", *flow], key)
 
 

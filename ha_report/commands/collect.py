@@ -183,6 +183,8 @@ def _fill(job: Job, gathering: Gathering, scratch: Path, folder: Path) -> None:
         records = gathering.run(job.wanted, came, meanwhile=_load_finish)
         if all(record.state == bundle.UNREACHABLE for record in records):
             _nothing_came(records, completing)
+        if job.is_open and gathering.status_came:
+            job.manifest.end = gathering.status_came.astimezone(job.manifest.end.tzinfo)
         if completing:
             destination.copy_linked(job.dest, folder, leave=(*destination.REPORT, bundle.MANIFEST))
         job.manifest.nodes = retry_merge.merged(job.manifest.nodes, records, came, folder)

@@ -40,6 +40,7 @@ class Job:
     wait_s: int = 0
     item_timeout_s: int = ITEM_TIMEOUT_S
     login_s: int = 0
+    is_open: bool = False  # the window ends "now"
 
     @property
     def window(self) -> Any:
@@ -57,6 +58,7 @@ class Job:
             cap_bytes=self.asked["log_limit"] << 20,
             item_timeout_s=self.item_timeout_s,
             login_s=self.login_s,
+            is_open=self.is_open,
         )
 
 
@@ -91,6 +93,7 @@ def fresh_job(options: Options, access: Access) -> Job:
         options.wait or 0,
         options.item_timeout,
         _longest_login_s(options),
+        is_open=end >= now,
     )
 
 

@@ -103,6 +103,10 @@ def test_a_job_has_the_name_the_wait_and_the_zone_that_were_given():
     assert (made.manifest.cluster, made.window.wait_s, made.manifest.begin) == ("shop", 20, NOW)
 
 
+def test_a_window_is_open_unless_it_ends_in_the_past():
+    assert [job(*end).window.is_open for end in ([], ["-t", "now"], ["-t", "10M"])] == [True, True, False]
+
+
 def test_this_machine_is_read_without_ssh_if_it_is_named():
     assert (job().here, job("-n", this_node()).here) == (None, this_node())
 

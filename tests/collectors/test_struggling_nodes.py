@@ -165,6 +165,17 @@ def test_a_slow_login_does_not_cost_the_start_of_the_window(run):
     assert int(came["out", "a.txt"]) == late.begin_s
 
 
+@pytest.mark.parametrize("is_open", [True, False])
+def test_a_window_that_ends_now_has_what_was_logged_while_the_status_was_taken(is_open, run, tmp_path):
+    log = tmp_path / "a.log"
+    before = install(tmp_path / "bin", crm_mon=f"sleep 2; date '+%Y-%m-%dT%H:%M:%S%z node01 failed' >>{log}")
+    now = int(time.time())
+    asked = Window(now - 3600, now, now, extra_logs=(str(log),), is_open=is_open)
+    text = program(asked, {"crm_mon.txt", "logs"}).replace("phases() {\n", f"phases() {{\n{before}\n")
+    came, _ = run(["dash"], text.replace("found_paths=$(log_paths)", "found_paths=$extra_logs"))
+    assert (b"failed" in came.get(("out", "a.log"), b"")) == is_open
+
+
 @pytest.mark.long
 def test_a_slow_login_is_waited_for_and_a_node_that_is_off_is_not(collect):
     done = collect("-n", "late busy off", "-d", "--no-report", "x")
