@@ -30,10 +30,6 @@ LAYERS = (
     ("ha_report.__main__",),
 )
 HEIGHTS = {name: height for height, names in enumerate(LAYERS) for name in names}
-# To be removed; the test fails until one that is gone is taken off this list.
-KNOWN_CYCLES = {
-    frozenset({"ha_report.diagnosis.build_finding", "ha_report.diagnosis.investigation.faults.explanation"})
-}
 SOURCES = sorted(
     path for package in ("ha_report", "collectors", "parsers", "reports") for path in (ROOT / package).rglob("*.py")
 )
@@ -94,10 +90,7 @@ def test_no_modules_import_each_other():
         module: {name if name in names else name.rpartition(".")[0] for name in imported}
         for module, imported in names.items()
     }
-    assert (
-        cycles_in({module: (imported & names.keys()) - {module} for module, imported in modules.items()})
-        == KNOWN_CYCLES
-    )
+    assert cycles_in({module: (imported & names.keys()) - {module} for module, imported in modules.items()}) == set()
 
 
 def test_a_cycle_is_found():
