@@ -198,8 +198,9 @@ def _read_xml(data: bytes, known_format: str, file: str, zone: tzinfo, document:
     if known_format == "cib":
         from parsers.configuration import cib_snapshot  # noqa: PLC0415 - a report without a CIB needs no scheduler
 
-        document.snapshots.append(cib_snapshot.read(tree.root, file))
-        document.facts.append(cib_configuration.read(tree.root, file))
+        configuration = cib_configuration.read(tree.root, file)
+        document.snapshots.append(cib_snapshot.with_settings(cib_snapshot.read(tree.root, file), configuration))
+        document.facts.append(configuration)
     else:
         document.snapshots.append(crm_mon_xml.read(tree.root, file, zone))
     document.undecoded += document.snapshots[-1].undecoded

@@ -243,6 +243,8 @@ class Snapshot:
     fail_counts: list[FailCount] = field(default_factory=list)
     fencings: list[Event] = field(default_factory=list)  # how fencing ended, as far as crm_mon lists it
     agents: dict[str, str] = field(default_factory=dict)  # resource id -> agent
+    parameters: dict[str, dict[str, str]] = field(default_factory=dict)  # resource id -> instance attributes (CIB)
+    properties: dict[str, str] = field(default_factory=dict)  # cluster properties (CIB)
     node_ids: dict[str, str] = field(default_factory=dict)  # node -> id (CIB)
     # By resource and node, of all that the history of a CIB has; None: it was only probed.
     last_actions: dict[tuple[str, str], LastAction | None] = field(default_factory=dict)

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime, timezone
 
+from ha_report.incident.configuration import Configuration
 from ha_report.incident.model import ClusterFacts, NodeState, ResourceState, Revision, Snapshot, Source, TicketState
 from ha_report.incident.resource_names import base_name
 from ha_report.placement.cib.elements import Document
@@ -33,6 +34,7 @@ _PENDING = {
     "migrate_to": "Migrating",
     "migrate_from": "Migrating",
 }
+_OLD_NAMES = {"dc_version": "dc-version", "cluster_name": "cluster-name"}  # of Heartbeat 2
 
 
 def read(root: Element, file: str) -> Snapshot:
@@ -55,6 +57,20 @@ def read(root: Element, file: str) -> Snapshot:
     snapshot.last_actions = cib_history.last_actions(root, names, file)
     snapshot.revision, snapshot.tickets = _revision(root, file), tuple(_tickets(root, file))
     return snapshot if next(root.iter("node_state"), None) else _without_state(snapshot)
+
+
+def with_settings(snapshot: Snapshot, configuration: Configuration) -> Snapshot:
+    """Return a snapshot with the cluster's properties, and each primitive's parameters with those that it inherits."""
+    inherited: dict[str, dict[str, str]] = {}
+    for resource in configuration.resources:  # a group or clone comes before its members
+        by_rule = {name: values[0] for name, values in resource.by_rule.items()}
+        values = inherited.get(resource.id, {}) | by_rule | resource.parameters
+        if resource.kind == "primitive":
+            snapshot.parameters[resource.id] = values
+        elif resource.kind != "bundle":  # whose parameters are those of its container
+            inherited |= dict.fromkeys(resource.children, values)
+    snapshot.properties = {_OLD_NAMES.get(name, name): value for name, value in configuration.properties.items()}
+    return snapshot
 
 
 def _revision(root: Element, file: str) -> Revision | None:
