@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.diagnosis.confidence import rank_of
 from ha_report.diagnosis.subjects import affected_resources
 from ha_report.incident.claim import Depth, Topic
-from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.event_lookups import END_OF_TIME, cluster_events
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.downtime import is_history
 from ha_report.incident.history.last_state import is_node_up, whereabouts
@@ -156,6 +156,6 @@ def _is_long_before(incident: Incident, finding: Finding, latest: datetime | Non
 def _likely_restarted(incident: Incident) -> frozenset[str]:
     """Return the resources of which only a recurring monitor failed, in a bare list that has worse failures."""
     lasting = {failure.resource for failure in failures(incident) if failure.operation in ("start", "stop", "promote")}
-    if not lasting or any(snapshot.resources for snapshot in incident.snapshots) or incident.event_rows:
+    if not lasting or any(snapshot.resources for snapshot in incident.snapshots) or cluster_events(incident):
         return frozenset()
     return frozenset(failure.resource for failure in failures(incident) if not failure.is_probe) - lasting

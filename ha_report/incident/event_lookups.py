@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 LONGEST = 4096  # characters of a text that rules look at: some expressions take a time that grows with its square
+OF_MACHINE = ("kernel", "systemd")
 END_OF_TIME = 1 << 62
 # If several files have the same message, the detail log has most of it.
 _BEST_FILES = ("pacemaker.log", "corosync.log", "ha-log", "messages", "syslog")
@@ -77,6 +78,12 @@ def written_by(incident: Incident, node: str, kinds: tuple[str, ...] = _COMMON_K
 @per_incident
 def _written(incident: Incident, node: str, kinds: tuple[str, ...]) -> list[Event]:
     return [event for event in events_of(incident, *kinds) if event.writer == node]
+
+
+@per_incident
+def cluster_events(incident: Incident) -> list[Event]:
+    """Return the events without those of systemd and the kernel, which every machine logs."""
+    return [event for event in incident.event_rows if event.program not in OF_MACHINE]
 
 
 def results_of(incident: Incident, resource: str) -> list[Event]:

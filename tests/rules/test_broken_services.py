@@ -41,7 +41,6 @@ def test_what_an_unknown_agent_says_is_quoted_as_its_own_message_errors_first(tm
     (tmp_path / "messages").write_text(UNKNOWN)
     first = diagnosed(tmp_path)[0]
     assert first.title == "r_app could not start on node01: The ledger wants seat 45"
-    assert "ha-report has no explanation for its message." in first.cause
     assert "The agent also wrote: Engine failed to start. The agent also wrote: seat 44 is old." in first.cause
 
 

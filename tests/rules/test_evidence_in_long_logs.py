@@ -68,8 +68,8 @@ def test_a_lost_token_is_reported_unless_the_cluster_works_on(tmp_path, later, i
     assert ("lone-report" in [finding.rule for finding in findings(tmp_path, files)]) == is_reported
 
 
-@pytest.mark.parametrize(("others", "severity"), [(0, "error"), (400, "warning")])
-def test_only_a_short_text_shows_that_a_stop_waits_for_an_unmanaged_resource(tmp_path, others, severity):
+@pytest.mark.parametrize("others", [0, 400])
+def test_a_log_of_any_length_shows_that_a_stop_waits_for_an_unmanaged_resource(tmp_path, others):
     status = [
         "Current DC: red (version 3.0.2) - partition with quorum",
         "Online: [ red ]",
@@ -79,4 +79,4 @@ def test_only_a_short_text_shows_that_a_stop_waits_for_an_unmanaged_resource(tmp
     ]
     stopping = "May  4 07:00:00 red systemd[1]: Stopping Pacemaker High Availability Cluster Manager..."
     found = findings(tmp_path, {"status.txt": status, "messages": [stopping, *NOISE[:others]]})
-    assert [finding.severity for finding in found if finding.resource == "web"] == [severity]
+    assert [finding.severity for finding in found if finding.resource == "web"] == ["error"]

@@ -7,19 +7,22 @@ trouble, or if nothing else was given.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
-from itertools import chain
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from functools import cache, lru_cache
+from itertools import chain, islice
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.cache import per_incident
+from ha_report.incident.event_lookups import OF_MACHINE
 from ha_report.incident.history.overtaken import has_worked, is_overtaken
 from ha_report.incident.lines.message_clarity import clarity
-from ha_report.incident.lines.message_form import shape_of
+from ha_report.incident.lines.message_form import is_complaint, shape_of
 from ha_report.incident.lines.pasted_text import pasted_text
 from ha_report.incident.lines.shell_prompt import command_in
-from ha_report.incident.lines.stamps import Stamp, stamp_of, stamps_of
+from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_of, stamps_of
 from ha_report.incident.model import CLUSTER_STOPPED, Event, Evidence, Source
 from ha_report.incident.nodes.ended_units import is_about_other_unit
 from ha_report.incident.operations.failures import failures
@@ -27,12 +30,17 @@ from ha_report.incident.resource_names import base_name
 from ha_report.incident.service_names import is_one_of
 from ha_report.knowledge.base import is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS, PACEMAKER
+from ha_report.times import SECOND
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import InputFile
 
+_MAY_TELL = when_used(r"(?i)\bwarn|\)\[\]:\s|(?-i:\bINFO: )")
 _NEAR_S = 600  # between a line of another program and one of the cluster
+_SLACK_S = 5  # between the clocks of programs, and for whole seconds
+_ANY_DAY = (0, 0)
+_NO_DIGITS = str.maketrans("", "", "0123456789")
 _MOST_FAILURES = 20  # the latest, near which lines count
 _NO_TROUBLE = when_used(
     r"fail[- ]?count|failure-timeout|on-fail|^\s*(?:Hint|Loaded|Active|Process|Main PID): |(?:errors?|failures?|failed)[=: ]+0\b|\bno errors?\b|0 errors|^\s*Failed (?:\w+ )?actions:|^\W*\w*OFFLINE: \[|disables this message|\[<[0-9a-f]{8,16}>\] ",
@@ -54,6 +62,7 @@ _DETAILS = when_used(r" \| \w+=.*")  # which Pacemaker adds in its own log: " | 
 _BELOW_WARNING = when_used(r"[:)]\s+(?:notice|info|debug|trace): ")
 # What an agent printed, or its result.
 _PASSED_ON = when_used(r"output|std(?:err|out)| \[ (?!input=)|: (?:error|Timed Out)")
+_OF_TRACE = when_used(r"\++ ")  # set -x, as for trace_ra
 _OF_DMESG = when_used(r"\[ *\d{1,9}\.\d{6}\] |\[\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}\] ")
 
 
@@ -78,8 +87,9 @@ class PastedLine(NamedTuple):
 
     @property
     def is_of_cluster(self) -> bool:
-        """Whether a daemon or an agent wrote it, or the parsers know it."""
-        return self.event is not None or self.agent is not None or self.writer in CLUSTER_DAEMONS
+        """Whether a daemon or an agent wrote it."""
+        is_known = self.event is not None and self.event.program not in OF_MACHINE
+        return is_known or self.agent is not None or self.writer in CLUSTER_DAEMONS
 
 
 @per_incident
@@ -91,7 +101,7 @@ def pasted_lines(incident: Incident) -> list[PastedLine]:
     found = [line for line in found if not (line.event and line.event.kind == "link-lost")]
     if not incident.failed_operations:  # else any line may be its reason
         found = [line for line in found if not is_about_other_unit(incident, line.writer, line.message)]
-    return sorted(_in_periods(incident, found), key=lambda line: (not line.is_sure, -line.clarity))
+    return sorted(_in_periods(incident, found) if found else (), key=lambda line: (not line.is_sure, -line.clarity))
 
 
 @per_incident
@@ -104,23 +114,60 @@ def open_lines(incident: Incident) -> list[PastedLine]:
     return list(found.values())
 
 
+def lines_before(incident: Incident, stamps: Iterable[Stamp], length_s: int) -> list[PastedLine]:
+    """Return the `pasted_lines` from so long before one of some times until that time, and those without a time."""
+    lines, index = pasted_lines(incident), _by_minute(incident)
+    found = set(index.get(None, ()))
+    for stamp in stamps:
+        for minute in range((stamp.second - length_s) // 60, (stamp.second + _SLACK_S) // 60 + 1):
+            keys = (Stamp(minute * 60 % DAY_S, day) for day in {stamp.day, None if stamp.day else _ANY_DAY})
+            near = (number for key in keys for number in index.get(key, ()))
+            found |= {number for number in near if (lines[number].stamp or stamp).is_near(stamp, length_s, _SLACK_S)}
+    return [lines[number] for number in sorted(found)]
+
+
+@per_incident
+def _by_minute(incident: Incident) -> dict[Stamp | None, list[int]]:
+    found: dict[Stamp | None, list[int]] = defaultdict(list)
+    for number, line in enumerate(pasted_lines(incident)):
+        minute = line.stamp and _minute_of(line.stamp)
+        for key in (minute, minute._replace(day=_ANY_DAY)) if minute else (None,):
+            found[key].append(number)
+    return found
+
+
 def _in_periods(incident: Incident, lines: list[PastedLine]) -> Iterator[PastedLine]:
-    """Yield the lines, except those of other programs that are far from any trouble."""
-    failed = [troubles.of_failure(incident, failure) for failure in failures(incident)[-_MOST_FAILURES:] if lines]
+    """Yield the lines, except those of other programs that are far from any trouble.
+
+    If nothing shows the cluster at work, anything that it logged may be a trouble, and so may the end of the text.
+    """
+    failed = [troubles.of_failure(incident, failure) for failure in failures(incident)[-_MOST_FAILURES:]]
     speakers = frozenset(name for trouble in failed for name in trouble.speakers)
-    is_alive = bool(lines) and has_worked(incident)
+    is_alive = has_worked(incident)
     of_cluster = (line.stamp for line in lines if line.is_of_cluster and (line.is_sure or not is_alive))
-    stamps = filter(None, chain(of_cluster, *(stamps_of(incident, trouble) for trouble in failed)))
-    minutes = {_minute_of(stamp) for stamp in stamps}
-    is_near: dict[Stamp, bool] = {}
+    stamps = chain(of_cluster, () if is_alive else _ends(incident), *(stamps_of(incident, each) for each in failed))
+    minutes = {_minute_of(stamp) for stamp in stamps if stamp}
+    is_near = cache(lambda minute: any(minute.is_near(other, _NEAR_S, _NEAR_S) for other in minutes))
     for line in lines:
-        if line.stamp is None or line.is_of_cluster or is_one_of((line.writer or "").lower(), speakers):
+        is_own = line.is_of_cluster or is_one_of((line.writer or "").lower(), speakers)
+        if line.stamp is None or is_own or is_near(_minute_of(line.stamp)):
             yield line
-            continue
-        if (minute := _minute_of(line.stamp)) not in is_near:
-            is_near[minute] = any(minute.is_near(other, _NEAR_S, _NEAR_S) for other in minutes)
-        if is_near[minute] or not (minutes or is_alive):
-            yield line
+
+
+def is_at_the_end(incident: Incident, time_us: int | None) -> bool:
+    """Say whether the files tell of nothing that happened long after a time."""
+    latest_us = max(
+        (incident.window_us[1] or 0, *(failure.time_us or 0 for failure in failures(incident)[-_MOST_FAILURES:]))
+    )
+    return time_us is None or time_us + _NEAR_S * SECOND >= latest_us
+
+
+def _ends(incident: Incident) -> Iterator[Stamp | None]:
+    """Yield the last time of each file that does not end long before the others."""
+    for entry in incident.inputs:
+        if is_at_the_end(incident, entry.last_time_us):
+            timed = (line for line in reversed(pasted_text(incident).get(entry.path, ())) if _OWN_TIME.match(line.text))
+            yield from (stamp_of(line.text) for line in islice(timed, 1))
 
 
 def _minute_of(stamp: Stamp) -> Stamp:
@@ -148,24 +195,35 @@ def _lines_of(incident: Incident, entry: InputFile) -> Iterator[PastedLine]:
         resource = base_name(event.resource) if event and event.resource else header.resource
         writer = resource or of_shell or header.program or of_kernel or command
         names_writer = (
-            header.level or writer or (is_logged and _LEVEL_INSIDE.search(text)) or _SCRIPT_ERROR.match(header.message)
+            header.level
+            or writer
+            or ((is_logged or _OF_TRACE.match(text)) and _LEVEL_INSIDE.search(text))
+            or _SCRIPT_ERROR.match(header.message)
         )
-        agent, is_sure = header.program if header.resource else None, clear > 0 and bool(names_writer)
+        is_sure = bool(clear and names_writer and (header.level or clarity(header.message)))  # not by the name fail2ban
+        agent = header.program if header.resource else None
         yield PastedLine(line, header.node, writer, header.message, is_sure, clear, agent, event, stamp, latest_us)
 
 
 def _dated(incident: Incident, entry: InputFile) -> list[tuple[Evidence, Event | None, Stamp | None, int | None]]:
-    """Return the lines of a file, each with its event, its written time, and the time of the next event."""
-    lines, events = pasted_text(incident)[entry.path], _events_by_line(incident).get(entry.path, {})
-    stamps = [stamp_of(line.text) if _OWN_TIME.match(line.text) else None for line in lines]
-    first = next((number for number, stamp in enumerate(stamps) if stamp), len(lines))
+    """Return the lines of a file that may tell something, each with its event, its written time, and the time of the next event."""
+    events = _events_by_line(incident).get(entry.path, {})
+    lines = pasted_text(incident)[entry.path]
+    first = next((line.line for line in lines if _OWN_TIME.match(line.text)), lines[-1].line)
     found, stamp, latest_us = [], None, entry.last_time_us if entry.is_log else None
-    for number in reversed(range(len(lines))):
-        event = events.get(lines[number].line)
-        stamp = stamps[number] or (stamp if number > first else None)
-        latest_us = (event and event.time_us) or latest_us
-        found.append((lines[number], event, stamp, latest_us if stamp else None))
+    for line in reversed(lines):
+        event, is_timed = events.get(line.line), _OWN_TIME.match(line.text)
+        if event or not is_timed or _may_tell(line.text.translate(_NO_DIGITS)):
+            stamp = stamp_of(line.text) if is_timed else stamp if line.line > first else None
+            latest_us = (event and event.time_us) or latest_us
+            found.append((line, event, stamp, latest_us if stamp else None))
     return found[::-1]
+
+
+@lru_cache(maxsize=4096)  # most lines of a busy machine differ only in their numbers
+def _may_tell(text: str) -> bool:
+    """Say whether a line of a log complains, warns, or is of an agent, whose mere progress some rows know."""
+    return bool(clarity(text) or is_complaint(text) or _MAY_TELL.search(text))
 
 
 @per_incident

@@ -7,7 +7,13 @@ from collections.abc import Iterable, Iterator
 from enum import IntEnum
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.investigation.pasted_lines import PastedLine, named_resources, open_lines, pasted_lines
+from ha_report.diagnosis.investigation.pasted_lines import (
+    PastedLine,
+    lines_before,
+    named_resources,
+    open_lines,
+    pasted_lines,
+)
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import known_nodes
@@ -222,26 +228,30 @@ def _of_checks(incident: Incident, trouble: Trouble) -> Iterator[Statement]:
 def _pasted(incident: Incident, trouble: Trouble) -> Iterator[Statement]:
     """Yield the pasted lines that another node, another resource or another time do not rule out, each wording once."""
     lines = open_lines(incident) if trouble.kind is TroubleKind.MESSAGE else pasted_lines(incident)
-    others = named_resources(incident) - {trouble.resource} if lines and trouble.resource else ()
-    is_dated = trouble.failure is not None and is_logged(incident, trouble.failure)
-    stamps = stamps_of(incident, trouble) if lines and (is_dated or trouble.kind in _DATED) else []
-    length_s = (trouble.period.end_us - trouble.period.begin_us) // SECOND + 1 if trouble.period else 0
+    if (
+        lines
+        and trouble.period
+        and (is_logged(incident, trouble.failure) if trouble.failure else trouble.kind in _DATED)
+    ):
+        length_s = (trouble.period.end_us - trouble.period.begin_us) // SECOND + 1
+        lines = lines_before(incident, stamps_of(incident, trouble), length_s)
     shapes = set()
     for line in lines:
-        if line.stamp and stamps and not any(line.stamp.is_near(stamp, length_s, _SLACK_S) for stamp in stamps):
-            continue
-        if line.writer in others or not _can_be_of(incident, trouble, line) or shape_of(line.message) in shapes:
-            continue
-        shapes.add(shape_of(line.message))
-        text = agent_message(line.event) if line.event and line.event.kind == "agent-output" else None
-        words = bare_message(text or line.message).rstrip(".! ")
-        yield Statement(line.source, words, Level.NONE, Origin.PASTE, line.writer or "", text=text or line.line.text)
+        if _can_be_of(incident, trouble, line) and shape_of(line.message) not in shapes:
+            shapes.add(shape_of(line.message))
+            text = agent_message(line.event) if line.event and line.event.kind == "agent-output" else None
+            words = bare_message(text or line.message).rstrip(".! ")
+            yield Statement(
+                line.source, words, Level.NONE, Origin.PASTE, line.writer or "", text=text or line.line.text
+            )
 
 
 def _can_be_of(incident: Incident, trouble: Trouble, line: PastedLine) -> bool:
     """Say whether a pasted line can bear on a trouble.  People replace the host in lines, so that of its agent counts."""
     is_understood = line.event is not None and line.event.kind not in _NOT_UNDERSTOOD
     is_own = line.writer is not None and line.writer == trouble.resource
+    if trouble.resource and not is_own and line.writer in named_resources(incident):
+        return False
     if line.node not in (None, trouble.node) and trouble.node and (not is_own or line.node in known_nodes(incident)):
         return False
     if trouble.kind is TroubleKind.MESSAGE:

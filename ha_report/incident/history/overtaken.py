@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.cache import per_incident
-from ha_report.incident.event_lookups import events_of
+from ha_report.incident.event_lookups import cluster_events, events_of
 from ha_report.incident.history.last_state import has_outage
 from ha_report.incident.history.model import Membership
 from ha_report.incident.history.periods import history_of
@@ -44,7 +44,7 @@ def is_overtaken(incident: Incident, source: Source, time_us: int | None, resour
 def has_worked(incident: Incident) -> bool:
     """Say whether the files show the cluster at work: a start, a status in which nothing is down, or minutes of routine."""
     last = _recoveries(incident)
-    first_us = next((event.time_us for event in incident.event_rows), None)
+    first_us = next((event.time_us for event in cluster_events(incident)), None)
     return None in last.times_us or last.all_well_us > (first_us or 0)
 
 

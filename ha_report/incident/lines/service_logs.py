@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_of, stamps_of
+from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_at, stamp_of, stamps_of
 from ha_report.incident.model import Evidence, Source
 from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.trouble import Trouble
@@ -81,7 +81,7 @@ def errors_in_service_log(incident: Incident, trouble: Trouble, *, with_logs: bo
     if trouble.resource is None or not _sections(incident, trouble.node):
         return []
     kind = _kind(trouble)
-    clocks, before_s = stamps_of(incident, trouble), _length_s(incident, trouble)
+    clocks, before_s = _clocks(incident, trouble), _length_s(incident, trouble)
     found: list[Evidence] = []
     for section in _sections(incident, trouble.node):
         if section.path.startswith("systemctl "):  # of all units of the cluster
@@ -100,7 +100,7 @@ def service_log_between(
     """Yield the lines of a period in the service's logs on `node`, each with its time in whole seconds and its log's path."""
     if trouble.time_us is None or trouble.resource is None:
         return
-    ahead = (clock - trouble.time_us // SECOND for clock, _ in stamps_of(incident, trouble))
+    ahead = (clock - trouble.time_us // SECOND for clock, _ in _clocks(incident, trouble))
     zones_s = {(round(seconds / _ZONE_STEP_S) * _ZONE_STEP_S + _WEST_S) % DAY_S - _WEST_S for seconds in ahead}
     for section in _sections(incident, node):
         if not section.is_test and _is_log_of(incident, trouble, section.path):
@@ -179,6 +179,11 @@ def _parted(incident: Incident, file: str, count: int) -> Iterator[_Section]:
         else:
             lines.append(line)
     yield _Section(path, is_test, tuple(lines))
+
+
+def _clocks(incident: Incident, trouble: Trouble) -> list[Stamp]:
+    """Return when it failed as a service may write it: in the time of its node, and in UTC."""
+    return [*stamps_of(incident, trouble), *(() if trouble.time_us is None else [stamp_at(trouble.time_us)])]
 
 
 def _length_s(incident: Incident, trouble: Trouble) -> int:

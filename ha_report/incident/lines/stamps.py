@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timezone
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
@@ -45,8 +46,13 @@ def stamp_of(text: str) -> Stamp | None:
 
 
 def stamps_of(incident: Incident, trouble: Trouble) -> list[Stamp]:
-    """Return when a trouble happened as the logs of its node may write it: in their own time, and in UTC."""
-    texts = [incident.quotes.evidence(source).text for source in sorted(trouble.sources)[:3]]
-    if trouble.time_us is not None:
-        texts.append(instant(trouble.time_us).strftime("%Y-%m-%d %H:%M:%S"))
-    return [stamp for text in texts if (stamp := stamp_of(text))]
+    """Return when a trouble happened as its lines write it, or else in the zone of the logs."""
+    texts = (incident.quotes.evidence(source).text for source in sorted(trouble.sources)[:3])
+    written = [stamp for text in texts if (stamp := stamp_of(text))]
+    return written or ([] if trouble.time_us is None else [stamp_at(trouble.time_us, incident.zone)])
+
+
+def stamp_at(time_us: int, zone: timezone = timezone.utc) -> Stamp:
+    """Return how a time is written in a zone."""
+    local = instant(time_us).astimezone(zone)
+    return Stamp(local.hour * 3600 + local.minute * 60 + local.second, (local.month, local.day))

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 _LATE = "sbd-disk-late"
 _TIMEOUT = re.compile(r"^Timeout \(watchdog\) *: *(\d{1,6})\s*$")
-_MOST_LINES = 400  # of a file with the output of sbd; more is a log
+_REACH = 400  # lines from the beginning of a file in which the output of sbd is looked for
 
 
 def watchdog_verdict(incident: Incident, problem: DaemonProblem) -> tuple[Phrase, Evidence] | None:
@@ -27,13 +27,9 @@ def watchdog_verdict(incident: Incident, problem: DaemonProblem) -> tuple[Phrase
     waits = [match for event in problem.events if (match := problem.symptom.pattern.search(event.text))]
     longest = max((int(match["seconds"]) for match in waits), default=0)
     for file in incident.inputs:
-        if (
-            file.skipped is not None
-            or file.lines > _MOST_LINES
-            or problem.node not in (None, file.node or problem.node)
-        ):
+        if file.skipped is not None or problem.node not in (None, file.node or problem.node):
             continue
-        for line in incident.quotes.matching(Source(file.path, 1), _MOST_LINES, _TIMEOUT):
+        for line in incident.quotes.matching(Source(file.path, 1), _REACH, _TIMEOUT):
             timeout = int(_TIMEOUT.search(line.text)[1])  # type: ignore[index]  # the line matches
             return _verdict(longest, timeout), line
     return None

@@ -12,18 +12,20 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import clear_bans
 from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
 from ha_report.diagnosis.investigation.explain import explain
+from ha_report.diagnosis.investigation.pasted_lines import is_at_the_end
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.subjects import is_unanswered
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
-from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.event_lookups import cluster_events, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.overtaken import is_about_unnamed_dc, is_node_accounted_for, is_overtaken
 from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.pasted_text import pasted_text
 from ha_report.incident.model import Event, Source
+from ha_report.incident.nodes.ended_units import is_about_other_unit
 from ha_report.incident.nodes.fencing import worked
 from ha_report.incident.phrases import listed
 from ha_report.incident.trouble import TroubleKind
@@ -62,8 +64,15 @@ def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Fin
 def _stands(incident: Incident, event: Event) -> bool:
     if is_of_set_up(event.time_us, end_of_set_up(incident)):
         return False
+    if is_about_other_unit(incident, event.program, event.text) and not _is_all_there_is(incident, event):
+        return False
     source = Source(event.file, event.line)
     return not (is_overtaken(incident, source, event.time_us, event.resource) or is_node_accounted_for(incident, event))
+
+
+def _is_all_there_is(incident: Incident, event: Event) -> bool:
+    """Say whether the files end with an event, and have nothing of a cluster."""
+    return not (incident.snapshots or cluster_events(incident)) and is_at_the_end(incident, event.time_us)
 
 
 def _is_meant(row: Symptom, event: Event) -> bool:

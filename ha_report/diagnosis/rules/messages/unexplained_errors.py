@@ -17,12 +17,12 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.subjects import is_unanswered
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim, Depth
-from ha_report.incident.event_lookups import LONGEST, quotes
+from ha_report.incident.event_lookups import LONGEST, cluster_events, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.overtaken import has_worked, is_overtaken
 from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
 from ha_report.incident.lines.message_clarity import clarity, crashed_script, without_traceback
-from ha_report.incident.lines.message_form import bare_message
+from ha_report.incident.lines.message_form import bare_message, is_complaint
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.operations.failures import agent_message, failures, lines_of_agent
 from ha_report.incident.operations.reported_failures import events_with_results
@@ -84,9 +84,11 @@ def _of_cluster(incident: Incident, covered: set[str]) -> list[_Complaint]:
     set_up_us = end_of_set_up(incident)
     for event in _errors(incident):
         if not (is_of_set_up(event.time_us, set_up_us) or is_harmless(event.text)) and _shape(event) not in covered:
-            groups[event.resource or event.program or crashed_script(event.text), event.writer, _shape(event)].append(
-                event
-            )
+            groups[
+                base_name(event.resource or "") or event.program or crashed_script(event.text),
+                event.writer,
+                _shape(event),
+            ].append(event)
     ranked = sorted(
         groups.items(), key=lambda pair: (pair[1][0].level != "crit", -clarity(pair[1][0].text), -len(pair[1]))
     )
@@ -113,20 +115,29 @@ def _open(incident: Incident, complaints: Sequence[_Complaint]) -> list[PastedLi
 
 
 def _with_pasted(incident: Incident, complaints: list[_Complaint]) -> list[_Complaint]:
-    """Return the pasted errors if one is clearer than those of the cluster; without any error, the pasted warnings."""
+    """Return the pasted errors if one is clearer than those of the cluster; without any error, the lesser complaints."""
     lines = [line for line in open_lines(incident) if line.is_sure]
     others = [line for line in lines if not (line.event and _is_grave(line.event))]
     if complaints and not (others and others[0].clarity > max(each.first.clarity for each in complaints)):
         return complaints
     if not (lines or incident.snapshots or has_worked(incident)):
-        lines = [line for line in open_lines(incident) if line.writer and _WARNING.search(line.line.text)]
+        lines = sorted(filter(_is_complaint, open_lines(incident)), key=lambda line: -clarity(line.message))
     return [_Complaint(line._replace(message=bare_message(line.message)), 1) for line in lines]
+
+
+def _is_complaint(line: PastedLine) -> bool:
+    """Say whether a program warns, or one of the cluster complains at any level."""
+    if line.event and line.event.kind == "daemon-warning":
+        return True
+    return bool(line.writer and _WARNING.search(line.line.text)) or (
+        bool(line.writer) and "INFO: " in line.line.text and is_complaint(line.message)
+    )
 
 
 def _only_errors(incident: Incident) -> list[Event]:
     """Return the errors if the cluster logged nothing else: somebody must have picked them."""
     errors = _errors(incident)
-    is_all = len(errors) == len(incident.event_rows) and not (
+    is_all = len(errors) == len(cluster_events(incident)) and not (
         incident.snapshots or incident.gathered or pasted_lines(incident)
     )
     return [event for event in errors if is_all and is_harmless(event.text)]
