@@ -29,6 +29,20 @@ LAYERS = (
     ("ha_report.commands",),
     ("ha_report.__main__",),
 )
+# The same inside the diagnosis; each folder of rules stands by itself.
+DIAGNOSIS = (
+    ("advice", "confidence", "rule", "subjects"),
+    ("investigation",),
+    ("placement_remedies", "explained_finding", "checks"),
+    ("impact", "node_answers"),
+    ("build_finding", "graph", "ranking"),
+    ("wording",),
+    tuple(f"rules.{path.parent.name}" for path in ROOT.glob("ha_report/diagnosis/rules/*/__init__.py")),
+    ("rules",),
+    ("engine",),
+    ("chosen_cluster", "failure_causes", "in_words", "trace"),
+)
+INSIDE = {f"ha_report.diagnosis.{name}": height for height, names in enumerate(DIAGNOSIS) for name in names}
 HEIGHTS = {name: height for height, names in enumerate(LAYERS) for name in names}
 SOURCES = sorted(
     path for package in ("ha_report", "collectors", "parsers", "reports") for path in (ROOT / package).rglob("*.py")
@@ -39,11 +53,11 @@ def module_of(path):
     return ".".join(path.relative_to(ROOT).with_suffix("").parts).removesuffix(".__init__")
 
 
-def layer_of(module):
-    """Return the longest name in LAYERS that `module` is or lies in; None for other people's packages."""
+def layer_of(module, heights):
+    """Return the longest name in `heights` that `module` is or lies in; None for other people's packages."""
     parts = module.split(".")
     names = (".".join(parts[:length]) for length in range(len(parts), 0, -1))
-    return next((name for name in names if name in HEIGHTS), None)
+    return next((name for name in names if name in heights), None)
 
 
 def imports_of(source):
@@ -56,9 +70,17 @@ def imports_of(source):
 
 
 def wrong_imports(module, source):
-    layer = layer_of(module)
-    imported = ((name, layer_of(name)) for name in imports_of(source))
-    return [name for name, other in imported if other and other != layer and HEIGHTS[other] >= HEIGHTS[layer]]
+    return [name for name in imports_of(source) if any(points_up(module, name, each) for each in (HEIGHTS, INSIDE))]
+
+
+def points_up(module, imported, heights):
+    layer, other = layer_of(module, heights), layer_of(imported, heights)
+    return layer and other and other != layer and heights[other] >= heights[layer]
+
+
+def test_each_part_of_the_diagnosis_has_a_layer():
+    inside = (module_of(path) for path in SOURCES if module_of(path).startswith("ha_report.diagnosis."))
+    assert [module for module in inside if layer_of(module, INSIDE) is None] == []
 
 
 def test_imports_point_down():
@@ -109,6 +131,8 @@ def test_no_module_has_more_than_400_lines():
     [
         ("ha_report.incident.model", "from ha_report.diagnosis import engine"),
         ("ha_report.placement.model", "from ha_report.diagnosis.advice import start"),
+        ("ha_report.diagnosis.ranking", "from ha_report.diagnosis.rules.nodes import nodes_lost"),
+        ("ha_report.diagnosis.rules.nodes.nodes_lost", "from ha_report.diagnosis.rules.network import split_brain"),
         ("parsers.read", "from collectors.archives.unpack import unpack"),
         ("parsers.status.text", "def read():\n    import ha_report.commands.main"),
         ("ha_report.diagnosis.rules.nodes.nodes_lost", "from reports import terminal"),

@@ -8,11 +8,11 @@ from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ha_report.diagnosis.affected_versions import issues_of, program_of
 from ha_report.diagnosis.in_words import cause_in_words
 from ha_report.diagnosis.rules.setup.known_issues import issue_sentence
 from ha_report.fleet.cluster_names import short_names
 from ha_report.fleet.query import Answer, Filters, open_index, plain, ready_queries, run_query
+from ha_report.knowledge.affected_versions import issues_of, program_of
 from reports.control_characters import encodable
 from reports.formatting import count_text, list_text
 from reports.html.environment import environment

@@ -41,6 +41,8 @@ _KNOWN_WRITERS = (
 
 CLONES = ("clone", "master", "bundle")  # kinds of resources whose members run on several nodes
 
+TRUE = ("true", "on", "yes", "1")
+
 
 def configurations(incident: Incident) -> Iterator[Configuration]:
     """Yield the configurations in the files, the latest first."""

@@ -12,7 +12,7 @@ import pytest
 from collectors.node import shared_paths
 from collectors.node.program import Window, assembled, for_paths
 from collectors.redaction.mask_file import Redactor
-from ha_report.diagnosis.investigation.faults.named import _PATH
+from ha_report.incident.lines.named_things import _PATH
 from parsers.documents import read_document
 from parsers.system.formats import system_format
 from tests.collectors.conftest import ALL_SHELLS

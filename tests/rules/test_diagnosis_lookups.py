@@ -4,9 +4,9 @@ from dataclasses import replace
 
 import pytest
 
-from ha_report.diagnosis.affected_versions import best_release, issues_of
-from ha_report.diagnosis.known_issue_symptoms import SYMPTOMS
 from ha_report.diagnosis.rules.fencing.fencing_failed import is_up
+from ha_report.diagnosis.rules.setup.known_issue_symptoms import SYMPTOMS
+from ha_report.knowledge.affected_versions import best_release, issues_of
 from ha_report.knowledge.base import daemon_symptoms
 from tests.rules.incidents import diagnosed, incident_of
 

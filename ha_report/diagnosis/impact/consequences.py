@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.impact.bans_after_failures import Aftermath, add_bans
 from ha_report.diagnosis.impact.fenced_nodes import HAVE_OUTCOME, fenced_for
+from ha_report.diagnosis.impact.scheduler_reasons import obstacles, why_no_failover
 from ha_report.diagnosis.impact.spare_nodes import end_of_standby, without_spare
-from ha_report.diagnosis.rules.held_back.scheduler_reasons import obstacles, why_no_failover
 from ha_report.incident.configuration_lookups import configurations, properties_of, resource_of, serves, states_of
 from ha_report.incident.event_lookups import first_about
 from ha_report.incident.history.downtime import is_history

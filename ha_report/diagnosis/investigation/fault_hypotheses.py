@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import Command, is_command
 from ha_report.diagnosis.investigation.faults.addresses import address_faults
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry, closest
-from ha_report.diagnosis.investigation.faults.named import Message
 from ha_report.diagnosis.investigation.faults.parameters import changed_parameters, misspelt_parameters
 from ha_report.diagnosis.investigation.faults.paths import path_faults
 from ha_report.diagnosis.investigation.faults.software import software_faults
@@ -24,6 +23,7 @@ from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.finding import Part
 from ha_report.incident.history.last_state import cluster_nodes, whereabouts
 from ha_report.incident.history.stays import stays_of
+from ha_report.incident.lines.named_things import Message
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
 from ha_report.incident.trouble import Trouble, TroubleKind

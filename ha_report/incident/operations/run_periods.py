@@ -23,7 +23,10 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _USUAL_RUN, _USUAL_TIMEOUT = 20 * SECOND, 60 * SECOND  # if no line has the begin
-_TIMEOUT = when_used(r"(?:timeout=|after )(\d{1,7})(m)?s\b")
+# "timeout=20000ms", or as pcmk__readable_interval() writes it: "after 20s", "within 1m40s".
+_TIMEOUT = when_used(r"(?:timeout=|after |within )((?:\d{1,12}(?:\.\d{1,3})?(?:ms|[dhms])){1,4}|\d{1,12})\b")
+_AMOUNT = when_used(r"([\d.]+)([a-z]*)")
+_UNITS_MS = {"": 1000, "ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}
 _LONGEST_INTERVAL = 120 * SECOND
 _SETTLED = 120 * SECOND  # a start is good if no monitor fails so soon after it
 _ONSET, _EARLIER = 120 * SECOND, 600 * SECOND  # trouble can show in a log before an operation fails
@@ -50,8 +53,14 @@ def _timeout_us(incident: Incident, failure: Failure) -> int:
     if limits and limits[0]:
         return limits[0] * 1000
     texts = (line.text for line in result_lines(incident, failure))
-    found = next(filter(None, map(_TIMEOUT.search, texts)), None)
-    return _USUAL_TIMEOUT if found is None else int(found[1]) * (1000 if found[2] else SECOND)
+    return 1000 * next(filter(None, map(timeout_ms_in, texts)), 0) or _USUAL_TIMEOUT
+
+
+def timeout_ms_in(text: str) -> int | None:
+    """Return the timeout that a message about an operation names."""
+    found = _TIMEOUT.search(text)
+    amounts = _AMOUNT.findall(found[1]) if found else ()
+    return round(sum(float(number) * _UNITS_MS[unit] for number, unit in amounts)) or None
 
 
 def good_periods(incident: Incident, failure: Failure) -> list[tuple[str | None, Period]]:

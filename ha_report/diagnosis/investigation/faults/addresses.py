@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import constraints_of, networking, repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.named import Error, Message
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.nodes.node_lookups import host_entry, listener_on, sysctl_of
 from ha_report.incident.nodes.node_network import Ip, ip_of, network_at, route_to, routes_to_others
 from ha_report.incident.nodes.node_system import system_of

@@ -17,8 +17,8 @@ from ha_report.incident.system_facts import PathStatus
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
-    from ha_report.diagnosis.investigation.faults.named import Error, Message
     from ha_report.incident.incident import Incident
+    from ha_report.incident.lines.named_things import Error, Message
     from ha_report.incident.model import Source
     from ha_report.incident.trouble import Trouble
 

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.named import Error, Message
 from ha_report.diagnosis.investigation.faults.rights import not_executable, wrong_rights
+from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.nodes.node_lookups import first_missing, full_file_system, mount_of
 from ha_report.incident.nodes.node_paths import (
     has_fixed_content,

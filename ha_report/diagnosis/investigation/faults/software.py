@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import install_package, look_again, repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.named import Error, Message
 from ha_report.diagnosis.investigation.faults.rights import OF_ACCOUNT
+from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_lookups import account_of, agent_on, packages_of, unit_of
 from ha_report.incident.nodes.node_paths import is_program

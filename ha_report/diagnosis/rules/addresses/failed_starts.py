@@ -12,10 +12,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, agent_log, journal, networking, set_parameter, show_configuration
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, findings_on, related_failures
-from ha_report.diagnosis.investigation.faults.interfaces import connected_route, give_interface, same_name_or_none
-from ha_report.diagnosis.investigation.faults.start import start_faults
-from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.addresses.attempts import (
+from ha_report.diagnosis.investigation.address_attempts import (
     FINDIF,
     NO_ROUTE,
     OF_ROUTE,
@@ -25,6 +22,9 @@ from ha_report.diagnosis.rules.addresses.attempts import (
     may_be_findif,
     start_without_nic,
 )
+from ha_report.diagnosis.investigation.faults.interfaces import connected_route, give_interface, same_name_or_none
+from ha_report.diagnosis.investigation.faults.start import start_faults
+from ha_report.diagnosis.rule import Rule
 from ha_report.incident.addresses import addresses, interfaces_in_segment, is_gone, needs_route, segment_of
 from ha_report.incident.configuration_lookups import known_nodes, resource_of
 from ha_report.incident.event_lookups import quotes

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import QUORUM, node_command, set_property, start_cluster, watch
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.rules.held_back.start_refused import RULE, named, not_started, stop_of_all
+from ha_report.diagnosis.rules.held_back.start_refused import RULE, not_started, stop_of_all
 from ha_report.diagnosis.rules.held_back.waiting_for_members import nodes_that_wait, start_others, waits_for_members
 from ha_report.incident.claim import Claim
 from ha_report.incident.configuration import StackFacts
@@ -29,7 +29,7 @@ from ha_report.incident.model import CLUSTER_STOPPED, Event, Evidence, Source
 from ha_report.incident.nodes.node_views import last_views
 from ha_report.incident.nodes.quorum import is_quorum_known, needs_quorum
 from ha_report.incident.operations.failures import failures
-from ha_report.incident.phrases import clock, listed
+from ha_report.incident.phrases import clock, listed, some
 from ha_report.incident.status_lines import line_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -56,7 +56,7 @@ def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:
         confidence="certain",
         title=Phrase("Nothing is running: the cluster is stopped on all nodes ({nodes})", nodes=listed(where)),
         cause=Phrase("It was shut down cleanly on each of them. Nothing failed.")
-        + (Phrase(" Down since then: {resources}.", resources=named(down)) if down else ""),
+        + (Phrase(" Down since then: {resources}.", resources=some(down)) if down else ""),
         resource=down[0] if down else None,
         claim=Claim(resources=tuple(down)),
         time=utc(max(times, default=None)),
@@ -164,7 +164,7 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
     if failed:
         again = Phrase(
             "{resources} had failed earlier. Once quorum is back, see the findings below.",
-            resources=named(failed),
+            resources=some(failed),
         )
         cause = Phrase.joined([cause, again])
     if stopped or failed:

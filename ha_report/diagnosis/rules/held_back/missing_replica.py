@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import look_closer, watch
-from ha_report.diagnosis.rules.held_back.scheduler_reasons import Obstacles
-from ha_report.diagnosis.rules.held_back.shown_reasons import bans_on
+from ha_report.diagnosis.impact.scheduler_reasons import Obstacles
+from ha_report.diagnosis.impact.shown_reasons import bans_on
 from ha_report.diagnosis.rules.held_back.start_refused import RULE
 from ha_report.incident.configuration_lookups import states_of
 from ha_report.incident.event_lookups import quotes

@@ -16,6 +16,7 @@ from ha_report.diagnosis.advice import (
     show_scores,
     watch,
 )
+from ha_report.diagnosis.impact.scheduler_reasons import is_held_by_setting, not_listed
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.held_back.bans import banned_by_failures, drbd_fence_constraints, left_by_moves
 from ha_report.diagnosis.rules.held_back.inactive_cluster import (
@@ -26,11 +27,11 @@ from ha_report.diagnosis.rules.held_back.inactive_cluster import (
     stopped_on_all_nodes,
     without_quorum,
 )
+from ha_report.diagnosis.rules.held_back.kept_from_nodes import kept_from_all_nodes
 from ha_report.diagnosis.rules.held_back.left_out_resources import left_out_resources
 from ha_report.diagnosis.rules.held_back.missing_replica import missing_replicas
-from ha_report.diagnosis.rules.held_back.scheduler_reasons import is_held_by_setting, kept_from_all_nodes, not_listed
 from ha_report.diagnosis.rules.held_back.standby_and_maintenance import maintenance, nodes_in_standby
-from ha_report.diagnosis.rules.held_back.start_refused import RULE, named, not_started
+from ha_report.diagnosis.rules.held_back.start_refused import RULE, not_started
 from ha_report.diagnosis.rules.held_back.stopped_by_hand import ByHand, stopped_by_hand, unmanaged_by_configuration
 from ha_report.diagnosis.rules.held_back.tickets_and_promotion import waiting
 from ha_report.diagnosis.rules.held_back.unmanaged_running import unmanaged_running
@@ -45,7 +46,7 @@ from ha_report.incident.nodes.ping_attributes import nodes_without_ping
 from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.nodes.separated_nodes import lacks_quorum_by_split
 from ha_report.incident.operations.failures import failures
-from ha_report.incident.phrases import listed
+from ha_report.incident.phrases import listed, some
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of, warning_of_pcs
 from ha_report.times import utc
@@ -139,7 +140,7 @@ def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[Tie]) ->
             "{names} is stopped because {why}",
             "{names} are stopped because {why}",
             len(names),
-            names=named(names),
+            names=some(names),
             why=setting.why,
         ),
         cause=Phrase("An administrator stopped it. This is not a failure."),
@@ -164,9 +165,9 @@ def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         return
     is_everything = {base_name(instance.id) for instance in incident.resources} == set(stopped)
     what = (
-        Phrase("Nothing is running: {resources} are stopped", resources=named(stopped))
+        Phrase("Nothing is running: {resources} are stopped", resources=some(stopped))
         if is_everything and len(stopped) > 1
-        else Phrase.counted("{resources} is stopped", "{resources} are stopped", len(stopped), resources=named(stopped))
+        else Phrase.counted("{resources} is stopped", "{resources} are stopped", len(stopped), resources=some(stopped))
     )
     cause, lines = _hint(incident, stopped[0])
     yield Finding(

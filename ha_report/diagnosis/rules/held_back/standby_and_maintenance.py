@@ -10,17 +10,17 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import cleanup, node_command, set_property, watch
 from ha_report.diagnosis.impact.spare_nodes import active_nodes
-from ha_report.diagnosis.rules.held_back.start_refused import RULE, TRUE, in_maintenance, named
+from ha_report.diagnosis.rules.held_back.start_refused import RULE, in_maintenance
 from ha_report.incident.claim import Claim
 from ha_report.incident.configuration import Configuration
-from ha_report.incident.configuration_lookups import properties_of, property_source
+from ha_report.incident.configuration_lookups import TRUE, properties_of, property_source
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.nodes.unwatched_services import DeadService, dead_services
 from ha_report.incident.operations.failures import failures
-from ha_report.incident.phrases import clock, listed
+from ha_report.incident.phrases import clock, listed, some
 from ha_report.incident.status_lines import line_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -124,7 +124,7 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
             "{resources} is down and is not being restarted: the whole cluster is in maintenance",
             "{resources} are down and are not being restarted: the whole cluster is in maintenance",
             len(down),
-            resources=named(down),
+            resources=some(down),
         )
         if down
         else Phrase("The whole cluster is in maintenance: nothing is started, stopped or recovered there")

@@ -6,12 +6,12 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import watch
 from ha_report.incident.claim import Claim
-from ha_report.incident.configuration_lookups import properties_of, property_source
+from ha_report.incident.configuration_lookups import TRUE, properties_of, property_source
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.downtime import downtime
-from ha_report.incident.model import Evidence, NodeState
-from ha_report.incident.phrases import listed
+from ha_report.incident.model import Evidence
+from ha_report.incident.phrases import some
 from ha_report.incident.status_lines import line_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -22,17 +22,6 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 RULE = "start-refused"
-TRUE = ("true", "on", "yes", "1")
-_MOST_NAMED = 6
-
-
-def named(names: Sequence[str]) -> str:
-    """Return the names of resources for a title; of a long list the first names and the number of the others."""
-    if len(names) <= _MOST_NAMED:
-        return listed(names)
-    return Phrase(
-        "{items} and {count} more", items=Phrase.joined(names[:_MOST_NAMED], ", "), count=str(len(names) - _MOST_NAMED)
-    )
 
 
 def down_since(incident: Incident, names: Sequence[str]) -> int | None:
@@ -63,7 +52,7 @@ def not_started(
             "{resources} is not started: {why}",
             "{resources} are not started: {why}",
             len(names),
-            resources=named(names),
+            resources=some(names),
             why=why,
         ),
         cause=cause,
@@ -91,17 +80,3 @@ def stop_of_all(incident: Incident) -> tuple[Evidence, ...]:
     is_set = properties_of(incident).get("stop-all-resources", "").lower() in TRUE
     setting = quotes(incident, [property_source(incident, "stop-all-resources")] if is_set else [])
     return (*setting, *line_of(incident, "will keep all resources stopped"))
-
-
-def state_of(node: NodeState) -> str:
-    """Return the state of a node as a sentence: "node02 is in standby"."""
-    state = node.state or ""
-    if state.startswith("standby"):
-        return Phrase("{node} is in standby", node=node.name)
-    if state == "maintenance":
-        return Phrase("{node} is in maintenance", node=node.name)
-    return (
-        Phrase("{node} is offline", node=node.name)
-        if state.lower() == "offline"
-        else Phrase("{node} is {state}", node=node.name, state=state)
-    )

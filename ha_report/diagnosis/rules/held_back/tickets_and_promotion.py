@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, watch_attributes
-from ha_report.diagnosis.rules.held_back.scheduler_reasons import not_listed, promotion_obstacles
+from ha_report.diagnosis.impact.scheduler_reasons import not_listed, promotion_obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import RULE
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.diagnosis.explained_finding import Frame, also_relevant, explained, hypothesis_of
 from ha_report.diagnosis.investigation.daemon_problems import explains, symptom_of
 from ha_report.diagnosis.investigation.explain import explain
-from ha_report.diagnosis.investigation.pasted_lines import PastedLine, open_lines, pasted_lines
+from ha_report.diagnosis.investigation.pasted_lines import PastedLine, open_lines
 from ha_report.diagnosis.investigation.row_search import row_without_context
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.rule import Rule
@@ -23,6 +23,7 @@ from ha_report.incident.history.overtaken import has_worked, is_overtaken
 from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
 from ha_report.incident.lines.message_clarity import clarity, crashed_script, without_traceback
 from ha_report.incident.lines.message_form import bare_message, is_complaint
+from ha_report.incident.lines.pasted_text import pasted_text
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.operations.failures import agent_message, failures, lines_of_agent
 from ha_report.incident.operations.reported_failures import events_with_results
@@ -30,6 +31,7 @@ from ha_report.incident.phrases import clean, clock, listed
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.knowledge.base import daemon_symptoms, is_harmless
+from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -46,6 +48,7 @@ _OF_OPERATIONS = (
 )  # beginnings of kinds for which there are other rules
 _GRAVE = ("error", "crit")
 _WARNING = when_used(r"(?<!\S)(?i:warn(?:ing)?):\s")
+_SUBSYSTEM = when_used(r"\s*\[[A-Z]{2,6} *\] ")  # of corosync
 _SHOWN, _QUOTED = 6, 3  # errors in the proof, and in the text
 _LONGEST = 200  # characters of a message in a title
 _VARIABLE = when_used(r"\b(?:0x)?[0-9a-f]*\d[0-9a-f]*\b")
@@ -126,21 +129,22 @@ def _with_pasted(incident: Incident, complaints: list[_Complaint]) -> list[_Comp
 
 
 def _is_complaint(line: PastedLine) -> bool:
-    """Say whether a program warns, or one of the cluster complains at any level."""
+    """Say whether a program warns, a daemon speaks of trouble without a level, or an agent does so as mere information."""
     if line.event and line.event.kind == "daemon-warning":
         return True
-    return bool(line.writer and _WARNING.search(line.line.text)) or (
-        bool(line.writer) and "INFO: " in line.line.text and is_complaint(line.message)
-    )
+    if line.writer is None:
+        return _SUBSYSTEM.match(line.message) is not None and is_complaint(line.message)
+    return bool(_WARNING.search(line.line.text)) or ("INFO: " in line.line.text and is_complaint(line.message))
 
 
 def _only_errors(incident: Incident) -> list[Event]:
-    """Return the errors if the cluster logged nothing else: somebody must have picked them."""
+    """Return the harmless errors if the cluster logged nothing else: somebody must have picked them."""
     errors = _errors(incident)
-    is_all = len(errors) == len(cluster_events(incident)) and not (
-        incident.snapshots or incident.gathered or pasted_lines(incident)
-    )
-    return [event for event in errors if is_all and is_harmless(event.text)]
+    if not errors or len(errors) < len(cluster_events(incident)) or incident.snapshots or incident.gathered:
+        return []
+    lines = (line for text in pasted_text(incident).values() for line in text)
+    logged = sum(incident.fields_of(line.text).program in CLUSTER_DAEMONS for line in lines)
+    return [event for event in errors if logged <= len(errors) and is_harmless(event.text)]
 
 
 def _finding_of_harmless(incident: Incident, events: list[Event]) -> Finding:

@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import LINKS, networking
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.frozen_nodes import deciding_timeout
 from ha_report.diagnosis.impact.fenced_nodes import and_fenced, was_fenced
+from ha_report.diagnosis.impact.frozen_nodes import deciding_timeout
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.rules.network.watched_interfaces import dead_interfaces

@@ -12,11 +12,11 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking, watch, watch_attributes
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.frozen_nodes import WHY_STILL, deciding_timeout, look_at_stall, stood_still
 from ha_report.diagnosis.impact.fenced_nodes import and_fenced, was_fenced
+from ha_report.diagnosis.impact.frozen_nodes import WHY_STILL, deciding_timeout, look_at_stall, stood_still
+from ha_report.diagnosis.impact.scheduler_reasons import banning_attribute
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.held_back.scheduler_reasons import banning_attribute
 from ha_report.diagnosis.rules.network.cluster_links import links_down
 from ha_report.diagnosis.rules.network.contradicting_snapshots import separate_clusters
 from ha_report.diagnosis.rules.network.watched_interfaces import watched_interfaces

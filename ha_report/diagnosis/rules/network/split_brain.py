@@ -18,7 +18,7 @@ from ha_report.diagnosis.advice import (
     turn_on_fencing,
 )
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
-from ha_report.diagnosis.frozen_nodes import stood_still
+from ha_report.diagnosis.impact.frozen_nodes import stood_still
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.network.contradicting_snapshots import separate_clusters
 from ha_report.incident.addresses import ADDRESS_AGENTS

@@ -14,8 +14,8 @@ from ha_report.diagnosis.advice import boot_history, journal, look_for_node, wat
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
-from ha_report.diagnosis.frozen_nodes import blind_cause, blind_title, deciding_timeout, look_at_stall
 from ha_report.diagnosis.impact.fenced_nodes import fenced_for, how_it_was_fenced, moves_from
+from ha_report.diagnosis.impact.frozen_nodes import blind_cause, blind_title, deciding_timeout, look_at_stall
 from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.rule import Rule

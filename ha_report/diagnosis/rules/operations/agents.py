@@ -30,9 +30,9 @@ from ha_report.diagnosis.build_finding import (
     findings_on,
     related_failures,
 )
-from ha_report.diagnosis.drbd_devices import failures_by_split
+from ha_report.diagnosis.investigation.address_attempts import attempt_of
+from ha_report.diagnosis.investigation.drbd_devices import failures_by_split
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.addresses.attempts import attempt_of
 from ha_report.diagnosis.rules.operations.silent_answers import what_may_be_missing
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.addresses import is_address, is_link_down

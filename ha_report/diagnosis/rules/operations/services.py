@@ -22,9 +22,9 @@ from ha_report.diagnosis.build_finding import (
 )
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.explained_finding import quotation
+from ha_report.diagnosis.investigation.address_attempts import attempt_of, start_without_nic
 from ha_report.diagnosis.investigation.leads import leads_of, request_to_end
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.addresses.attempts import attempt_of, start_without_nic
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.addresses import is_address, is_gone, other_stopped, sharing

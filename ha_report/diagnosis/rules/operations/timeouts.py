@@ -35,6 +35,7 @@ from ha_report.incident.operations.agent_log import last_lines, words_in
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import attempted, reported_reason, where_attempted
 from ha_report.incident.operations.failures import sources_of
+from ha_report.incident.operations.run_periods import timeout_ms_in
 from ha_report.incident.operations.stale_failures import stale_failures
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -44,11 +45,9 @@ if TYPE_CHECKING:
 
 _LONGEST = 3_600_000_000  # microseconds in which the executor's own line on the timeout is searched
 _LOAD = when_used(r"throttle_\w+: .*(?:High|Extreme)|blocked for more than \d+ seconds|soft lockup|rcu.*stall|OP_STAYED_TOO_LONG", re.IGNORECASE)  # fmt: skip
-_TIMEOUT = when_used(r"(?:timeout=|after |within )(\d{1,12})(ms|s|m)?\b")
 _RAN = when_used(r"exec(?:-time)?=(\d{1,12})ms|execution time (\d{1,12})ms")
 _SHORTEST_ADVISED_S = 60
 _LOAD_BEFORE = 60 * SECOND  # the controller looks at the load twice a minute
-_UNIT_MS = {"ms": 1, "s": 1000, "m": 60_000, None: 1000}
 
 
 def operation_timeout(incident: Incident) -> Iterator[Finding]:
@@ -157,8 +156,7 @@ def _limit(incident: Incident, failure: Failure) -> tuple[int | None, Source | N
         return fitting[0].timeout_ms, fitting[0].source
     texts = [failure.reason or "", *(event.text for event in _executor_lines(incident, failure))]
     texts += [incident.quotes.evidence(Source(*source)).text for source in failure.first.sources[:4]]
-    found = next((match for text in texts if (match := _TIMEOUT.search(text))), None)
-    return (int(found[1]) * _UNIT_MS[found[2]] if found else None), None
+    return next(filter(None, map(timeout_ms_in, texts)), None), None
 
 
 def _longest_s(incident: Incident, failures: list[Failure], limit_ms: int | None) -> int:
@@ -189,7 +187,7 @@ def _executor_lines(incident: Incident, failure: Failure) -> list[Event]:
     writers = {failure.node, *_writers_of_result(incident, failure)}
     lines = [event for event in near if event.writer in writers and event.resource == failure.first.resource][:2]
     # Pacemaker 1.1 logs two lines, of which the second has the timeout.
-    return sorted(lines, key=lambda event: _TIMEOUT.search(event.text) is None)[:1]
+    return sorted(lines, key=lambda event: timeout_ms_in(event.text) is None)[:1]
 
 
 def _writers_of_result(incident: Incident, failure: Failure) -> Iterator[str | None]:

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import CLEAN_UP, storage, turn_on_fencing, watch
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.build_finding import cleanups, joined
-from ha_report.diagnosis.drbd_devices import GIVEN_UP, drbd_connections, failures_by_split
+from ha_report.diagnosis.investigation.drbd_devices import GIVEN_UP, drbd_connections, failures_by_split
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.configuration import DrbdConnection
 from ha_report.incident.configuration_lookups import agent_type, configurations

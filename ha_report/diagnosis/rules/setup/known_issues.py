@@ -5,7 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.affected_versions import (
+from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.setup.known_issue_symptoms import SYMPTOMS, UNSPECIFIC
+from ha_report.incident.claim import Depth, Topic
+from ha_report.incident.configuration import VersionFacts
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.model import Evidence
+from ha_report.knowledge import base
+from ha_report.knowledge.affected_versions import (
     affected_range,
     best_release,
     is_package_version,
@@ -13,14 +21,6 @@ from ha_report.diagnosis.affected_versions import (
     program_of,
     remaining,
 )
-from ha_report.diagnosis.known_issue_symptoms import SYMPTOMS, UNSPECIFIC
-from ha_report.diagnosis.rule import Rule
-from ha_report.incident.claim import Depth, Topic
-from ha_report.incident.configuration import VersionFacts
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Finding, Part
-from ha_report.incident.model import Evidence
-from ha_report.knowledge import base
 from ha_report.knowledge.model import KnownIssue
 from ha_report.translation import Phrase
 

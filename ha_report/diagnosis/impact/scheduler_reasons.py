@@ -8,38 +8,28 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.advice import watch_attributes
+from ha_report.diagnosis.impact.shown_reasons import bans_on, rule_of, shown_reasons
 from ha_report.diagnosis.placement_remedies import is_after_failure, remedies
-from ha_report.diagnosis.rules.held_back.shown_reasons import bans_on, rule_of, shown_reasons
-from ha_report.diagnosis.rules.held_back.start_refused import not_started, state_of
 from ha_report.incident.cache import per_incident
-from ha_report.incident.configuration_lookups import properties_of, property_source, serves
 from ha_report.incident.constraints import constraints, constraints_on
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
-from ha_report.incident.history.waiting import roots_of
 from ha_report.incident.model import Source
-from ha_report.incident.nodes.ping_attributes import ping_attributes
-from ha_report.incident.operations.failures import failures
-from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
-from ha_report.incident.status_lines import line_of
 from ha_report.placement.moments import latest
 from ha_report.placement.reasons.reason import NodeVerdict, Reason
-from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.configuration import Constraint
-    from ha_report.incident.finding import Finding
     from ha_report.incident.incident import Incident
 
 _MOST_RESOURCES = 100  # that are explained; each takes a walk through all others
 _AGAINST_PROMOTION = ("not-to-be-promoted", "promotion-ban")
-_MOST_REASONS = 4  # in one finding
-_BANS = ("left-by-move", "location", "fail-count")
-_STATED = (*_BANS, "health")  # the files state these; the others follow from the scheduler's calculation
+MOST_REASONS = 4  # in one finding
+BANS = ("left-by-move", "location", "fail-count")
+_STATED = (*BANS, "health")  # the files state these; the others follow from the scheduler's calculation
 
 
 class Obstacles(NamedTuple):
@@ -59,13 +49,13 @@ class Obstacles(NamedTuple):
         told = {reason.text: reason for reason in (*self.links, *self.roots) if reason.text not in title}
         return tuple(
             Part(Aspect.CAUSE, reason.text + ".", quotes(incident, self.sources([reason])))
-            for reason in list(told.values())[:_MOST_REASONS]
+            for reason in list(told.values())[:MOST_REASONS]
         )
 
     def remedy(self, incident: Incident) -> tuple[str, ...]:
         """Return the steps against all reasons."""
         steps: list[str] = []
-        for own in dict.fromkeys(remedies(incident, root) for root in self.roots[:_MOST_REASONS]):
+        for own in dict.fromkeys(remedies(incident, root) for root in self.roots[:MOST_REASONS]):
             is_alike = steps[-len(own) :][:1] == [*own[:1]] and not own[2:]  # one sentence introduces both commands
             steps += own[1:] if is_alike else own
         return tuple(steps)
@@ -112,10 +102,10 @@ def _roots(reasons: Iterable[Reason]) -> Iterator[Reason]:
 
 def _rank(reason: Reason) -> tuple[bool, bool]:
     """Return a sort key: a limit of a clone is more often overlooked than a constraint of the resource itself."""
-    return _is_of_node(reason), reason.kind != "clone-max"
+    return is_of_node(reason), reason.kind != "clone-max"
 
 
-def _is_of_node(reason: Reason) -> bool:
+def is_of_node(reason: Reason) -> bool:
     """Say whether a reason is the state of a node, which the status shows, too."""
     return reason.kind.startswith("node-")
 
@@ -123,117 +113,40 @@ def _is_of_node(reason: Reason) -> bool:
 def is_held_by_setting(incident: Incident, name: str) -> bool:
     """Say whether a resource would stay down even if none of its operations had failed."""
     found = obstacles(incident).get(name)
-    return found is not None and not found.is_after_failure and _can_be_changed(incident, found)
+    return found is not None and not found.is_after_failure and can_be_changed(incident, found)
 
 
-def _can_be_changed(incident: Incident, found: Obstacles) -> bool:
+def can_be_changed(incident: Incident, found: Obstacles) -> bool:
     """Say whether each reason has a remedy, unlike a clone with more instances than nodes, or an unknown reason."""
     return all(root.kind == "node-away" or remedies(incident, root) for root in found.roots)
 
 
-def _is_stated(found: Obstacles) -> bool:
+def is_stated(found: Obstacles) -> bool:
     """Say whether the files state for each node that is up what keeps the resource away."""
-    return found.roots[0].kind in _STATED and all(root.kind in _STATED or _is_of_node(root) for root in found.roots)
+    return found.roots[0].kind in _STATED and all(root.kind in _STATED or is_of_node(root) for root in found.roots)
 
 
 def why_no_failover(found: Obstacles) -> list[Reason]:
     """Return the reasons that a failure does not imply, and that no status shows: constraints, capacity, on-fail."""
     return [
         root
-        for root in found.roots[:_MOST_REASONS]
+        for root in found.roots[:MOST_REASONS]
         if root.kind == "stopped-after-failure"
         or not (
-            is_after_failure(root) or _is_of_node(root) or root.kind in ("unexplained", "unmanaged", "maintenance-mode")
+            is_after_failure(root) or is_of_node(root) or root.kind in ("unexplained", "unmanaged", "maintenance-mode")
         )
     ]
-
-
-def kept_from_all_nodes(incident: Incident, stopped: list[str], *, only_stated: bool) -> Iterator[Finding]:
-    """Yield why stopped resources may run on no node, those with the same reasons together.
-
-    With `only_stated`, something else explains the outage, and only bans and bad health are told besides it.
-    """
-    known, failed = obstacles(incident), {failure.resource for failure in failures(incident)}
-    groups: dict[tuple[object, ...], tuple[Obstacles, list[str]]] = {}
-    for first, waiting in roots_of(incident, stopped).items():
-        for name in (first, *(tie.dependent for tie in waiting)):
-            found = known.get(first) or known.get(name)
-            if found is None or not _can_be_changed(incident, found):
-                continue
-            if any(is_after_failure(root) and root.resource in failed for root in found.roots):
-                continue  # the finding on that failure tells it
-            is_cause = serves(incident, name) and not (found.is_after_failure and failed)
-            if (is_cause and not only_stated) or (_is_stated(found) and not found.links):
-                key = tuple((root.kind, root.line, root.node) for root in found.roots)
-                groups.setdefault(key, (found, []))[1].append(name)
-    for found, names in groups.values():
-        yield _with_attribute(incident, names, found) or _finding(incident, names, found)
-
-
-def _finding(incident: Incident, names: list[str], found: Obstacles) -> Finding:
-    why, confidence = _summary(incident, found), "certain" if _is_stated(found) else "likely"
-    sources: list[Source | None] = [*found.sources((*found.roots[:_MOST_REASONS], *found.links))]
-    if found.roots[0].kind == "health":
-        sources.append(property_source(incident, "node-health-strategy"))
-        if not properties_of(incident):  # without node-health-strategy, health has no effect
-            why, confidence = Phrase("most likely because {why}", why=why), "likely"
-    finding = not_started(
-        incident, names, why, "", quotes(incident, sources), found.remedy(incident), confidence=confidence
-    )
-    return finding._replace(parts=found.parts(incident, why))
-
-
-def _summary(incident: Incident, found: Obstacles) -> str:
-    """Return the reasons as the end of a title."""
-    first, own = found.roots[0], [root for root in found.roots if not _is_of_node(root)]
-    kinds, nodes = {root.kind for root in own}, listed(root.node or "" for root in own)
-    if kinds == {"opt-in"}:
-        why = Phrase("the cluster is opt-in (symmetric-cluster=false), and no location constraint allows a node")
-    elif kinds == {"health"} and all(" is red " in root.text for root in own):
-        why = Phrase("the health of {nodes} is red", nodes=nodes)
-    elif kinds and kinds <= {*_BANS} and not found.links:
-        why = Phrase("banned from {nodes}", nodes=nodes)
-    else:
-        return first.text
-    absent = {root.node for root in found.roots if _is_of_node(root)}
-    away = listed(
-        state_of(node) for node in incident.nodes if node.name in absent and node.state not in (None, "online")
-    )
-    return Phrase("{why}, and {others}", why=why, others=away) if away else why
 
 
 def banning_attribute(incident: Incident, name: str) -> tuple[Constraint, str] | None:
     """Return the location rule that bans a resource from all nodes that are up, and the node attribute that it tests."""
     found = obstacles(incident).get(name)
-    bans = {(root.kind, root.element) for root in found.roots if not _is_of_node(root)} if found else set()
+    bans = {(root.kind, root.element) for root in found.roots if not is_of_node(root)} if found else set()
     for constraint in constraints_on(incident, name, "location"):
         if bans == {("location", constraint.id)}:
             tested = (expression.attrib["attribute"] for expression in rule_of(constraint).children)
             return next(((constraint, attribute) for attribute in tested if attribute not in ("#uname", "date")), None)
     return None
-
-
-def _with_attribute(incident: Incident, names: list[str], found: Obstacles) -> Finding | None:
-    """Return that a rule on a node attribute bans a resource from all nodes, such as one on a lost ping target."""
-    if (ban := banning_attribute(incident, names[0])) is None:
-        return None
-    (constraint, attribute), pings = ban, ping_attributes(incident)
-    nodes = [root.node or "" for root in found.roots if not _is_of_node(root)]
-    values = ((node, incident.attributes.get(node, {}).get(attribute, Phrase("not set"))) for node in nodes)
-    cause = Phrase(
-        "The location rule {constraint} tests the node attribute {attribute}, which is {values}.",
-        constraint=constraint.id,
-        attribute=attribute,
-        values=listed(Phrase("{value} on {node}", value=value, node=node) for node, value in values),
-    )
-    why = _summary(incident, found)
-    step = Phrase("Check why the attribute has this value:")
-    if attribute in pings:
-        why = Phrase("no node can reach the ping target {hosts}", hosts=pings[attribute] or "").rstrip()
-        step = Phrase("Bring the ping target back, or configure several targets. Then watch the attribute recover:")
-        cause += Phrase(" Because all nodes lost it, the target itself is most likely down.") if nodes[1:] else ""
-    proof = (*quotes(incident, [constraint.source]), *line_of(incident, attribute, ":"))
-    return not_started(incident, names, why, cause, proof, (step, watch_attributes(incident)))
 
 
 def promotion_obstacles(incident: Incident, name: str) -> Obstacles | None:

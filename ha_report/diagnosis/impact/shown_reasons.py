@@ -9,13 +9,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.rules.held_back.start_refused import TRUE, state_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
-from ha_report.incident.configuration_lookups import known_nodes, properties_of, property_source
+from ha_report.incident.configuration_lookups import TRUE, known_nodes, properties_of, property_source
 from ha_report.incident.constraints import MINUS_INFINITY, constraints, constraints_on, holder_names, is_of_promotion
 from ha_report.incident.event_lookups import distinct_events, events_of
-from ha_report.incident.model import Source
+from ha_report.incident.model import NodeState, Source
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of
 from ha_report.placement.cib.elements import Implied
@@ -120,3 +119,17 @@ def _red_health(incident: Incident, node: str) -> list[tuple[str, Source | Evide
         if name.startswith("#health") and value in ("red", *MINUS_INFINITY):
             found.append((name, next(iter(line_of(incident, name, value)), None)))
     return found
+
+
+def state_of(node: NodeState) -> str:
+    """Return the state of a node as a sentence: "node02 is in standby"."""
+    state = node.state or ""
+    if state.startswith("standby"):
+        return Phrase("{node} is in standby", node=node.name)
+    if state == "maintenance":
+        return Phrase("{node} is in maintenance", node=node.name)
+    return (
+        Phrase("{node} is offline", node=node.name)
+        if state.lower() == "offline"
+        else Phrase("{node} is {state}", node=node.name, state=state)
+    )
