@@ -172,6 +172,11 @@ class Symptom:
         return self.table or built_in_rows(self.file)[self.id]
 
     @property
+    def is_of_site(self) -> bool:
+        """Whether it was read from a file of the user."""
+        return self.table is not None
+
+    @property
     def cause(self) -> str:
         """The sentences on the cause."""
         return str(self._written["cause"])

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from ha_report.diagnosis.investigation.captures import has_usable_values
 from ha_report.diagnosis.investigation.pasted_lines import open_lines
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
@@ -238,7 +239,7 @@ def _rows_for(program: str | None, text: str) -> tuple[Symptom, ...]:
 def symptom_of(program: str | None, text: str) -> tuple[Symptom, Mapping[str, str]] | None:
     """Return the first row that matches the message, with the values in it."""
     for row in _rows_for(program, text.translate(_NO_DIGITS)):
-        if (match := row.pattern.search(text)) is not None:
+        if (match := row.pattern.search(text)) is not None and has_usable_values(row, match):
             names = {**_disk_of_servant(program, text), **match.groupdict()}
             return row, {
                 name: tidy

@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING
 
+from ha_report.diagnosis.investigation.captures import is_of_other_unit
 from ha_report.diagnosis.investigation.leads import unrelated_shapes
 from ha_report.diagnosis.investigation.pasted_lines import PastedLine, open_lines
 from ha_report.diagnosis.investigation.statements import Origin, Statement, statements_of
-from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, symptom_in_messages
+from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, searched, symptom_in_messages
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.cache import per_incident
@@ -68,8 +69,25 @@ def _of_agent(trouble: Trouble) -> Iterator[FoundSymptom]:
         texts += [text for event in events for text in (words_of_agent(event), event.text)]
         if trouble.kind is TroubleKind.FENCING:
             texts.sort(key=len, reverse=True)  # the fencer cuts what it passes on, and a longer text has more names
-        if found := symptom_in_messages(trouble.agent, texts, trouble.operation, trouble.rc, trouble.resource):
+        if found := _about(trouble, trouble.agent, texts, trouble.operation, trouble.rc):
             yield found
+
+
+def _about(
+    trouble: Trouble, agent: str | None, texts: Sequence[str], operation: str | None = None, rc: int | None = None
+) -> FoundSymptom | None:
+    """Return the row of an agent for the messages that are not about another unit than that of the trouble."""
+    while found := symptom_in_messages(agent, texts, operation, rc, trouble.resource):
+        row = found.symptom
+        if not _names_other_unit(trouble, row, found.message):
+            break
+        texts = [text for text in texts if not _names_other_unit(trouble, row, searched(text))]
+    return found
+
+
+def _names_other_unit(trouble: Trouble, row: Symptom, message: str) -> bool:
+    match = row.search(message)
+    return match is not None and is_of_other_unit(row, match, trouble.agent)
 
 
 def _of_service(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
@@ -88,7 +106,7 @@ def _in_lines(incident: Incident, trouble: Trouble, lines: Iterable[Statement]) 
     """Return the row for lines of a service; systemd:nginx says what the agent nginx does."""
     texts = [text for line in lines for text in (incident.fields_of(line.text).message, line.text)]
     agents = dict.fromkeys((trouble.agent, trouble.agent_type))
-    found = _best(filter(None, (symptom_in_messages(agent, texts, None, None, trouble.resource) for agent in agents)))
+    found = _best(filter(None, (_about(trouble, agent, texts) for agent in agents)))
     return found and found._replace(of_service=True)
 
 

@@ -7,9 +7,10 @@ from collections.abc import Iterable, Iterator, Mapping
 from fnmatch import fnmatchcase
 from typing import NamedTuple
 
+from ha_report.diagnosis.investigation.captures import GROUP_NUMBER, has_usable_values
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.phrases import clean, without_loose_end
-from ha_report.knowledge.base import cached_by_site, site, symptoms
+from ha_report.knowledge.base import cached_by_site, symptoms
 from ha_report.knowledge.model import OF_FAMILY, OF_ONE_AGENT, Symptom
 from ha_report.translation import Phrase
 
@@ -26,7 +27,6 @@ _OF_ANY_PROGRAM = when_used(
 )
 _STEM = when_used(r"[A-Za-z]+")
 _SHORTEST_STEM = 5
-_GROUP_NUMBER = when_used(r"_\d+$")  # of a group for a value that can be in several places
 
 
 class FoundSymptom(NamedTuple):
@@ -57,7 +57,7 @@ def symptom_in_messages(
     If the agent is not known, an error of the shell names it by its script.  Else see `_without_agent`; the name of its
     `resource` then tells which rows cannot be meant.
     """
-    messages = tuple(dict.fromkeys(clean(text)[:SEARCHED] for text in texts if text))
+    messages = tuple(dict.fromkeys(searched(text) for text in texts if text))
     agent = agent or next((match[1] for text in messages if (match := _SHELL_ERROR.search(text))), None)
     found = _seen_in(agent, messages, operation, rc, None if agent else resource)
     if agent is not None and (found is None or found.symptom.restates) and _may_be_copy(agent):
@@ -72,9 +72,14 @@ def symptom_in_messages(
     return found
 
 
+def searched(text: str) -> str:
+    """Return the part of a message in which rows are searched."""
+    return clean(text)[:SEARCHED]
+
+
 def _is_of_stock_agent(row: Symptom) -> bool:
     """Say whether a row is a built-in one of a single agent; a site's own row names all agents for which it holds."""
-    return row.breadth == OF_ONE_AGENT and row not in site().symptoms
+    return row.breadth == OF_ONE_AGENT and not row.is_of_site
 
 
 def _has_own_words(found: FoundSymptom) -> bool:
@@ -148,7 +153,7 @@ def _rows_for(agent: str | None, operation: str | None, rc: int | None) -> tuple
 
 
 def _first_match(row: Symptom, messages: tuple[str, ...]) -> re.Match[str] | None:
-    return next((match for text in messages if (match := row.search(text))), None)
+    return next((match for text in messages if (match := row.search(text)) and has_usable_values(row, match)), None)
 
 
 def _seen(row: Symptom, match: re.Match[str], *, known: bool) -> FoundSymptom:
@@ -158,7 +163,7 @@ def _seen(row: Symptom, match: re.Match[str], *, known: bool) -> FoundSymptom:
 def values_in(match: re.Match[str]) -> dict[str, str]:
     """Return the named groups of a match, as texts use them."""
     return {
-        _GROUP_NUMBER.sub("", name): tidy
+        GROUP_NUMBER.sub("", name): tidy
         for name, value in match.groupdict().items()
         if value and "{" not in value and (tidy := without_loose_end(value))
     }

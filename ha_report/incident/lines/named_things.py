@@ -76,7 +76,8 @@ class Message(NamedTuple):
     @property
     def file_names(self) -> list[str]:
         """The words in it that look like the name of a file without its folder."""
-        return [*_RELATIVE.findall(self.words), *(name for name in self.names if "." in name)]
+        speaker = self.words.partition(".service: ")[0] + ".service"  # systemd begins each message with its unit
+        return [*_RELATIVE.findall(self.words), *(name for name in self.names if "." in name and name != speaker)]
 
     @property
     def addresses(self) -> list[Ip]:

@@ -61,14 +61,15 @@ def reported_reason(incident: Incident, failure: Failure) -> str | None:
     An exit reason that only says that the service failed gives way to an error that was logged before.
     """
     lines = lines_of_agent(incident, failure)
-    if failure.reason and not _is_empty(failure.reason):
+    is_state = failure.reason == "failed"  # the state of a unit, which the executor gives as the reason
+    if failure.reason and not (is_state or _is_empty(failure.reason)):
         errors = [agent_message(event) for event in lines if event.kind == "agent-error"]
         telling = [message for message in errors if not _RESTATING.search(message)]
         better = _clearest(telling) if _RESTATING.search(failure.reason) else None
         return (shortened(better) if better else failure.reason).rstrip(".")
     logged = [agent_message(event) for event in lines if event.kind != "agent-output"]
     printed = [agent_message(event) for event in lines if event.kind == "agent-output"]
-    reason = _clearest(logged) or _clearest(printed) or ("" if failure.timed_out else failure.reason or "")
+    reason = _clearest(logged) or _clearest(printed) or ("" if failure.timed_out or is_state else failure.reason or "")
     return shortened(reason) or None
 
 

@@ -59,6 +59,7 @@ _NOT_EXECUTABLE = when_used(r"unable to execute file|Cannot execute '[^']+': Per
 _MENTIONS_ABSENCE = when_used(
     r"not found|not installed|not exist|n't exist|missing|[Nn]o \S+ (?:script|unit|binary|program)|No such"
 )
+_OF_PARAMETER = when_used(r"(?i)param|option|argument|OCF_RESKEY|valid|not set|must|required|mandatory")
 _SERVICE_CLASSES = ("systemd", "service", "lsb")
 _COMMON = 4  # shorter names and values can be in a sentence by chance
 # Messages of agents that name the wrong parameter.
@@ -164,7 +165,7 @@ def _missing(incident: Incident, failures: list[Failure]) -> Conclusion:
     no_agent = (first.first.status or "").lower() == "not installed"
     agent = first.agent or Phrase("of this resource")
     outcome = _elsewhere(first, nodes) if runs_elsewhere(incident, first) else ()
-    other = absent is not None and not no_agent and not (absence or _MENTIONS_ABSENCE.search(absent))
+    other = absent is not None and not no_agent and not (absence or _names_what_is_absent(absent))
     no_such_agent = absent is None and is_unknown_agent(first.agent)
     programs = programs_of(first.agent)
     is_open = not (absent or no_agent or no_such_agent or programs) and (first.agent or "ocf:").startswith("ocf:")
@@ -181,7 +182,7 @@ def _missing(incident: Incident, failures: list[Failure]) -> Conclusion:
             " missing on a node.",
             nodes=nodes,
         )
-    elif programs:
+    elif programs and absent is None:
         what = Phrase("what the agent needs is not installed, most likely {programs}", programs=programs)
         cause = Phrase("{agent} needs {programs}, but does not say what is missing.", agent=agent, programs=programs)
     elif not is_open:
@@ -206,6 +207,11 @@ def _missing(incident: Incident, failures: list[Failure]) -> Conclusion:
         verify=(*validate(incident, first.resource), watch(incident)),
         references=("OCF resource agent API: 5, OCF_ERR_INSTALLED, is a hard error on that node",),
     )
+
+
+def _names_what_is_absent(reason: str) -> bool:
+    """Say whether a reason is that something is missing; with an empty name, a setting could not be read."""
+    return _MENTIONS_ABSENCE.search(reason) is not None and "''" not in reason and '""' not in reason
 
 
 def _misspelt(agent: str) -> Phrase:
@@ -375,6 +381,10 @@ def _correct(incident: Incident, resource: str, name: str | None, reason: str) -
         yield from set_parameter(incident, resource, name, "VALUE")
     elif reason and (agent_of(incident, resource) or "").startswith(_SERVICE_CLASSES):  # these have no parameters
         yield Phrase("Fix the error that the agent reports{where}.", where="")
+    elif reason and not _OF_PARAMETER.search(reason):  # agents also return 6 for a state that no node can start from
+        yield Phrase("Fix the error that the agent reports{where}.", where="")
+        yield Phrase("This shows how {resource} is configured:", resource=resource)
+        yield show_resource(incident, resource)
     else:
         yield Phrase("Check its configuration, and correct the parameter that the agent rejects:")
         yield show_resource(incident, resource)
