@@ -116,7 +116,7 @@ def test_an_interface_that_is_down_is_told_before_an_address_without_nic_has_to_
             log.unlink()
         [warned] = [finding for finding in diagnosed(folder) if finding.rule == "ipaddr2-no-route"]
     assert (warned.severity, warned.node) == ("warning", "node02")
-    assert "eth1 in 192.168.200.0/24 is down there, and nic is not set" in warned.title
+    assert "eth1 in 192.168.200.0/24 is down, and nic is not set" in warned.title
     assert "would fail to start" in warned.title
     assert "Nothing has failed" not in warned.cause  # without the logs, that is not known
     assert "$ ip link set eth1 up" in warned.remedy

@@ -14,7 +14,7 @@ from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import TRUE, known_nodes, properties_of, property_source
 from ha_report.incident.constraints import MINUS_INFINITY, constraints, constraints_on, holder_names, is_of_promotion
 from ha_report.incident.event_lookups import distinct_events, events_of
-from ha_report.incident.model import NodeState, Source
+from ha_report.incident.model import FailCount, NodeState, Source
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of
 from ha_report.placement.cib.elements import Implied
@@ -93,10 +93,20 @@ def rule_of(constraint: Constraint) -> Element:
     return Implied("rule", {"boolean-op": operator}, constraint.source.line, expressions)
 
 
-def _fail_counts(incident: Incident, name: str, node: str) -> Iterator[Reason]:
+@per_incident
+def _counts(incident: Incident) -> dict[tuple[str, str], list[FailCount]]:
+    found: dict[tuple[str, str], list[FailCount]] = {}
     for count in incident.fail_counts:
+        found.setdefault((base_name(count.resource), count.node), []).append(count)
+    return found
+
+
+def _fail_counts(incident: Incident, name: str, node: str) -> Iterator[Reason]:
+    for count in (
+        each for holder in holder_names(incident, name) for each in _counts(incident).get((holder, node), ())
+    ):
         is_reached = score_of(count.value) >= (score_of(count.threshold) or INFINITY)
-        if is_reached and count.node == node and base_name(count.resource) in holder_names(incident, name):
+        if is_reached:
             words = {"resource": name, "node": node, "count": count.value}
             text = Phrase(
                 "{resource} failed on {node}, and may not run there until a clean-up (fail count {count})", **words

@@ -59,7 +59,7 @@ def explain(
         fault,
         tuple(other for other in faults[bool(fault) :] if _is_worth_telling(other, fault, stated)),
         reason,
-        quoted if known else (*quoted, *_other_errors(incident, trouble, reason)),
+        (*quoted, *(() if known else _other_errors(incident, trouble, reason, of_rule))),
         None if cause is fault else _headline(incident, trouble, stated, found, reason, quoted),
     )
 
@@ -116,12 +116,16 @@ def _worth_quoting(trouble: Trouble, stated: Hypothesis, leads: Sequence[Stateme
     return (lead,)
 
 
-def _other_errors(incident: Incident, trouble: Trouble, reason: Statement | None) -> list[Statement]:
-    """Return the last lines that an agent wrote besides a reason that no row knows."""
+def _other_errors(
+    incident: Incident, trouble: Trouble, reason: Statement | None, of_rule: Hypothesis
+) -> list[Statement]:
+    """Return the last lines that an agent wrote besides its reason, if that reason is all that is known."""
+    if reason is None or not is_mentioned(reason.words, of_rule.clause):
+        return []
     lines = (
         line for line in statements_of(incident, trouble) if line.origin is Origin.AGENT and line.level > Level.LOW
     )
-    return [line for line in lines if not is_mentioned(line.words, reason.words)][-_MOST_QUOTED:] if reason else []
+    return [line for line in lines if " " in line.words and not is_mentioned(line.words, reason.words)][-_MOST_QUOTED:]
 
 
 def _adds_to_row(trouble: Trouble, known: Hypothesis, lead: Statement) -> bool:

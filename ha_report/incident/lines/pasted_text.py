@@ -10,7 +10,7 @@ from ha_report.incident.model import Evidence, InputFile, Source
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-_REACH = 2000  # lines before the end of a file; further back, only the lines around a trouble are read again
+_REACH = 1000  # lines before the end of a file; further back, only the lines around a trouble are read again
 _UNPACKED = 10_000  # lines: so far a compressed file is unpacked a second time
 
 

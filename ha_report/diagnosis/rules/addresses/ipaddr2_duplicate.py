@@ -15,7 +15,6 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.addresses import (
     addresses,
-    interfaces_in_segment,
     is_address,
     other_stopped,
     sharing,
@@ -183,7 +182,9 @@ def _collision(incident: Incident, failure: Failure) -> bool:
 def _collided(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
     address = next((ip for resource, ip in addresses(incident) if resource.id == first.resource), Phrase("its address"))
-    in_segment, _ = interfaces_in_segment(incident, address).get(first.node or "", ("INTERFACE", None))
+    own = (network for network in last_networks(incident) if network.node == first.node)
+    names = {bare_name(name) for network in own for name, _ in network.in_segment(address)}
+    in_segment = names.pop() if len(names) == 1 else "INTERFACE"
     nic = bare_name((parameters_of(incident, first.resource) or {}).get("nic", "")) or in_segment
     ask_for_holder = networking.OTHER_HOLDER.given(nic=nic, ip=address)
     why = Conclusion(
