@@ -47,7 +47,11 @@ def site_files(folders: Iterable[Path] = ()) -> tuple[SiteFiles, list[str]]:
 def _paths(folders: Iterable[Path], problems: list[str]) -> Iterator[Path]:
     for folder in folders:
         try:
-            yield from sorted(path for path in folder.iterdir() if path.suffix == ".toml" and path.name[0] != ".")
+            for path in sorted(path for path in folder.iterdir() if path.name[0] != "."):
+                if path.suffix.lower() == ".toml":
+                    yield path
+                elif path.name.lower().endswith(".toml.txt"):  # editors add ".txt" unasked
+                    problems.append(f"{path}: its name does not end in .toml; the file is not used")
         except OSError as problem:
             problems.append(f"{folder}: {problem.strerror}; its files are not used")
 

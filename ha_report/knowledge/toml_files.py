@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 import sys
+import unicodedata
 from collections.abc import Mapping
 from functools import cache
 from pathlib import Path
 from typing import Any
 
+from ha_report.files.safe_regex import when_used
+
 DATA = Path(__file__).with_name("data")
 Table = Mapping[str, Any]
 _FOR_ALL_ROWS = ("agents", "programs")  # keys that a file can have once, at its top
+_POSITION = when_used(r" \(at line (\d+), column (\d+)\)$")
 
 
 def parsed(text: str) -> dict[str, Any]:
@@ -20,8 +24,19 @@ def parsed(text: str) -> dict[str, Any]:
         import tomllib  # noqa: PLC0415
     else:
         import tomli as tomllib  # noqa: PLC0415
-    content: dict[str, Any] = tomllib.loads(text)
+    try:
+        content: dict[str, Any] = tomllib.loads(text)
+    except ValueError as problem:
+        raise ValueError(
+            _POSITION.sub(lambda at: _odd_character(text, int(at[1]), int(at[2])) + at[0], str(problem))
+        ) from problem
     return content
+
+
+def _odd_character(text: str, line: int, column: int) -> str:
+    """Return words on the character at a place, if it is one that web pages and word processors put in unseen."""
+    found = text.split("\n")[line - 1][column - 1 : column]
+    return "" if found.isascii() else f": U+{ord(found):04X} {unicodedata.name(found, '')}".rstrip()
 
 
 def rows_in(content: Table) -> list[Table]:
