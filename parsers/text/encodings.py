@@ -5,6 +5,7 @@ from __future__ import annotations
 import codecs
 import re
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 
 from ha_report.files.safe_regex import when_used
 from parsers.text.dates import MONTHS
@@ -13,7 +14,7 @@ _MARKS = (
     (codecs.BOM_UTF32_LE, "utf-32"), (codecs.BOM_UTF32_BE, "utf-32"), (codecs.BOM_UTF8, "utf-8-sig"),
     (codecs.BOM_UTF16_LE, "utf-16"), (codecs.BOM_UTF16_BE, "utf-16"),
 )  # fmt: skip
-_DECLARED = when_used(rb"\s*<\?xml[^>]{0,200}encoding=")
+_DECLARED = when_used(rb"\s*<\?xml[^>]{0,200}encoding=[\"']?([\w-]*)")
 # Encodings in which the letters of one script prove the encoding, and those letters.
 _SCRIPTS = (
     (
@@ -29,6 +30,11 @@ _SCRIPTS = (
     ("cp949", when_used("[\uac00-\ud7a3]"), when_used("[\uac00-\ud7a3]")),
 )
 _BY_WORDS = ("iso8859_2", "cp1250", "iso8859_9", "cp1251", "koi8_r", "gb18030", "cp932", "euc_jp", "cp949", "cp1252")
+# A word of two common kanji; a word with Western letters or quotes.
+_LAST_SIGNS = (
+    ("cp932", when_used(rb"(?:[\x88-\x98][\x40-\xfc]){2}")),
+    ("cp1252", when_used(rb"[A-Za-z' ][\x91-\x94\xa0\xc0-\xff][A-Za-z' ]|[A-Za-z]{2}[\xdf-\xfc]{1,2}[ -~]")),
+)
 _PROVEN = 0.95  # share of the characters beyond ASCII that belong to the script
 
 
@@ -78,9 +84,18 @@ def _legacy(head: bytes) -> str | None:
     best = max(_BY_WORDS, key=lambda name: found.get(name, 0))
     if found.get(best):
         return best
-    return (
-        "cp1252" if "cp1252" in texts and re.search(rb"[A-Za-z' ][\x91-\x94\xa0\xc0-\xff][A-Za-z' ]", lines) else None
-    )
+    return next((name for name, word in _LAST_SIGNS if name in texts and word.search(lines)), None)
+
+
+def text_of_xml(data: bytes) -> str | None:
+    """Return a document in the encoding that it declares, else in the one that it proves; None if neither fits."""
+    if declared := _DECLARED.match(data):
+        name = declared[1].decode().lower()
+        with suppress(LookupError, ValueError):
+            return data.decode("cp932" if name in ("shift_jis", "windows-31j") else name)
+    with suppress(ValueError):
+        return data.decode((encoding_of(data[declared.end() if declared else 0 :])) or "utf-8")
+    return None
 
 
 def lines_of(blocks: Iterable[bytes], encoding: str | None) -> Iterator[str]:

@@ -14,6 +14,8 @@ from dataclasses import dataclass, field
 from typing import BinaryIO, NamedTuple
 from xml.parsers import expat
 
+from parsers.text.encodings import text_of_xml
+
 UTF_16_MARKS = (b"\xff\xfe", b"\xfe\xff")
 
 
@@ -29,6 +31,11 @@ class Element:
     _document: list[Element] = field(default_factory=list, repr=False, compare=False)
     _begin: int = field(default=0, repr=False, compare=False)
     _end: int | None = field(default=None, repr=False, compare=False)  # None: the document ends within this element
+
+    @property
+    def is_cut_off(self) -> bool:
+        """Whether the document ends within this element."""
+        return self._end is None and bool(self._document)
 
     def get(self, name: str) -> str | None:
         """Return the attribute `name`, or None."""
@@ -73,8 +80,10 @@ def parse(source: bytes | BinaryIO) -> Document:
     data = source if isinstance(source, bytes) else source.read()
     skipped = _bytes_before_markup(data)
     document = _parse(data[skipped:], data.count(b"\n", 0, skipped), None)
-    if document.error is None or _is_utf_8(data):
+    if document.error is None or (document.root is not None and _is_utf_8(data)):
         return document
+    if (text := text_of_xml(data[skipped:])) is not None:  # expat knows few encodings, and editors keep the declaration
+        return _parse(text.encode(errors="replace"), data.count(b"\n", 0, skipped), "UTF-8")
     return _parse_damaged(data[skipped:], data.count(b"\n", 0, skipped), document)
 
 
@@ -121,7 +130,7 @@ def _parse(data: bytes, lines_before: int, encoding: str | None) -> Document:
         parser.Parse(data, True)
     except _EntityDeclared:
         return Document(None, "the document declares entities, which are not read")
-    except (expat.ExpatError, ValueError) as problem:
+    except (expat.ExpatError, ValueError, LookupError) as problem:
         return Document(elements[0] if elements else None, _error_text(problem, lines_before))
     return Document(elements[0] if elements else None, None)
 
