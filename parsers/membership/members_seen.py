@@ -98,17 +98,21 @@ def read_members(lines: Sequence[StrippedLine], file: str) -> StackFacts:
         if (known := _KNOWN.fullmatch(line.text))
     ]
     device = next(((row, line) for line in _without_long(lines) if (row := DEVICE_ROW.fullmatch(line.text))), None)
+    loaded = tuple(
+        Setting(key["name"], key["value"], Source(file, line.number))
+        for line in _without_long(lines)
+        if (key := _LOADED.fullmatch(line.text)) and key["name"] != "totem.key"
+    )
+    pair = next((row for row in loaded if row.name == "quorum.two_node"), None)
     return StackFacts(
         Source(file, lines[0].number),
         nodes=tuple(member for state, member in found if state == "member"),
         lost_nodes=tuple(member for state, member in found if state == "lost"),
         device_votes=int(device[0]["votes"]) if device else None,
-        sources={"device_votes": Source(file, device[1].number)} if device else {},
-        loaded=tuple(
-            Setting(key["name"], key["value"], Source(file, line.number))
-            for line in _without_long(lines)
-            if (key := _LOADED.fullmatch(line.text)) and key["name"] != "totem.key"
-        ),
+        two_node=boolean(pair.value) if pair else None,
+        sources=({"device_votes": Source(file, device[1].number)} if device else {})
+        | ({"two_node": pair.source} if pair else {}),
+        loaded=loaded,
     )
 
 
