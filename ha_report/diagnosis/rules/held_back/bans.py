@@ -57,18 +57,25 @@ def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Fi
             title=Phrase(
                 "{name} {what}, because of constraints that an earlier move left behind", name=name, what=listed(what)
             ),
-            cause=Phrase.counted(
-                "{constraints} remains until someone removes it. If no other node is up, {name} is not started.",
-                "{constraints} remain until someone removes them. If no other node is up, {name} is not started.",
-                len(rows),
-                constraints=listed(row.id or row.text for row in rows),
-                name=name,
-            ),
+            cause=_effect_of(name, rows, is_banned=bool(away)),
             resource=name,
             evidence=quotes(incident, [row.source for row in rows]),
             remedy=(Phrase("Remove them unless they are intended:"), clear_bans(incident, name)),
             verify=(show_scores(incident),),
         )
+
+
+def _effect_of(name: str, rows: list[Constraint], *, is_banned: bool) -> str:
+    """Return what constraints do in future; a preference keeps a resource off no node."""
+    words = {"constraints": listed(row.id or row.text for row in rows), "name": name}
+    if is_banned:
+        return Phrase.counted(
+            "{constraints} remains until someone removes it. If no other node is up, {name} is not started.",
+            "{constraints} remain until someone removes them. If no other node is up, {name} is not started.",
+            len(rows),
+            **words,
+        )
+    return Phrase("Until someone removes {constraints}, {name} moves back there whenever it can.", **words)
 
 
 def banned_by_failures(incident: Incident) -> Iterator[Finding]:

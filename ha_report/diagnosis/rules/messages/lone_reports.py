@@ -61,6 +61,13 @@ def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Fin
             return
 
 
+def meaning_of(incident: Incident, event: Event) -> Finding | None:
+    """Return what a message means by itself; None if no row knows it, or if the files show that it is over."""
+    rows = (row for row in lone_reports() if row.event == event.kind and (row.beside_status or not incident.snapshots))
+    row = next((row for row in rows if _is_meant(row, event)), None)
+    return _finding(incident, row, [event]) if row and _stands(incident, event) else None
+
+
 def _stands(incident: Incident, event: Event) -> bool:
     if is_of_set_up(event.time_us, end_of_set_up(incident)):
         return False

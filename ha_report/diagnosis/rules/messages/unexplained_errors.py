@@ -14,6 +14,7 @@ from ha_report.diagnosis.investigation.pasted_lines import PastedLine, open_line
 from ha_report.diagnosis.investigation.row_search import row_without_context
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rules.messages.lone_reports import meaning_of
 from ha_report.diagnosis.subjects import is_unanswered
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim, Depth
@@ -76,9 +77,18 @@ def unexplained_errors(incident: Incident, findings: Sequence[Finding]) -> Itera
             return
         complaints = _with_pasted(incident, complaints)
     if complaints:
-        yield _finding(incident, complaints)
+        yield _with_meaning(incident, _finding(incident, complaints), complaints)
     elif not findings and (harmless := _only_errors(incident)):
         yield _finding_of_harmless(incident, harmless)
+
+
+def _with_meaning(incident: Incident, finding: Finding, complaints: Sequence[_Complaint]) -> Finding:
+    """Return the finding in the words of the row that knows its only message, if there is one; it still ranks as a quotation."""
+    event = complaints[0].first.event
+    known = meaning_of(incident, event) if event and len(complaints) == 1 else None
+    if known is None:
+        return finding
+    return known._replace(rule=finding.rule, symptom=None, claim=finding.claim)
 
 
 def _of_cluster(incident: Incident, covered: set[str]) -> list[_Complaint]:

@@ -62,9 +62,9 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
                     time=clock(failure.time_us),
                     resource=failure.resource,
                 ),
-                Phrase("They were truncated or rotated, so the lines that show the reason are missing."),
+                _why_not_covered(files, failure.time_us),
                 failure.node,
-                (Phrase("Provide the rotated logs as well (such as pacemaker.log-*.gz)."),),
+                (Phrase("Collect the logs for that time, or provide the rotated ones (such as pacemaker.log-*.gz)."),),
             )
             break
     cut = [file for file in incident.inputs if (file.skipped or "").startswith("not read to its end")]
@@ -96,6 +96,14 @@ def _covers(files: list[InputFile], time_us: int) -> bool:
     return any(
         (file.first_time_us or 0) - 5 * SECOND <= time_us <= (file.last_time_us or 0) + 5 * SECOND for file in files
     )
+
+
+def _why_not_covered(files: list[InputFile], time_us: int) -> str:
+    """Return where the logs end or begin; whether a window, a rotation or damage cut them, they do not show."""
+    if ends := [file.last_time_us for file in files if file.last_time_us and file.last_time_us < time_us]:
+        return Phrase("They break off at {time}, so the lines that show the reason are missing.", time=clock(max(ends)))
+    begin = clock(min(file.first_time_us or 0 for file in files))
+    return Phrase("They begin only at {time}, so the lines that show the reason are missing.", time=begin)
 
 
 def _gap(title: str, cause: str, node: str | None, remedy: tuple[str, ...], impact: str = "") -> Finding:
