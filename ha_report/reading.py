@@ -24,6 +24,7 @@ from ha_report.processes import cores
 from ha_report.sources import BEYOND_LIMIT, Opened, Opener, needs_scratch, shown, some_of
 from ha_report.times import local_zone
 from ha_report.translation import Phrase
+from parsers.logs.gathering import drop_run_of_crm_report
 from parsers.logs.parallel import OnRead, ignore_progress
 from parsers.logs.rotated_logs import OUTSIDE_WINDOW
 from parsers.logs.window import MIN_SIZE
@@ -75,6 +76,7 @@ def read_incident(
         named = [(source.root, _label(source, alone)) for source in opened]
         options = ReadOptions(ALL_TIMES, jobs or cores(), folder and folder / "texts", on_read)
         readings, window = _read_window(named, zone, window, options)
+        drop_run_of_crm_report(readings)
         _name_archives(opened, alone, readings.inputs)
         for source in opened:
             readings.inputs += _refused(source, alone)
@@ -82,6 +84,8 @@ def read_incident(
             problems += source.problems
         problems += _compare_manifests(readings)
         readings.notes += _cut_documents(readings)
+        problems += _changed_files(readings)
+        _mark_cut_statuses(readings)
         problems += _unread(readings.inputs, given={source.given for source in opened if not source.inside})
         silent = [f"{name}: {_UNKNOWN}" for name in _silent_sources(opened, alone, readings.inputs)]
         silent += [f"{name}: {_FOREIGN}" for name in sorted(readings.foreign & {source.given for source in opened})]
@@ -179,29 +183,58 @@ def _unopened(source: Opened) -> Iterator[str]:
 
 
 def _cut_documents(readings: Readings) -> Iterator[str]:
-    documents = {file.file for file in readings.facts}
+    documents = {file.file for file in readings.facts} | {snapshot.file for snapshot in readings.snapshots}
+    cut = {snapshot.file for snapshot in readings.snapshots if snapshot.is_cut_off}
     for entry in readings.inputs:
+        entry.is_cut_off |= entry.path in cut and entry.skipped is None
         if entry.is_cut_off and entry.path in documents:
             yield Phrase("{file} is truncated, so something may have happened that it does not show.", file=entry.path)
 
 
-def _compare_manifests(readings: Readings) -> Iterator[str]:
-    """Add the files that a manifest lists and its bundle lacks to the inputs, and yield a line for each such bundle."""
-    entries = {entry.path: entry for entry in readings.inputs}
+def _mark_cut_statuses(readings: Readings) -> None:
+    """Mark the statuses in text files that are cut; XML shows by itself whether it is whole."""
+    cut = {entry.path for entry in readings.inputs if entry.is_cut_off}
+    for snapshot in readings.snapshots:
+        snapshot.is_cut_off |= snapshot.file in cut and snapshot.format == "crm_mon-text"
+
+
+def _manifests(readings: Readings) -> Iterator[tuple[str, bundle.Manifest, dict[str, InputFile]]]:
+    """Yield the name of each manifest, its content, and the files of its bundle by their paths in that."""
     for file in [entry.path for entry in readings.inputs if entry.format == MANIFEST]:
         folder = file.removesuffix(bundle.MANIFEST)
-        present = {path.removeprefix(folder) for path in entries if path.startswith(folder)}
+        present = {entry.path.removeprefix(folder): entry for entry in readings.inputs if entry.path.startswith(folder)}
         with suppress(bundle.NotABundle):
-            manifest = bundle.load(readings.paths[file].parent)
-            absent = manifest.absent(present) if len(present) > 1 else []  # else it was given by itself
-            needed = dict.fromkeys(name for name in absent if not name.endswith(_DISPENSABLE))
-            readings.inputs += [
-                InputFile(folder + name, skipped=NOT_IN_BUNDLE if name in needed else _REMOVED) for name in absent
-            ]
-            for name in present.intersection(manifest.cut_files()):
-                entries[folder + name].is_cut_off = True
-            if needed:
-                yield f"{file} lists files that are not in the bundle: {some_of([*needed])}"
+            yield file, bundle.load(readings.paths[file].parent), present
+
+
+def _compare_manifests(readings: Readings) -> Iterator[str]:
+    """Add the files that a manifest lists and its bundle lacks to the inputs, and yield a line for each such bundle."""
+    for file, manifest, present in _manifests(readings):
+        absent = manifest.absent(present) if len(present) > 1 else []  # else it was given by itself
+        needed = dict.fromkeys(name for name in absent if not name.endswith(_DISPENSABLE))
+        readings.inputs += [
+            InputFile(file.removesuffix(bundle.MANIFEST) + name, skipped=NOT_IN_BUNDLE if name in needed else _REMOVED)
+            for name in absent
+        ]
+        for name in present.keys() & manifest.cut_files():
+            present[name].is_cut_off = True
+        if needed:
+            yield f"{file} lists files that are not in the bundle: {some_of([*needed])}"
+
+
+def _changed_files(readings: Readings) -> Iterator[str]:
+    """Note the files that differ from their manifest; yield a line on the shorter ones, which may lack something."""
+    for file, manifest, present in _manifests(readings):
+        shorter, edited = manifest.changed(readings.paths[file].parent, present)
+        for name in shorter:
+            present[name].is_cut_off |= present[name].format not in ("cib", "crm_mon-xml")
+        if shorter or edited:
+            names = some_of([*shorter, *edited])
+            readings.notes.append(
+                Phrase("Files that differ from {file}, and were read as they are: {names}.", file=file, names=names)
+            )
+        if shorter:
+            yield f"{file} lists files that are shorter than when they were collected: {some_of(shorter)}"
 
 
 def _unread(inputs: list[InputFile], given: set[str]) -> Iterator[str]:

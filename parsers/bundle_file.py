@@ -13,6 +13,7 @@ from ha_report.incident.model import CLUSTER_STOPPED, InputFile
 from parsers import layouts
 from parsers.bundles import Bundle, FoundFile
 from parsers.logs.clock import SECOND
+from parsers.logs.gathering import answers_among
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.year_and_zone import Clues
 from parsers.membership import cluster_conf
@@ -20,6 +21,7 @@ from parsers.recognise import (
     MANIFEST,
     OWN_FILES,
     formats_in,
+    has_sections,
     is_cluster_stopped,
     is_document,
     is_json,
@@ -30,7 +32,7 @@ from parsers.recognise import (
 from parsers.status.recognise import looks_like
 from parsers.system.formats import SYSTEM_READERS, TITLE, system_format
 from parsers.text import journal_file
-from parsers.text.dates import latest_date, utc_offset
+from parsers.text.dates import end_of_journal, latest_date, utc_offset
 from parsers.text.file_head import BINARY, read_head
 from parsers.text.forms.html_page import HTML_PAGE
 from parsers.text.forms.wrapped import looks_wrapped
@@ -205,6 +207,11 @@ def drop_answers(file: BundleFile, log: ParsedLog) -> None:
         file.input.events = len(log.times)
         if log.first is None:
             file.input.undecoded, file.input.undecoded_count = [], 0
+    elif None in log.times and has_sections(file.head):
+        untimed = {line for line, time_us in zip(log.lines, log.times, strict=True) if time_us is None}
+        answers = answers_among(untimed, file.found.path)
+        log.keep([index for index, line in enumerate(log.lines) if line not in answers])
+        file.input.events = len(log.times)
 
 
 def name_log_format(file: BundleFile) -> None:
@@ -235,6 +242,8 @@ def add_text_clues(file: BundleFile) -> None:
         file.clues.add([latest_date(date)], [utc_offset(date)])
     elif file.input.format not in SYSTEM_READERS:  # their times may be years old
         _add_clues_of_head(file)
+        date, offset = end_of_journal(file.head)
+        file.clues.add([date], [offset])
 
 
 def _add_clues_of_head(file: BundleFile) -> None:

@@ -132,7 +132,7 @@ _SUPPORTCONFIG: Rows = (
 )
 _OUTPUTS: Rows = (
     (rf"(?:[^/]+/)?(?:{_WITH_MESSAGES})", BY_CONTENT),
-    (r"(?:[^/]+/)?[^/]+\.(?:txt|conf|cf|env|dump)", OUTPUT),
+    (r"(?:[^/]+/)?[^/]+\.(?:txt|conf|cf|env|dump|out)", OUTPUT),
 )
 _OWN: Rows = (
     (r"[^/]+/hosts", "hosts"),
@@ -148,7 +148,7 @@ LAYOUTS = (
     Layout("sos report", "sos_commands", "sos_commands/pacemaker/crm_mon_-1", _SOS, (r"(?:.*/)?hostname", r"^(\S+)$"), "sosreport-.*", ("sos_logs", "proc", "sys")),
     Layout("sos collect", "sos_logs", "sos_logs/ui.log", ((r"(?:sos_logs|sos_reports|checksums)/.*", UNRELATED),), folder="sos-collector-.*"),
     Layout("supportconfig", r"basic-environment\.txt", "basic-environment.txt", _SUPPORTCONFIG, (r"(?:.*/)?basic-environment\.txt", r"^Linux (\S+) \d"), "(?:scc|nts)_.*"),
-    Layout("crm_report", r"cluster-log\.txt|.+\.extract\.txt|report\.summary", "node01/pacemaker.log.extract.txt", _REPORTS),
+    Layout("crm_report", r"cluster-log\.txt|.+\.extract\.txt|report\.(?:summary|out)", "node01/pacemaker.log.extract.txt", _REPORTS),
     Layout("crm report", r"crm\.conf|crmsh\.log|journal_pacemaker\.log|configure_show\.txt", "node01/journal_pacemaker.log", _REPORTS),
     Layout("hb_report", r"ha-log\.txt|analysis\.txt|hb_uuid\.txt", "node01/ha-log.txt", _REPORTS),
 )  # fmt: skip

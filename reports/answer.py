@@ -143,7 +143,7 @@ def calm_parts(state: ServiceState, *, is_sure: bool) -> Iterator[AnswerPart]:
         yield AnswerPart("bad", Phrase("The nodes cannot see each other"), sides)
     if state.has_trouble:
         return
-    if not (state.has_status and (state.members.total or state.resources)):
+    if state.is_cut_off or not (state.has_status and (state.members.total or state.resources)):
         yield AnswerPart("doubtful", Phrase("Current state not known"), None)
     elif state.hidden:
         text = Phrase.counted("{count} resource that the status does not name",

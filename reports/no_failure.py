@@ -6,6 +6,7 @@ from collections import Counter
 from typing import TYPE_CHECKING
 
 from ha_report.incident.claim import Topic
+from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.history.periods import history_of
 from ha_report.times import local
@@ -40,6 +41,8 @@ def no_failure_verdict(
     read = [entry for entry in incident.inputs if not entry.skipped]
     about_cluster = events.size or any(snapshot.nodes or snapshot.resources for snapshot in incident.snapshots)
     sentence = Phrase.counted(*(NO_FAILURE if about_cluster else NO_CLUSTER), len(read))
+    if not about_cluster and any(known.resources or known.nodes for known in configurations(incident)):
+        sentence = Phrase("The files show the configuration, but not what runs; `ha-report audit` checks it")
     if not read:
         sentence = Phrase("Nothing could be read, so it is not known whether anything failed")
     severities = Counter(events.severity)
@@ -65,7 +68,7 @@ def is_healthy(state: ServiceState, findings: Sequence[Finding]) -> bool:
     return (
         state.has_status
         and state.members.online > 0
-        and not (state.has_trouble or state.fence_devices_down or state.hidden)
+        and not (state.has_trouble or state.fence_devices_down or state.hidden or state.is_cut_off)
         and all(finding.severity == "notice" or finding.claim.is_about_future for finding in findings)
     )
 

@@ -10,8 +10,10 @@ import json
 import os
 import re
 from collections.abc import Collection, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import asdict, dataclass, field, fields
 from datetime import datetime
+from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
@@ -33,6 +35,7 @@ REFUSED_OR_STOPPED = re.compile(f"{REFUSED.pattern}|Transport endpoint is not co
 CUT_OFF = "the connection was lost during the transfer"
 SPARED = "the node is slow, and no report needs it"  # node.sh writes it
 MOST_NAMED = 6  # files in a sentence
+_HASHED = 1 << 20  # bytes; of a larger file only the size is compared, as a window may need little of it
 
 # State of a node.
 COMPLETE, PARTIAL, UNREACHABLE = "complete", "partial", "unreachable"
@@ -149,6 +152,18 @@ class Manifest:
             f"{node.name}/{item.name}" for node in self.nodes for item in node.items if item.sha256 and item.bytes
         )
         return [path for path in gathered if path not in known]
+
+    def changed(self, folder: Path, present: Collection[str]) -> tuple[list[str], list[str]]:
+        """Return those of the files `present` in `folder` that have become shorter, and those that differ otherwise."""
+        shorter: list[str] = []
+        edited: list[str] = []
+        for name, item in ((f"{node.name}/{item.name}", item) for node in self.nodes for item in node.items):
+            with suppress(OSError, TypeError):
+                if item.sha256 and name in present and (path := folder / name).is_file():
+                    size = path.stat().st_size
+                    if size != item.bytes or (size <= _HASHED and sha256(path.read_bytes()).hexdigest() != item.sha256):
+                        (shorter if size < item.bytes else edited).append(name)
+        return shorter, edited
 
     def cut_files(self) -> list[str]:
         """Return the files that reached their limit of size or time, or of which only a part came."""

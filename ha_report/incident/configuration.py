@@ -144,11 +144,12 @@ class Configuration:
     rsc_default_sources: dict[str, Source] = field(default_factory=dict)
     op_default_sources: dict[str, Source] = field(default_factory=dict)
     undecoded: tuple[Source, ...] = ()  # lines that no rule of the reader understood
+    is_cut_off: bool = False  # its file ends within it
 
     @property
     def is_whole(self) -> bool:
         """Whether this is all that is configured, and no part of it: only then does a missing entry prove anything."""
-        return self.source_format == "cib" or bool(self.properties)
+        return not self.is_cut_off and (self.source_format == "cib" or bool(self.properties))
 
 
 class Member(NamedTuple):

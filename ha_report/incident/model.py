@@ -252,6 +252,7 @@ class Snapshot:
     revision: Revision | None = None  # of a CIB that has its configuration
     tickets: tuple[TicketState, ...] = ()  # CIB
     undecoded: list[Source] = field(default_factory=list)  # lines that no rule of the reader understood
+    is_cut_off: bool = False  # it ends early, so there may be more nodes and resources
 
     @property
     def input_name(self) -> str | None:

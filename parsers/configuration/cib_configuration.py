@@ -6,6 +6,7 @@ and `master_slave`.
 """
 
 from collections.abc import Callable
+from dataclasses import replace
 
 from ha_report.incident.configuration import Configuration
 from parsers.configuration.builder import ConfigurationBuilder, ResourceDraft, Settings, operation
@@ -37,7 +38,7 @@ def read(root: Element, file: str) -> Configuration:
         elements = [section] if section.tag.endswith("_defaults") else section.children
         for element in elements:
             take(element, document)
-    return builder.build()
+    return replace(builder.build(), is_cut_off=(root.find("configuration") or root).is_cut_off)
 
 
 def take(element: Element, document: CibDocument) -> None:

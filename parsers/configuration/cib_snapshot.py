@@ -56,7 +56,9 @@ def read(root: Element, file: str) -> Snapshot:
     snapshot.operations = cib_history.failed_operations(root, names, file)
     snapshot.last_actions = cib_history.last_actions(root, names, file)
     snapshot.revision, snapshot.tickets = _revision(root, file), tuple(_tickets(root, file))
-    return snapshot if next(root.iter("node_state"), None) else _without_state(snapshot)
+    snapshot.is_cut_off = cib_tree.is_cut_off(root)
+    shown = {state.get("uname") for state in root.iter("node_state") if not state.is_cut_off}
+    return _only_of(shown, snapshot) if snapshot.is_cut_off or not shown else snapshot
 
 
 def with_settings(snapshot: Snapshot, configuration: Configuration) -> Snapshot:
@@ -89,17 +91,23 @@ def _tickets(root: Element, file: str) -> Iterator[TicketState]:
         yield TicketState(ticket.get("id") or "", granted, standby, Source(file, ticket.line))
 
 
-def _without_state(snapshot: Snapshot) -> Snapshot:
-    """Return the snapshot of a CIB without a status section, as Pacemaker writes it to the disk.
+def _only_of(nodes: set[str | None], snapshot: Snapshot) -> Snapshot:
+    """Return the snapshot of a CIB that has the state of only some nodes: what does not run on them may run elsewhere.
 
-    A running cluster has a `node_state` at least for the node that was asked.
+    Pacemaker writes a CIB to the disk without any.  A running cluster has a `node_state` at least for the node that was asked.
     """
-    unknown = (state._replace(role=None, failed=None, blocked=None) for state in snapshot.resources)
+    running = {state.id for state in snapshot.resources if state.node and state.node in nodes}
+    resources = (
+        state if state.node and state.node in nodes else state._replace(role=None, node=None, failed=None, blocked=None)
+        for state in snapshot.resources
+        if state.node in nodes or state.id not in running
+    )
+    known = nodes - {node.name for node in snapshot.nodes if "remote" in node.roles and node.state != "online"}
     return replace(
         snapshot,
-        cluster=replace(snapshot.cluster, quorum=None),
-        nodes=[node._replace(state=None) for node in snapshot.nodes],
-        resources=list(unknown),
+        cluster=snapshot.cluster if nodes else replace(snapshot.cluster, quorum=None),
+        nodes=[node if node.name in known else node._replace(state=None) for node in snapshot.nodes],
+        resources=list(dict.fromkeys(resources)),
     )
 
 

@@ -19,7 +19,10 @@ _RENAMED = {
 
 
 def read(path: Path) -> Element | None:
-    """Return the root of the first CIB in a file; None if there is none, or the file can no longer be read."""
+    """Return the root of the first CIB in a file; None if there is none, or the file can no longer be read.
+
+    A CIB that is cut is none: any constraint or node in its missing part can reverse a decision of the scheduler.
+    """
     try:
         with opened(path) as stream:
             data = stream.read()
@@ -30,7 +33,12 @@ def read(path: Path) -> Element | None:
         end = data.find(_END, begin)
         data = b"\n" * data.count(b"\n", 0, begin) + data[begin : end + len(_END) if end >= 0 else None]
     root = xml_tree.parse(data).root
-    return completed(root) if root is not None and root.tag == "cib" else None
+    return completed(root) if root is not None and root.tag == "cib" and not is_cut_off(root) else None
+
+
+def is_cut_off(root: xml_tree.Element) -> bool:
+    """Say whether a CIB ends before its last section does."""
+    return (root.find("status") or root).is_cut_off
 
 
 def completed(root: xml_tree.Element) -> Element:

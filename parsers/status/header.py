@@ -22,6 +22,7 @@ _KNOWN = when_used(
     r"|WARNING: .*|No stonith devices and stonith-enabled is not false|(?:Ok|Warning): ?\d.*|CLUSTER (?:OK|WARN).*",
     re.IGNORECASE,
 )
+_COUNTED = when_used(r"(?<!of )\b(\d{1,5}) resources?(?: instances?)? configured", re.IGNORECASE)
 _BEGINNING = when_used(
     r"=====+|Last updated:|Stack:|Cluster Summary:|Current cluster status:|Cluster name:|Status of pacemakerd:"
 )
@@ -37,6 +38,7 @@ class Header:
     quorum: bool | None = None
     version: str | None = None
     time_us: int | None = None
+    instances: int | None = None  # of resources, as configured
 
     def facts(self) -> ClusterFacts:
         """Return the facts about the cluster as a whole."""
@@ -47,6 +49,8 @@ class Header:
         """Read a line; return whether it belongs to the header."""
         found = _FACT.fullmatch(bare)
         if found is None:
+            if "onfigured" in bare and (counted := _COUNTED.search(bare)):
+                self.instances = int(counted[1])
             return _KNOWN.fullmatch(bare) is not None
         value = (found["value"] or "").strip()
         if found["name"] == "Current DC":

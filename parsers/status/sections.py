@@ -18,7 +18,7 @@ class Section(Enum):
     FENCING = auto()
     WARNINGS = auto()  # of pcs: sentences, up to the next blank line
     OTHER = auto()  # bans, tickets, daemons: not kept in the snapshot
-    FORECAST = auto()  # crm_simulate: planned actions, and the state after them
+    FORECAST = auto()  # not the present state: what crm_simulate plans and expects, or `pcs config`
 
 
 _HEADINGS = {

@@ -26,6 +26,10 @@ FORMAT = "crm_mon-text"
 # Both end the output: a shell's prompt, and a paragraph without bullet and indentation that is no heading.
 _PROMPT = when_used(r"\[?[\w.-]+@[\w.-]+[^#$]*[#$](?: |$)|[#$] \S")
 _HEADING = when_used(r"[A-Z][A-Za-z /-]+:")
+# Whether all instances are listed: some outputs have only those that run, or count more members of a bundle than they list.
+_LISTING = when_used(
+    r"(?P<all>^Full [Ll]ist)|(?P<part>^No (?:active )?resources|ontainer(?: bundle)?(?: set)?: |\):\s+Active\b)"
+)
 
 
 def _is_other_text(line: StatusLine) -> bool:
@@ -47,6 +51,7 @@ class SnapshotReader:
     _resource: str | None = None  # to which the operations in a history belong
     _parents: list[Parent] = field(default_factory=list)  # groups and clones around the next resource, outermost first
     _last_parent: Parent | None = None  # for text that lost its indentation
+    _listing: str | None = None  # the group of _LISTING that matched last
     _after_blank: bool = False  # an empty line came after the last known line
 
     def take(self, lines: Sequence[StatusLine], position: int) -> int:
@@ -57,8 +62,11 @@ class SnapshotReader:
             return 1
         if begins_snapshot(line.bare) and self._section is not Section.HEADER:
             self._begin_snapshot()
+        elif line.bare.startswith("Cluster Name:") and self.snapshot.nodes:
+            self._enter(Section.FORECAST)  # `pcs config`, whose lists of nodes show no state
         if self._section is Section.FORECAST:
             return 1
+        self._note_listing(line.bare)
         if (section := section_of(line.bare)) is not None:
             if section is Section.NODES and self.snapshot.nodes and self._section is not Section.HEADER:
                 self._begin_snapshot()  # only the lists of nodes were copied
@@ -74,6 +82,18 @@ class SnapshotReader:
         self._count_line(line, known=self._read_line(line))
         return 1
 
+    def _note_listing(self, bare: str) -> None:
+        if found := _LISTING.search(bare):
+            self._listing = found.lastgroup
+
+    def is_cut_off(self) -> bool:
+        """Say whether the output ends before it has listed the resources that its summary counts."""
+        snapshot = self.snapshot
+        if self._section not in (Section.HEADER, Section.NODES, Section.RESOURCES) or self._listing == "part":
+            return False
+        listed = len(snapshot.resources) + sum("guest" in node.roles for node in snapshot.nodes)  # its connection
+        return (self._listing == "all" or not snapshot.resources) and listed < (self.header.instances or 0)
+
     def _end_paragraph(self) -> None:
         self._after_blank = True
         if self._section in (Section.HEADER, Section.NODES, Section.WARNINGS):
@@ -87,7 +107,7 @@ class SnapshotReader:
         snapshot = self.snapshot
         if snapshot.nodes or snapshot.resources:
             self._keep_nodes()
-            self.header = Header()
+            self.header, self._listing = Header(), None
             for rows in (
                 snapshot.nodes, snapshot.resources, snapshot.fail_counts, snapshot.attributes, snapshot.fencings,
             ):  # fmt: skip
@@ -263,6 +283,7 @@ def _completed(reader: SnapshotReader) -> Snapshot:
     snapshot = reader.snapshot
     snapshot.time_us = reader.header.time_us
     snapshot.cluster = reader.header.facts()
+    snapshot.is_cut_off = reader.is_cut_off()
     snapshot.nodes = [
         node._replace(roles=("DC", *node.roles)) if node.name == snapshot.cluster.dc else node
         for node in snapshot.nodes

@@ -36,6 +36,7 @@ def read(root: Element, file: str, zone: tzinfo) -> Snapshot:
     """Return the snapshot in a document; times without a zone are in `zone`."""
     summary = root.find("summary") or Element("summary", {}, root.line)
     snapshot = Snapshot(file, FORMAT, _update_time(summary, zone), _facts(summary))
+    snapshot.is_cut_off = (root.find("resources") or root).is_cut_off
     snapshot.nodes = [_node(node) for node in _below(root, "nodes", "node") if node.get("name")]
     snapshot.resources = without_duplicates(_resources(root))
     snapshot.agents = {state.id: state.agent for state in snapshot.resources if state.agent}
@@ -106,6 +107,8 @@ def _resources(root: Element) -> Iterator[ResourceState]:
     to_read += [(node, None, node.get("name")) for node in _below(root, "nodes", "node")]  # with --group-by-node
     while to_read:
         element, parent, node = to_read.pop(0)
+        if element.is_cut_off and element.tag in ("resource", "clone", "bundle"):
+            continue  # the instance that runs may be in the missing part
         if element.tag == "resource":
             yield from _resource(element, parent, node)
             continue

@@ -51,6 +51,9 @@ _DAY_FIRST = when_used(
     r"(?<!\d)(\d{1,2})\.? ([^\W\d_]{3,10})\.?,? (?:((?:19|20)\d\d),? )?(\d\d):(\d\d):(\d\d)(?: ([AP])M)?,?"
     r"(?: ([A-Z]{3,5}|[+-]\d\d(?:\d\d)?))?(?: ((?:19|20)\d\d))?(?!\d)"
 )
+_JOURNAL = when_used(
+    r"-- (?:Logs begin|Journal begins) at .{20,50}, ends? at \S+ (\S+ \S+) ([A-Z]+|[+-]\d\d(?:\d\d)?)\. --"
+)
 _NOON = 12
 
 # Abbreviations that mean one zone everywhere; CST, IST, BST and the like mean several.
@@ -73,6 +76,14 @@ def latest_date(text: str) -> int | None:
 def utc_offset(text: str) -> int | None:
     """Return the seconds east of UTC of the first time in `text` that has a zone; None if none has."""
     return next((offset for _, offset in _dates(text) if offset is not None), None)
+
+
+def end_of_journal(text: str) -> tuple[int | None, int | None]:
+    """Return the naive time and the seconds east of UTC of the journal's last entry, as journalctl names it above its lines."""
+    found = _JOURNAL.search(text) if "-- " in text else None
+    if found is None:
+        return None, None
+    return latest_date(found[1]), _offset(found[2]) if found[2][0] in "+-" else _ZONES.get(found[2])
 
 
 def _dates(text: str) -> list[tuple[int, int | None]]:

@@ -23,7 +23,7 @@ _PING = "ping"  # a host outside the cluster that Heartbeat watches
 
 def last_status(incident: Incident) -> Status | None:
     """Return the status that the lists follow: the last output of crm_mon with nodes, else the last other one."""
-    shown = statuses(incident)
+    shown = tuple(status for status in statuses(incident) if not status.snapshot.is_cut_off) or statuses(incident)
     printed = [status for status in shown if status.snapshot.nodes and not status.is_cib]
     dated = [status for status in printed if status.time_us is not None]
     return (dated or printed or shown)[-1] if shown else None

@@ -12,6 +12,7 @@ from ha_report.incident.history.downtime import DOWN, UNSURE, Gap, downtime, gap
 from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.history.intentions import DISABLED
 from ha_report.incident.history.last_state import absence_of, is_down_now, promoted_nowhere, whereabouts
+from ha_report.incident.history.listing import last_status
 from ha_report.incident.history.log_times import joined
 from ha_report.incident.history.members import Members, members_of
 from ha_report.incident.history.model import MAY_RUN, Cause
@@ -70,6 +71,7 @@ class ServiceState(NamedTuple):
     resources_unknown: int = 0  # of which the files do not show whether they run
     degraded: tuple[Degraded, ...] = ()
     flapping: tuple[Flapping, ...] = ()
+    is_cut_off: bool = False  # no status is whole, so more may be down
 
     @property
     def has_trouble(self) -> bool:
@@ -99,6 +101,7 @@ def service_state(incident: Incident) -> ServiceState:
         resources_unknown=len(names) - len(stopped) - len(running),
         degraded=degraded_clones(incident),
         flapping=flapping_services(incident),
+        is_cut_off=(status := last_status(incident)) is not None and status.snapshot.is_cut_off,
     )
 
 
