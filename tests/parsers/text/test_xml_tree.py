@@ -81,7 +81,7 @@ def test_text_behind_the_document_is_told_and_harms_nothing():
 
 
 def test_bytes_that_are_no_utf_8_are_replaced_and_told():
-    document = parse(CIB.replace(b'uname="node02"', b'uname="node\xe902"'))
+    document = parse(CIB.replace(b'uname="node02"', b'uname="node\x8102"'))
     assert [state.get("uname") for state in document.root.iter("node_state")] == ["node01", "node\ufffd02"]
     assert "UTF-8" in document.error
 
