@@ -36,6 +36,7 @@ CUT_OFF = "the connection was lost during the transfer"
 SPARED = "the node is slow, and no report needs it"  # node.sh writes it
 MOST_NAMED = 6  # files in a sentence
 _HASHED = 1 << 20  # bytes; of a larger file only the size is compared, as a window may need little of it
+_EDITED = 0.9  # share of its size that is left of a file in which somebody only replaced names
 
 # State of a node.
 COMPLETE, PARTIAL, UNREACHABLE = "complete", "partial", "unreachable"
@@ -154,7 +155,7 @@ class Manifest:
         return [path for path in gathered if path not in known]
 
     def changed(self, folder: Path, present: Collection[str]) -> tuple[list[str], list[str]]:
-        """Return those of the files `present` in `folder` that have become shorter, and those that differ otherwise."""
+        """Return those of the files `present` in `folder` that have become much shorter, and those that differ otherwise."""
         shorter: list[str] = []
         edited: list[str] = []
         for name, item in ((f"{node.name}/{item.name}", item) for node in self.nodes for item in node.items):
@@ -162,7 +163,7 @@ class Manifest:
                 if item.sha256 and name in present and (path := folder / name).is_file():
                     size = path.stat().st_size
                     if size != item.bytes or (size <= _HASHED and sha256(path.read_bytes()).hexdigest() != item.sha256):
-                        (shorter if size < item.bytes else edited).append(name)
+                        (shorter if size < item.bytes * _EDITED else edited).append(name)
         return shorter, edited
 
     def cut_files(self) -> list[str]:

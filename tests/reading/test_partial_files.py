@@ -109,8 +109,8 @@ def test_two_node_is_read_from_what_corosync_has_loaded(tmp_path):
 
 @pytest.mark.parametrize(
     ("text", "status", "differs"),
-    [(STATUS, 0, False), (STATUS.replace("demo", "shop"), 0, True), (STATUS + "\n", 0, True), (STATUS[19:], 3, True)],
-    ids=["same", "edited", "longer", "shorter"],
+    [(STATUS, 0, False), (STATUS.replace("demo", "shop"), 0, True), (STATUS[19:], 0, True), (STATUS[110:], 3, True)],
+    ids=["same", "edited", "a little shorter", "shorter"],
 )
 def test_a_file_that_differs_from_the_manifest_is_named_and_read(tmp_path, text, status, differs):
     content = json.loads(manifest(**{"crm_mon.txt": "ok"})["manifest.json"])

@@ -18,6 +18,7 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.subjects import is_unanswered
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
+from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.event_lookups import cluster_events, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.overtaken import is_about_unnamed_dc, is_node_accounted_for, is_overtaken
@@ -62,9 +63,10 @@ def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Fin
 
 
 def meaning_of(incident: Incident, event: Event) -> Finding | None:
-    """Return what a message means by itself; None if no row knows it, or if the files show that it is over."""
-    rows = (row for row in lone_reports() if row.event == event.kind and (row.beside_status or not incident.snapshots))
-    row = next((row for row in rows if _is_meant(row, event)), None)
+    """Return what a message means by itself; None if no row knows it, or if other files or later lines know better."""
+    if incident.snapshots or any(configurations(incident)):
+        return None
+    row = next((row for row in lone_reports() if row.event == event.kind and _is_meant(row, event)), None)
     return _finding(incident, row, [event]) if row and _stands(incident, event) else None
 
 
