@@ -203,6 +203,11 @@ class Symptom:
         return str(self._written.get("subject", ""))
 
     @property
+    def test(self) -> str:
+        """The name of the function that holds what its title claims against the facts."""
+        return str(self._written.get("test", ""))
+
+    @property
     def is_of_configuration(self) -> bool:
         """Whether its cause is in the cluster's configuration, which all nodes share: the remedy begins with a change of that."""
         first = next((step for step in self.remedy if not isinstance(step, str)), None)

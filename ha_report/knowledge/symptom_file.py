@@ -31,7 +31,9 @@ ADVICE = {
     "watch": (),
 }
 _CHANGING = ("cleanup", "delete_parameter", "set_meta", "set_parameter", "start_cluster", "validate")
-_OF_MESSAGES = "regex anchors examples near_misses confidence stated_in verify versions references candidates subject"
+_OF_MESSAGES = (
+    "regex anchors examples near_misses confidence stated_in test verify versions references candidates subject"
+)
 # The kinds of rows, by the key that makes one, with the keys that not all kinds have.
 _KEYS = {
     "agents": frozenset(f"{_OF_MESSAGES} operations rcs system_log waits time_helps in_use".split()),

@@ -16,16 +16,18 @@ _SERVICE_CLASSES = ("systemd", "service", "lsb")
 
 
 def has_usable_values(row: Symptom, match: re.Match[str]) -> bool:
-    """Say whether the values that a row's title cannot do without are what it takes them for.
+    """Say whether the values in a row's title are what it takes them for.
 
     "directory '' does not exist" is about a setting that could not be read, not about a directory.
     """
     values = ((GROUP_NUMBER.sub("", name), value) for name, value in match.groupdict().items() if value is not None)
-    return row.is_of_site or all(_is_usable(name, value) for name, value in values if f"{{{name}}}" in row.title)
+    return row.is_of_site or all(_is_usable(row, name, value) for name, value in values if name in row.title_names)
 
 
-def _is_usable(name: str, value: str) -> bool:
-    if not value.strip() or value in _NULL_POINTERS:
+def _is_usable(row: Symptom, name: str, value: str) -> bool:
+    if not value.strip():
+        return f"{{{name}}}" not in row.title  # the title has other words for it
+    if value in _NULL_POINTERS:
         return False
     return name not in _OF_NODES or _NODE_NAME.fullmatch(without_loose_end(value)) is not None
 

@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.command_type import filled_in, real
 from ha_report.diagnosis.advice.symptom_steps import lines_of
-from ha_report.diagnosis.investigation.faults.candidates import TESTS, TestResult
-from ha_report.diagnosis.investigation.faults.inquiry import Inquiry
-from ha_report.diagnosis.investigation.hypothesis import RULED_OUT, Basis, Hypothesis
+from ha_report.diagnosis.investigation.faults.candidates import TESTS
+from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
+from ha_report.diagnosis.investigation.hypothesis import RULED_OUT, Basis, Hypothesis, Status
 from ha_report.diagnosis.investigation.statements import statement_with
 from ha_report.diagnosis.investigation.symptom_match import SEARCHED, FoundSymptom, sentence, values_in
 from ha_report.incident.configuration import OpenFile
@@ -19,6 +19,7 @@ from ha_report.incident.configuration_lookups import agent_of, agent_type, param
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.history.last_state import cluster_nodes, whereabouts
+from ha_report.incident.lines.named_things import Message
 from ha_report.incident.lines.system_log import system_lines, words_of
 from ha_report.incident.nodes.path_users import named, path_users
 from ha_report.incident.operations.failures import agent_message
@@ -45,6 +46,9 @@ def row_hypotheses(incident: Incident, trouble: Trouble, found: FoundSymptom, no
     inquiry = Inquiry(incident, trouble, trouble.node or "", named=_names(incident, trouble, found, nodes))
     pattern = re.compile(row.system_log) if row.system_log else None
     proof = system_lines(incident, trouble.node, trouble.time_us, pattern)[:_MOST_PROOF] if pattern else []
+    inquiry = inquiry._replace(
+        messages=(Message(found.message),), context=tuple(Message(words_of(line)) for line in proof)
+    )
     users = _users(incident, trouble, row, inquiry.named)[:_MOST_PROOF]
     texts = [
         found.message,
@@ -71,7 +75,41 @@ def row_hypotheses(incident: Incident, trouble: Trouble, found: FoundSymptom, no
         also_on=tuple(cluster_nodes(incident)) if is_shared else (),
         time_helps=trouble.timed_out and row.time_helps and not found.of_service,
     )
-    return [of_row, *(_of_candidate(inquiry, found, of_row, *each) for each in results)]
+    hypotheses = [of_row, *(_of_candidate(inquiry, found, of_row, *each) for each in results)]
+    return _held_against(inquiry, found, hypotheses, TESTS[row.test].run(inquiry)) if row.test else hypotheses
+
+
+def _held_against(
+    inquiry: Inquiry, found: FoundSymptom, hypotheses: list[Hypothesis], result: TestResult
+) -> list[Hypothesis]:
+    """Return the hypotheses of a row after the test of what its title claims, on which its candidates rest as well."""
+    of_row, *others = hypotheses
+    if result.holds is None or (result.holds and not found.agent_known):
+        return hypotheses
+    if result.holds:
+        return [of_row._replace(confidence="certain", sources=(*of_row.sources, *result.sources)), *others]
+    proof = quotes(inquiry.incident, result.sources)
+    if not result.is_sure:
+        doubt = Part(Aspect.CAUSE, result.fact, proof)
+        return [
+            each._replace(
+                confidence="likely" if each.status is Status.SHOWN else each.confidence, parts=(*each.parts, doubt)
+            )
+            if each.row
+            else each
+            for each in hypotheses
+        ]
+    unexplained = of_row._replace(
+        confidence="possible",
+        clause=Phrase("the files contradict its error message"),
+        cause="",
+        fix=_remedy(inquiry, _READ_LOG),
+        verify=(),
+        key=(*of_row.key, RULED_OUT),
+        also_on=(),
+    )
+    fact = Part(Aspect.RULED_OUT, result.fact, proof)
+    return [unexplained, Hypothesis(Basis.CANDIDATE, RULED_OUT, of_row.clause, parts=(fact,))]
 
 
 def _tested(inquiry: Inquiry, candidate: Candidate, texts: Sequence[str]) -> tuple[TestResult, str | None]:

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from pathlib import PurePosixPath
-from types import MappingProxyType
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.investigation.faults.inquiry import Inquiry
-from ha_report.incident.configuration_lookups import configurations
+from ha_report.diagnosis.investigation.faults import claims
+from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
+from ha_report.incident.configuration_lookups import configurations, sbd_settings
 from ha_report.incident.constraints import is_tied, outermost
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.stays import stays_of
@@ -27,16 +27,6 @@ if TYPE_CHECKING:
 
 _AT_ONCE = 2 * SECOND  # starts that end this close together may have run side by side
 _DENIAL = r'(?:avc: +denied(?!.*permissive=1)|apparmor="DENIED").*[/"]{name}"'
-
-
-class TestResult(NamedTuple):
-    """What the files say of a candidate."""
-
-    holds: bool | None  # None: they do not tell
-    fact: str = ""  # the sentence that decides
-    sources: tuple[Source, ...] = ()
-    names: Mapping[str, str] = MappingProxyType({})  # values for the candidate's texts
-    is_sure: bool = True  # False: the fact is of another time, or does not exclude other causes
 
 
 class NamedTest(NamedTuple):
@@ -169,6 +159,15 @@ def _short_token(inquiry: Inquiry) -> TestResult:
     return TestResult(holds, timeout.sentence, (timeout.source,), names, is_sure=False)
 
 
+def _sbd_has_disk(inquiry: Inquiry) -> TestResult:
+    """Test whether sbd uses a disk, whose header then has its timeouts."""
+    settings = sbd_settings(inquiry.incident, inquiry.node or None)
+    disks = settings.get("SBD_DEVICE")
+    if disks is None or not disks.value:
+        return TestResult(holds=False if settings else None)
+    return TestResult(holds=True, sources=(disks.source,), names={"sbd_device": disks.value})
+
+
 # schema.json lists the same names.
 TESTS = {
     "provider_not_first": NamedTest(
@@ -180,4 +179,10 @@ TESTS = {
     "enabled_at_boot": NamedTest(_enabled_at_boot, ("unit",)),
     "denied_by_policy": NamedTest(_denied_by_policy),
     "short_token": NamedTest(_short_token, ("token", "default")),
+    "sbd_has_disk": NamedTest(_sbd_has_disk, ("sbd_device",)),
+    "path_missing": NamedTest(claims.path_missing),
+    "account_missing": NamedTest(claims.account_missing),
+    "unit_missing": NamedTest(claims.unit_missing),
+    "no_space": NamedTest(claims.no_space),
+    "no_memory": NamedTest(claims.no_memory),
 }

@@ -45,6 +45,16 @@ class Fault(NamedTuple):
     rc: int | None = None  # of a start that is certain to fail
 
 
+class TestResult(NamedTuple):
+    """What the files say of a row or of one of its candidates."""
+
+    holds: bool | None  # None: they do not tell
+    fact: str = ""  # the sentence that decides
+    sources: tuple[Source, ...] = ()
+    names: Mapping[str, str] = MappingProxyType({})  # values for the candidate's texts
+    is_sure: bool = True  # False: the fact is of another time, or does not exclude other causes
+
+
 class Inquiry(NamedTuple):
     """A trouble, and the node on which its cause is looked for."""
 

@@ -58,7 +58,8 @@ def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
         for path, bearing in named.items():
             if not is_below(path, *_OF_KERNEL):
                 yield find(inquiry, path, bearing)
-    yield from (_wrong_line(inquiry, *place) for message in inquiry.messages for place in message.lines)
+    of_content = (message for message in inquiry.messages if Error.DENIED not in message.errors)
+    yield from (_wrong_line(inquiry, *place) for message in of_content for place in message.lines)
 
 
 def _paths_in(inquiry: Inquiry, message: Message) -> list[str]:

@@ -9,6 +9,7 @@ from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_lookups import ENTER, READ, WRITE, account_of, first_missing, is_allowed
 from ha_report.incident.nodes.node_paths import (
@@ -16,6 +17,7 @@ from ha_report.incident.nodes.node_paths import (
     has_fixed_content,
     is_program,
     is_volatile,
+    provider_of,
     rights_of,
     status_of,
 )
@@ -33,7 +35,8 @@ _ANYBODY_RUNS = 0o111
 def wrong_rights(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
     """Return the first part of a path whose owner or mode is in the way."""
     way, account, closed = _way(inquiry, path), service_account(inquiry), _first_closed(inquiry, path)
-    for status in [closed[0]] if closed else reversed(way):
+    has_other_uid = closed and account and _other_uid(inquiry, account, closed[0].path)
+    for status in () if has_other_uid else [closed[0]] if closed else reversed(way):
         if fault := _unlike_peer(inquiry, status, bearing):
             return fault
     return _closed(inquiry, account, *closed, bearing) if closed and bearing is not Bearing.NEARBY else None
@@ -143,7 +146,29 @@ def _closed(inquiry: Inquiry, account: Account | None, own: PathStatus, bits: in
         if own.owner != account.name:
             step = Phrase("If {path} is meant for this service alone, give it to {account} on {node}:", **words)
         fix = step, *_opened(account, own, letters)
+        if own.owner != account.name and (unlike := _other_uid(inquiry, account, own.path)):
+            fault = _fault(inquiry, own, bearing, title, inquiry.fact(fact, own.source), (unlike[1],))
+            return fault._replace(parts=(*fault.parts, unlike[0]))
     return _fault(inquiry, own, bearing, title, inquiry.fact(fact, own.source), fix)
+
+
+def _other_uid(inquiry: Inquiry, account: Account, path: str) -> tuple[Part, str] | None:
+    """Return the fact and the step for a path on shared storage, if the account has another number on another node."""
+    incident = inquiry.incident
+    for node in cluster_nodes(incident) if provider_of(incident, path, inquiry.resource) else ():
+        other = account_of(incident, node, account.name)
+        if other and None not in (other.uid, account.uid) and other.uid != account.uid:
+            words = {"account": account.name, "node": inquiry.node, "peer": node}
+            numbers = {"own": str(account.uid), "other": str(other.uid)}
+            differs = Phrase("{account} has the user ID {own} on {node}, and {other} on {peer}.", **words, **numbers)
+            step = Phrase(
+                "Give {account} the same user ID on all nodes. Do not change the owner of {path} before that: it is on"
+                " shared storage, so a new owner would lock {peer} out.",
+                path=path,
+                **words,
+            )
+            return inquiry.difference(differs, account.source, other.source), step
+    return None
 
 
 def _opened(account: Account, own: PathStatus, letters: str) -> tuple[str, ...]:

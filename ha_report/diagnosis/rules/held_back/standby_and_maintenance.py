@@ -58,6 +58,8 @@ def nodes_in_standby(incident: Incident) -> Iterator[Finding]:
                 "The cluster put it in standby when an operation with on-fail=standby failed there.{went}", went=went
             )
             if by_failure
+            else Phrase("It joins in standby whenever Pacemaker starts there: PCMK_node_start_state says so.") + went
+            if any(event.reason == "environment" for event in events)
             else Phrase("An administrator put it in standby. This is not a failure.{went}", went=went),
             node=node.name,
             time=utc(since.time_us) if since else None,
