@@ -52,6 +52,7 @@ def answer_of(
     is_sure: bool = True,
     has_incidents: bool = False,
     has_logs: bool = True,
+    has_reminder: bool = False,
 ) -> tuple[AnswerPart, ...]:
     """Return the parts of the answer, the gravest first.
 
@@ -59,7 +60,8 @@ def answer_of(
     about a service that the cluster considers healthy.
     """
     if is_healthy:
-        text = Phrase("Nothing is down") if state.members.standby else Phrase("Nothing is down, nothing to do")
+        is_done = not (has_reminder or state.members.standby)
+        text = Phrase("Nothing is down, nothing to do") if is_done else nothing_down(state, is_sure=True)
         nothing = AnswerPart("good", text, None)
         interrupted = recovered_parts(state, Phrase("Interrupted"))
         return (nothing, *disabled_parts(state), *interrupted, *source_parts(state, clock))
@@ -153,14 +155,20 @@ def calm_parts(state: ServiceState, *, is_sure: bool) -> Iterator[AnswerPart]:
         yield AnswerPart("doubtful", Phrase("Fence device down"), list_text(state.fence_devices_down))
         yield AnswerPart("good", Phrase("No service is down"), None)
     else:
-        yield AnswerPart("good", Phrase("Nothing is down") if is_sure else Phrase("Nothing is reported down"), None)
+        yield AnswerPart("good", nothing_down(state, is_sure=is_sure), None)
+
+
+def nothing_down(state: ServiceState, *, is_sure: bool) -> str:
+    """Return that nothing is down; on a node in maintenance mode, nobody would notice."""
+    is_watched = not (state.in_maintenance and state.resources_unknown)
+    return Phrase("Nothing is down") if is_sure and is_watched else Phrase("Nothing is reported down")
 
 
 def count_parts(state: ServiceState) -> Iterator[AnswerPart]:
     """Yield how many nodes are online and how many resources run, where the files show any of that."""
     members = state.members
     if members.is_counted and (members.online or members.down):
-        yield AnswerPart("plain", None, nodes_text(members))
+        yield AnswerPart("plain", None, nodes_text(members, state.in_maintenance))
     if state.resources > state.resources_unknown or state.outages:
         resources = {"count": f"{state.resources_running:,}", "all": f"{state.resources:,}"}
         text = (
@@ -178,7 +186,7 @@ def disabled_parts(state: ServiceState) -> Iterator[AnswerPart]:
         yield AnswerPart("plain", Phrase("Disabled"), list_text(state.disabled))
 
 
-def nodes_text(members: Members) -> str:
+def nodes_text(members: Members, in_maintenance: Sequence[str]) -> str:
     """Return "2 of 2 nodes online (node01 in standby)"."""
     nodes = {"count": f"{members.online:,}", "all": f"{members.total:,}"}
     if members.is_split:
@@ -187,11 +195,11 @@ def nodes_text(members: Members) -> str:
         text = Phrase("{count} of {all} nodes known to be online", **nodes)
     else:
         text = Phrase("{count} of {all} nodes online", **nodes)
-    return (
-        Phrase("{nodes} ({names} in standby)", nodes=text, names=list_text(members.standby))
-        if members.standby
-        else text
-    )
+    if standby := [name for name in members.standby if name not in in_maintenance]:
+        text = Phrase("{nodes} ({names} in standby)", nodes=text, names=list_text(standby))
+    if in_maintenance:
+        text = Phrase("{nodes} ({names} in maintenance)", nodes=text, names=list_text(in_maintenance))
+    return text
 
 
 def recovered_parts(state: ServiceState, label: str) -> Iterator[AnswerPart]:

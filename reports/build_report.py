@@ -80,6 +80,7 @@ def build_report(
             is_sure=not runs_where_it_failed(incident, verdict),
             has_logs=has_logs(incident),
             has_incidents=bool(tabs),
+            has_reminder=verdict.reminder is not None,
         )
         + tuple(AnswerPart("source", None, caveat) for caveat in incident.caveats),
         state=state,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from itertools import chain
 from typing import TYPE_CHECKING
 
 from ha_report.incident.claim import Topic
@@ -94,14 +95,10 @@ def healthy_verdict(
         if has_logs(incident)
         else Phrase("{counts}; no failure is listed, but no log for this period was read", counts=counts)
     )
-    reminder = next(
-        (
-            finding
-            for finding in changes
-            if finding.claim.topic == Topic.HELD_BACK and finding.node in state.members.standby
-        ),
-        None,
-    )
+    held = [finding for finding in changes if finding.claim.topic == Topic.HELD_BACK]
+    of_nodes = (finding for finding in held if finding.node in state.members.standby)
+    of_services = (each for each in held if each.resource and not history_of(incident).unwanted_now(each.resource))
+    reminder = next(chain(of_nodes, of_services), None)
     return Verdict(sentence, "notice", None, cause, None, is_healthy=True, reminder=reminder)
 
 

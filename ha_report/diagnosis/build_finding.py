@@ -14,16 +14,17 @@ from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Status
 from ha_report.incident import troubles
 from ha_report.incident.claim import Claim
-from ha_report.incident.event_lookups import END_OF_TIME, between, events_about, quotes
+from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.present import end_of_failures, is_forgotten, may_still_run
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import NO_RESULT, failure_title, where
 from ha_report.incident.operations.failures import failures, lines_of_agent, result_lines
 from ha_report.incident.phrases import listed
-from ha_report.times import microseconds, utc
+from ha_report.times import utc
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -132,16 +133,17 @@ def _frame(incident: Incident, failures: list[Failure], explanation: Explanation
         return Phrase("The fence device {title}", title=title) if failures[0].is_fence_device else title
 
     is_fault = explanation.fault is not None and (explanation.known is None or explanation.fault is explanation.cause)
-    before = possibly_running(failures) if is_fault and failures[0].operation == "stop" else ()
+    before = possibly_running(incident, failures) if is_fault and failures[0].operation == "stop" else ()
     for_data = steps_for_data(incident, failures[0]) if is_fault else ()
     return Frame(title_for, before, (*for_data, *clean_up(incident, failures)))
 
 
-def possibly_running(failures: list[Failure]) -> tuple[str, ...]:
+def possibly_running(incident: Incident, failures: list[Failure]) -> tuple[str, ...]:
     """Return the warning that the resource may still be running, after failures that leave this open."""
-    if failures[0].operation not in ("stop", "monitor", "demote", "migrate_to", "migrate_from"):
+    unsettled = [failure for failure in failures if may_still_run(incident, failure)]
+    if not unsettled or failures[0].operation not in ("stop", "monitor", "demote", "migrate_to", "migrate_from"):
         return ()
-    words = {"resource": failures[0].resource, "where": where(failures)}
+    words = {"resource": failures[0].resource, "where": where(unsettled)}
     return (Phrase("{resource} may still be running{where}. Do not start it anywhere by hand.", **words),)
 
 
@@ -175,6 +177,7 @@ def _with_aftermath(incident: Incident, failures: list[Failure], finding: Findin
         evidence=joined(finding.evidence, quotes(incident, followed.sources)),
         remedy=(*_still_needed(incident, failures, finding.remedy), *followed.remedy),
         parts=(*finding.parts, *unknown, *(Part(Aspect.IMPACT, sentence) for sentence in followed.sentences)),
+        claim=finding.claim._replace(over_us=end_of_failures(incident, failures)),
     )
 
 
@@ -209,15 +212,5 @@ def clean_up(incident: Incident, failures: Iterable[Failure]) -> tuple[str, ...]
 
 def cleanups(incident: Incident, failures: Iterable[Failure]) -> tuple[str, ...]:
     """Return the clean-up commands for `failures`, each once; what was cleaned up or deleted since needs none."""
-    listed_still = (failure for failure in failures if not _is_forgotten(incident, failure))
+    listed_still = (failure for failure in failures if not is_forgotten(incident, failure))
     return tuple(dict.fromkeys(cleanup(incident, failure.resource, failure.node) for failure in listed_still))
-
-
-def _is_forgotten(incident: Incident, failure: Failure) -> bool:
-    """Say whether the cluster no longer has a record of a failure."""
-    if history_of(incident).unwanted_now(failure.resource) == REMOVED:
-        return True
-    last = failure.operations[-1].time
-    since_us = END_OF_TIME if last is None else microseconds(last)
-    cleaned = between(events_about(incident, [failure.resource], "resource-cleaned"), since_us, END_OF_TIME - 1)
-    return any(event.writer == failure.node for event in cleaned)

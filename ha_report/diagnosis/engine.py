@@ -8,6 +8,7 @@ from typing import NamedTuple
 import ha_report.diagnosis.rules
 from ha_report.diagnosis import graph
 from ha_report.diagnosis.graph import Edge
+from ha_report.diagnosis.impact.past_troubles import as_of_now
 from ha_report.diagnosis.ranking import Rank, ranks_of
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.wording import findings_in_words
@@ -47,7 +48,7 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
     kept: dict[int, Finding] = {}
 
     def add(found: Iterable[Finding]) -> None:
-        for finding in list(found):
+        for finding in [as_of_now(incident, each) for each in found]:
             kept[len(claims)] = finding
             claims.append(finding)
 

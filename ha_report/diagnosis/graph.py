@@ -115,10 +115,12 @@ def _covers(error: Finding, message: Finding, causes: tuple[str, ...]) -> bool:
 
 def repeats(claims: Claims, rules: Mapping[str, Rule]) -> Iterator[Edge]:
     """Yield an edge from the first claim of a rule on a subject to each later one."""
-    firsts: dict[tuple[str | None, ...], int] = {}
+    firsts: dict[tuple[object, ...], int] = {}
     for number, finding in claims.items():
         if rules[finding.rule].repeats and (finding.node or finding.resource):
-            first = firsts.setdefault((finding.rule, finding.severity, finding.resource, finding.node), number)
+            first = firsts.setdefault(
+                (finding.rule, finding.severity, finding.resource, finding.node, finding.claim.over_us is None), number
+            )
             if first != number:
                 yield Edge(first, Relation.REPEAT, number)
 

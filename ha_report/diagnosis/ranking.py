@@ -127,6 +127,8 @@ def _outage(
     """`held` are the resources that nothing would start now, whether or not they had failed."""
     if finding.claim.depth == Depth.ADVICE:
         return Outage.NONE
+    if finding.claim.over_us is not None:
+        return Outage.OVER
     name = base_name(finding.resource or "")
     node_is_up = is_node_up(incident, finding.node) if rule.until_node_returns and finding.node else None
     if is_history(incident, name, microseconds(finding.time)) if name and finding.time else not name and node_is_up:

@@ -8,6 +8,7 @@ from ha_report.files.rotation import file_order
 from ha_report.incident.asked_window import empty_window_caveats
 from ha_report.incident.canonical_names import name_clone_members, name_nodes_alike
 from ha_report.incident.cluster_from_logs import cluster_of, in_order
+from ha_report.incident.history.hidden_resources import add_failed_and_inactive
 from ha_report.incident.history.listing import last_status, listed_nodes, listed_resources
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
 from ha_report.incident.lines.quotes import Quotes
@@ -86,6 +87,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
 def _add_last_state(incident: Incident, agents: dict[str, str]) -> None:
     """Set the nodes, resources and attributes of an incident to what its history has for the end of the files."""
     name_clone_members(incident)
+    add_failed_and_inactive(incident)
     incident.strangers = strangers_among(incident)
     for snapshot in incident.snapshots if incident.strangers else ():
         snapshot.nodes = [node for node in snapshot.nodes if node.name not in incident.strangers]

@@ -51,6 +51,7 @@ class Claim(NamedTuple):
     faulty: str | None = None  # the path, port or other thing that the files show to be the cause
     includes_quorum: bool = False  # it says that quorum is lost, or that the nodes ignore it
     tested: tuple[Tested, ...] = ()
+    over_us: int | None = None  # by when its trouble was over; None: it lasts, or the files do not tell
 
     @property
     def is_about_future(self) -> bool:

@@ -10,6 +10,7 @@ from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import failure_timeout_of, parents_of
 from ha_report.incident.event_lookups import first_about
 from ha_report.incident.history.model import Period
+from ha_report.incident.history.present import is_forgotten
 from ha_report.incident.history.stays import next_start
 from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.operations.failure import Failure
@@ -58,14 +59,17 @@ def _add_bans_from_nodes(incident: Incident, failures: list[Failure], names: set
         for node in nodes
         if not _is_banned(incident, names, node) and (restart := _restart(incident, failures, node)) is not None
     }
-    banned = [node for node in nodes if node not in restarts]
+    recorded = {failure.node for failure in failures if not is_forgotten(incident, failure)}
+    banned = [
+        node for node in nodes if node not in restarts and (node in recorded or _is_banned(incident, names, node))
+    ]
+    if lifted := [node for node in nodes if node not in (*restarts, *banned)]:
+        aftermath.sentences.append(Phrase("It was banned from {nodes}, but no longer is.", nodes=listed(lifted)))
     expiry = failure_timeout_of(incident, failures[0].resource)
     if banned:
         aftermath.sentences.append(
-            Phrase.counted(
+            Phrase(
                 "{resource} is banned from {nodes} until a clean-up{expiry}.",
-                "{resource} is banned from {nodes} until a clean-up{expiry}.",
-                len(set(banned)),
                 resource=failures[0].resource,
                 nodes=listed(banned),
                 expiry=Phrase(", or until failure-timeout ({time}) has passed", time=expiry) if expiry else "",

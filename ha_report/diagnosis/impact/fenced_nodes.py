@@ -9,6 +9,7 @@ from ha_report.incident.configuration_lookups import parents_of, properties_of
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.history.downtime import downtime_after_leaving
+from ha_report.incident.history.present import may_still_run
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.operations.failure import Failure
@@ -155,7 +156,9 @@ def blocked_or_fenced(incident: Incident, failure: Failure) -> tuple[Part, ...]:
         resource=failure.resource,
         node=failure.node or Phrase("its node"),
     )
-    return (Part(Aspect.IMPACT, sentence),) if _is_blocked(incident, failure) else ()
+    return (
+        (Part(Aspect.IMPACT, sentence),) if may_still_run(incident, failure) and _is_blocked(incident, failure) else ()
+    )
 
 
 def _is_blocked(incident: Incident, failure: Failure) -> bool:

@@ -10,6 +10,7 @@ from ha_report.diagnosis.investigation.faults.start import start_faults
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import failure_timeout_of, parents_of, properties_of
 from ha_report.incident.history.last_state import is_node_up, whereabouts
+from ha_report.incident.history.present import is_forgotten
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.failures import failures
 from ha_report.translation import Phrase
@@ -47,7 +48,7 @@ def without_spare(incident: Incident, failure: Failure) -> Iterator[str]:
     name, running = failure.resource, whereabouts(incident, failure.resource).running
     is_clone = any(parent.kind in _EVERYWHERE for parent in parents_of(incident, name))
     expires = failure_timeout_of(incident, name) or properties_of(incident).get("start-failure-is-fatal") == "false"
-    if failure.operation != "start" or len(running) != 1 or is_clone or expires:
+    if failure.operation != "start" or len(running) != 1 or is_clone or expires or is_forgotten(incident, failure):
         return
     failed = {other.node for other in failures(incident) if (other.resource, other.operation) == (name, "start")}
     if len(incident.nodes) > 1 and failure.node not in running and not {*active_nodes(incident)} - failed - {*running}:

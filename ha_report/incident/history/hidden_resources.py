@@ -9,7 +9,8 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
-from ha_report.incident.model import Source
+from ha_report.incident.model import ResourceState, Source
+from ha_report.incident.resource_names import base_name
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
@@ -33,13 +34,24 @@ class HiddenResources(NamedTuple):
 @per_incident
 def hidden_resources(incident: Incident) -> HiddenResources | None:
     """Return the resources that the last status leaves out; None if it lists all, or if failures or another file name them."""
+    return None if incident.failed_operations else _left_out(incident)
+
+
+def add_failed_and_inactive(incident: Incident) -> None:
+    """Add to the last status, as stopped, the resources that it leaves out but names among its failed actions."""
+    if (hidden := _left_out(incident)) is None:
+        return
+    status = next(snapshot for snapshot in reversed(incident.snapshots) if snapshot.resources)
+    failed = (each for each in incident.failed_operations if any(place.file == status.file for place in each.sources))
+    names = {base_name(each.resource) for each in failed} - {base_name(row.id) for row in status.resources}
+    # A row without an agent is a clone, whose member may be the one that failed.
+    if len(names) <= hidden.missing - hidden.disabled and all(row.agent for row in status.resources):
+        status.resources = [*status.resources, *(ResourceState(name, role="Stopped") for name in sorted(names))]
+
+
+def _left_out(incident: Incident) -> HiddenResources | None:
     shown = [snapshot for snapshot in incident.snapshots if snapshot.resources]
-    if (
-        incident.failed_operations
-        or not shown
-        or shown[-1].format != "crm_mon-text"
-        or len({snapshot.format for snapshot in shown}) > 1
-    ):
+    if {snapshot.format for snapshot in shown} != {"crm_mon-text"}:
         return None
     lines = incident.quotes.around(Source(shown[-1].file, 1), 0, _LINES)
     counts = [(match, line) for line in lines if (match := _COUNT.search(line.text))]

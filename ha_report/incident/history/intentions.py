@@ -6,11 +6,12 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import is_disabled, primitives_in, resource_of
 from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of
 from ha_report.incident.history.model import Observation, Span, State
 from ha_report.incident.history.statuses import Status, shown_resources, statuses
-from ha_report.incident.model import Source
+from ha_report.incident.model import Revision, Source
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -80,7 +81,7 @@ def _logged(incident: Incident) -> Iterator[_Change]:
 
 def _shown(incident: Incident, names: set[str]) -> Iterator[_Change]:
     """Yield what the statuses show; only a scheduler input shows when something changed."""
-    known = set(names)
+    known, lost = set(names), vanished(incident)
     for status in statuses(incident):
         shown = shown_resources(status)
         known |= shown.keys()
@@ -94,7 +95,28 @@ def _shown(incident: Incident, names: set[str]) -> Iterator[_Change]:
             elif status.is_cib or any(instance.runs for instance in instances):
                 yield change._replace(resource=name)
         if _lists_all(status):
-            yield from (change._replace(resource=name, what=REMOVED) for name in known - shown.keys())
+            yield from (change._replace(resource=name, what=REMOVED) for name in known - shown.keys() - lost.keys())
+
+
+@per_incident
+def vanished(incident: Incident) -> dict[str, tuple[Revision, Revision]]:
+    """Return the resources that nobody deleted, but that an older version of the configuration lacks, which is in use.
+
+    Each has the last version with it, and that in use.  Any change, a deletion too, raises the epoch (Pacemaker Explained).
+    """
+    whole = [
+        (status, revision)
+        for status in statuses(incident)
+        if _lists_all(status) and (revision := status.snapshot.revision)
+    ]
+    last_with = {
+        name: (instances, revision) for status, revision in whole for name, instances in shown_resources(status).items()
+    }
+    return {
+        name: (revision, whole[-1][1])
+        for name, (instances, revision) in last_with.items()
+        if revision.epoch > whole[-1][1].epoch and not any(each.orphaned or each.disabled for each in instances)
+    }
 
 
 def _lists_all(status: Status) -> bool:

@@ -72,6 +72,7 @@ class ServiceState(NamedTuple):
     degraded: tuple[Degraded, ...] = ()
     flapping: tuple[Flapping, ...] = ()
     is_cut_off: bool = False  # no status is whole, so more may be down
+    in_maintenance: tuple[str, ...] = ()  # nodes
 
     @property
     def has_trouble(self) -> bool:
@@ -102,6 +103,7 @@ def service_state(incident: Incident) -> ServiceState:
         degraded=degraded_clones(incident),
         flapping=flapping_services(incident),
         is_cut_off=(status := last_status(incident)) is not None and status.snapshot.is_cut_off,
+        in_maintenance=_in_maintenance(incident),
     )
 
 
@@ -116,7 +118,19 @@ def down_resources(incident: Incident) -> frozenset[str]:
         name
         for name in wanted
         if (is_down := is_down_now(incident, name))
-        or (is_down is None and (name in failed or _was_seen(incident, name)))
+        or (is_down is None and (name in failed or _was_seen(incident, name)) and not _is_unwatched(incident, name))
+    )
+
+
+def _in_maintenance(incident: Incident) -> tuple[str, ...]:
+    return tuple(node.name for node in incident.nodes if (node.state or "").lower().startswith("maintenance"))
+
+
+def _is_unwatched(incident: Incident, name: str) -> bool:
+    """Say whether a resource was last seen running without a failure, on a node that is in maintenance mode now."""
+    unsure = [period for period in history_of(incident).last(name).values() if period.state in MAY_RUN]
+    return bool(unsure) and all(
+        period.role and period.cause is None and period.node in _in_maintenance(incident) for period in unsure
     )
 
 

@@ -19,8 +19,9 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.daemons.sbd_timeouts import watchdog_verdict
 from ha_report.incident import troubles
 from ha_report.incident.claim import Claim, Topic
-from ha_report.incident.event_lookups import quotes
+from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.history.present import membership_after
 from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.partitions import partitions
@@ -29,7 +30,7 @@ from ha_report.incident.operations.found_running import found_running
 from ha_report.incident.phrases import clock
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.trouble import TroubleKind
-from ha_report.knowledge.model import FAULT
+from ha_report.knowledge.model import DAEMON_DOWN, FAULT, NODE_DOWN
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
@@ -37,6 +38,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 _QUOTED = 4  # lines of each problem
+_OF_MEMBERS = ("corosync", "pacemakerd", "heartbeat")  # without them a node is no member
 
 
 def daemon_error(incident: Incident) -> Iterator[Finding]:
@@ -49,7 +51,22 @@ def daemon_error(incident: Incident) -> Iterator[Finding]:
         if not _is_explained(incident, problem.names.get("resource")):
             finding = _finding(incident, problem)
             is_past = problem.symptom.down != FAULT and is_of_set_up(problem.last_us, set_up_us)
-            yield _of_set_up(finding, set_up_us) if is_past else finding
+            yield _of_set_up(finding, set_up_us) if is_past else _by_membership(incident, problem, finding)
+
+
+def _by_membership(incident: Incident, problem: DaemonProblem, finding: Finding) -> Finding:
+    """Return a finding as over if its node is a member again; if the node never left, only a second process ended."""
+    first, down = problem.events[0], problem.symptom.down
+    member = membership_after(incident, problem.node, problem.last_us)
+    if member is None or not (down == NODE_DOWN or (down == DAEMON_DOWN and first.program in _OF_MEMBERS)):
+        return finding
+    if (member.begin_us or END_OF_TIME) > (problem.last_us or 0):
+        return finding._replace(claim=finding.claim._replace(over_us=member.begin_us))
+    if down == NODE_DOWN or (member.begin_us or 0) > (first.time_us or 0):
+        return finding
+    words = {"program": first.program, "node": problem.node, "time": clock(first.time_us)}
+    title = Phrase("{program} on {node} reported an error at {time}, but {node} is online", **words)
+    return finding._replace(severity="notice", title=title, remedy=(), verify=())
 
 
 def _of_set_up(finding: Finding, end_us: int | None) -> Finding:

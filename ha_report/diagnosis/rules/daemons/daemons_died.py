@@ -7,13 +7,14 @@ heartbeat/Filesystem: with a bind mount of the root file system, these can be al
 from __future__ import annotations
 
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import kernel_log, set_parameter, start_cluster, system, watch
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule import Rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of
@@ -24,9 +25,9 @@ from ha_report.incident.nodes.daemon_deaths import COROSYNC, deaths, departures_
 from ha_report.incident.nodes.lost_nodes import Departure
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, result_lines
-from ha_report.incident.phrases import clock, listed, plural
+from ha_report.incident.phrases import clock, listed
 from ha_report.incident.resource_names import base_name
-from ha_report.knowledge.model import PACEMAKER
+from ha_report.knowledge.model import DAEMON_DOWN, PACEMAKER
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
@@ -57,12 +58,26 @@ def daemon_died(incident: Incident) -> Iterator[Finding]:
     for event in deaths(incident):
         by_place[event.writer, (event.value or "a daemon").rsplit("/", 1)[-1]].append(event)
     for (node, daemon), events in by_place.items():
-        yield _finding(incident, node, daemon, events)
+        if not _has_said_why(incident, daemon, events):
+            yield _finding(incident, node, daemon, events)
+
+
+def _has_said_why(incident: Incident, daemon: str, ends: list[Event]) -> bool:
+    """Say whether a daemon only exited by itself, each time with an error that daemon-error explains."""
+    reports = [event for each in daemon_problems(incident) if each.symptom.down == DAEMON_DOWN for event in each.events]
+    said = {(each.writer, each.time_us // SECOND) for each in reports if each.program == daemon and each.time_us}
+    return all(end.kind == "daemon-respawned" and (end.writer, (end.time_us or 0) // SECOND) in said for end in ends)
 
 
 def _finding(incident: Incident, node: str | None, daemon: str, events: list[Event]) -> Finding:
     first = events[0]
-    times = Phrase(", {times}", times=plural(len(events), "time")) if len(events) > 1 else ""
+    # `events` have one line for a second, in which a daemon that fails at once is started many times.
+    restarts = Counter(
+        each.file for each in events_of(incident, first.kind) if (each.writer, each.value) == (node, first.value)
+    )
+    count = (
+        max(len(events), *restarts.values()) if {each.kind for each in events} == {"daemon-respawned"} else len(events)
+    )
     signal = Phrase(" with signal {reason}", reason=first.reason) if (first.reason or "").isdigit() else ""
     again = [event for event in distinct_events(events_of(incident, "daemon-respawned", "daemon-given-up", "segfault", "oom-kill"))
              if event.writer == node and daemon in (event.value or event.text)]  # fmt: skip
@@ -71,13 +86,14 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
         rule="daemon-died",
         severity="error",
         confidence="certain" if any(event.kind == "oom-kill" for event in again) else OPEN_CAUSE,
-        title=Phrase(
-            "{daemon} on {node} died{signal} at {time}{times}",
+        title=Phrase.counted(
+            "{daemon} on {node} died{signal} at {time}",
+            "{daemon} on {node} died{signal} {count} times, first at {time}",
+            count,
             daemon=daemon,
             node=node or Phrase("a node"),
             signal=signal,
             time=clock(first.time_us),
-            times=times,
         ),
         cause=Phrase.joined(_cause(node, daemon, again, hung)),
         parts=impact,
@@ -117,9 +133,12 @@ def _cause(node: str | None, daemon: str, again: list[Event], hung: list[Event])
 
 
 def _impact(incident: Incident, node: str | None, daemon: str, died: list[Event], again: list[Event]) -> Iterator[Part]:
-    if any(event.kind == "daemon-respawned" for event in again):
+    outcomes = [event.kind for event in again if event.kind in ("daemon-respawned", "daemon-given-up")]
+    if "daemon-given-up" in outcomes:
+        yield Part(Aspect.IMPACT, Phrase("It exited too often, so the cluster stopped restarting it."))
+    elif outcomes:
         yield Part(Aspect.IMPACT, Phrase("It was restarted."))
-    if daemon != COROSYNC:
+    if daemon != COROSYNC and "daemon-given-up" not in outcomes:
         yield Part(Aspect.IMPACT, Phrase("Resources may have kept running. The cluster probes them again."))
     if failed := _not_executed(incident, node, daemon, died[0]):
         operations = listed(

@@ -225,7 +225,7 @@ def _of_result(incident: Incident, rule: str, failures: list[Failure]) -> Conclu
         ),
         claim=Claim(depth=Depth.FAILURE if is_bare else Depth.CAUSE),
         remedy=(
-            *(() if rule == "unexplained" else possibly_running(failures)),
+            *(() if rule == "unexplained" else possibly_running(incident, failures)),
             *(steps_of(incident, first, answer) if answer else _look_closer(incident, first, reason)),
             *steps_for_data(incident, first),
             *clean_up(incident, failures),

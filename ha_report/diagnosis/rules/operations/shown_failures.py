@@ -16,17 +16,23 @@ from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration_lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.history.present import starts_under_way
+from ha_report.incident.model import Source
+from ha_report.incident.operations.agent_log import words_in
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.stale_failures import StaleFailure, stale_failures
-from ha_report.incident.phrases import date_and_clock, listed
+from ha_report.incident.phrases import clock, date_and_clock, listed
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import lines_marking
-from ha_report.times import utc
+from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
+
+_LINES_OF_START = 400
+_USUAL_START = 20 * SECOND  # Pacemaker's default timeout of an operation
 
 
 def failure_still_listed(incident: Incident) -> Iterator[Finding]:
@@ -140,7 +146,50 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
         )
 
 
+def start_pending(incident: Incident) -> Iterator[Finding]:
+    """Say that a start has been running for some time, and had not ended when the last status was taken."""
+    for start, length_us in starts_under_way(incident):
+        if length_us < _USUAL_START:
+            continue
+        name = base_name(start.resource or "")
+        words = {"resource": name, "node": start.writer, "time": clock(start.time_us), "seconds": length_us // SECOND}
+        after = incident.quotes.around(Source(start.file, start.line), 0, _LINES_OF_START)
+        said = [line for line in after if f"({name})[" in line.text and words_in(line)][-1:]
+        yield Finding(
+            rule="start-pending",
+            severity="error",
+            confidence=OPEN_CAUSE,
+            title=Phrase("{resource} is still starting on {node} after {seconds} s, since {time}", **words),
+            cause=Phrase(
+                "The start has no result yet. It may only be slow; the cluster waits until it ends or times out."
+            ),
+            parts=tuple(
+                Part(
+                    Aspect.SAID,
+                    Phrase("The agent's message: {said}.", said=words_in(line)),
+                    (line,),
+                    name,
+                    words_in(line),
+                )
+                for line in said
+            ),
+            resource=name,
+            node=start.writer,
+            time=utc(start.time_us),
+            evidence=(*quotes(incident, [start]), *lines_marking(incident, name, "Starting")),
+            remedy=(Phrase("Read the service's own log on {node} from {time} on.", **words),),
+            verify=(watch(incident),),
+        )
+
+
 RULES = (
+    Rule(
+        id="start-pending",
+        find=start_pending,
+        depth=Depth.STATE,
+        looks_at=("resources that the last status shows as Starting", "that the start began at least 20 s before it"),
+        example="  * db\t(ocf:heartbeat:pgsql):\t Starting node01",
+    ),
     Rule(
         id="failure-still-listed",
         find=failure_still_listed,

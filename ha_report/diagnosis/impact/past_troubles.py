@@ -1,0 +1,52 @@
+"""Tells a finding whose trouble is over as such, without the steps that restore a service at a price."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import Command
+from ha_report.diagnosis.impact.fenced_nodes import was_fenced
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.claim import Topic
+from ha_report.incident.finding import Aspect, Finding
+from ha_report.incident.history.present import later_success
+from ha_report.incident.phrases import clock
+from ha_report.times import microseconds
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_STOPS = when_used(r" (?:stop|disable|Stopped|(?:--)?restart)\b")  # other commands that interrupt change a setting
+
+
+def as_of_now(incident: Incident, finding: Finding) -> Finding:
+    """Return a finding as it holds when the files end."""
+    end_us = finding.claim.over_us
+    is_of_fencing = finding.claim.topic == Topic.FENCING and finding.time
+    if is_of_fencing and (done := later_success(incident, finding.node, microseconds(finding.time))):
+        parts = (*(part for part in finding.parts if part.aspect is not Aspect.IMPACT), was_fenced(incident, done))
+        finding, end_us = finding._replace(parts=parts), done.end_us
+    if end_us is None:
+        return finding
+    steps = _harmless(finding.remedy)
+    lead = Phrase("This is over, so nothing has to be restored. The next steps only help to prevent a repeat.")
+    return finding._replace(
+        title=finding.title + Phrase("; over by {time}", time=clock(end_us)),
+        remedy=(lead, *steps) if steps else (),
+        claim=finding.claim._replace(over_us=end_us),
+    )
+
+
+def _harmless(steps: tuple[str, ...]) -> tuple[str, ...]:
+    """Return the steps before the first drastic one: those after it rely on it."""
+    for place, step in enumerate(steps):
+        if isinstance(step, Command) and _is_drastic(step):
+            return steps[: max((n for n in range(place) if not isinstance(steps[n], Command)), default=0)]
+    return steps
+
+
+def _is_drastic(command: Command) -> bool:
+    return command.effect in ("destroys", "powers off") or (
+        command.effect == "interrupts" and bool(_STOPS.search(command))
+    )

@@ -1,0 +1,89 @@
+"""Adds to a case the recovery of everything: all nodes join, all failures are cleaned up, and a status shows all running."""
+
+from datetime import datetime, timedelta
+from itertools import count
+from xml.sax.saxutils import quoteattr
+
+from ha_report.incident.configuration_lookups import agent_of
+from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.history.last_state import cluster_nodes, is_node_up
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.model import PROMOTED, UNPROMOTED
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.resource_names import base_name
+
+PAUSE, STEP = timedelta(minutes=20), timedelta(seconds=2)
+JOIN = (
+    ("corosync", "  [MAIN  ] Corosync Cluster Engine 3.1.7 starting up"),
+    ("pacemakerd", "notice: Starting Pacemaker 2.1.5"),
+    ("pacemaker-controld", "notice: State transition S_PENDING -> S_NOT_DC"),
+)
+
+
+def recovery_of(incident):
+    """Return the files of the recovery by their names; none if the case has no time or no node to which they can refer."""
+    times_us = [incident.window_us[1] or 0, *(failure.time_us or 0 for failure in failures(incident))]
+    nodes = cluster_nodes(incident)
+    if not max(times_us) or not nodes or any(None in (each.time_us, each.node) for each in failures(incident)):
+        return {}
+    begin = datetime.fromtimestamp(max(times_us) // 1_000_000, incident.zone) + PAUSE
+    clock = (begin + STEP * number for number in count())
+    places = _places(incident, nodes)
+    lines = (*_joins(incident, nodes), *(line for name in places for line in _restart(incident, name, places, nodes)))
+    log = "".join(f"{next(clock).isoformat()} {node} {program}[77]: {text}\n" for node, program, text in lines)
+    return {"recovery.log": log, "recovered.xml": _status(incident, nodes, places, next(clock) + timedelta(minutes=1))}
+
+
+def _places(incident, nodes):
+    """Return the role of each resource on each node that is to run it."""
+    history, places = history_of(incident), {}
+    names = {*history.periods, *(base_name(row.id) for row in incident.resources)}
+    for name in sorted(names):
+        roles = {period.role for periods in history.periods.get(name, {}).values() for period in periods}
+        is_clone = name in multi_node_resources(incident)
+        places[name] = dict.fromkeys(nodes if is_clone else nodes[:1], "Started")
+        if roles & {*PROMOTED, *UNPROMOTED}:
+            places[name] = dict.fromkeys(nodes, "Unpromoted") | {nodes[0]: "Promoted"}
+    return places
+
+
+def _joins(incident, nodes):
+    for node in nodes:
+        if not is_node_up(incident, node):
+            yield from ((node, program, text) for program, text in JOIN)
+            yield from ((other, "pacemaker-controld", f"notice: Node {node} state is now member") for other in nodes)
+
+
+def _restart(incident, name, places, nodes):
+    """Yield the lines of a resource: it is stopped, cleaned up, tried on each node where it failed, and started."""
+
+    def done(operation, node):
+        return node, "pacemaker-controld", f"notice: Result of {operation} operation for {name} on {node}: ok"
+
+    yield from (done("stop", node) for node in nodes)
+    for failure in (each for each in failures(incident) if each.resource == name):
+        attribute = f"fail-count-{name}#{failure.operation}_0[{failure.node}]"
+        yield failure.node, "pacemaker-attrd", f"notice: Setting {attribute}: 1 -> (unset)"
+        yield from (done("start", failure.node), done("stop", failure.node))
+    yield from (done("start", node) for node in places[name])
+    yield from (done("promote", node) for node, role in places[name].items() if role == "Promoted")
+
+
+def _status(incident, nodes, places, time):
+    members = "".join(
+        f'<node name={quoteattr(node)} id="{number}" online="true" type="member"/>\n'
+        for number, node in enumerate(nodes, 1)
+    )
+    resources = "".join(
+        f"<resource id={quoteattr(name)} resource_agent={quoteattr(agent_of(incident, name) or '')} role={quoteattr(role)}"
+        f' active="true" managed="true" failed="false" nodes_running_on="1"><node name={quoteattr(node)}/></resource>\n'
+        for name, roles in places.items()
+        for node, role in roles.items()
+    )
+    return (
+        '<pacemaker-result api-version="2.25" request="crm_mon --output-as=xml">\n<summary>\n'
+        f'<current_dc present="true" name={quoteattr(nodes[0])} with_quorum="true"/>\n'
+        f'<last_update time="{time:%a %b %e %H:%M:%S %Y}"/>\n</summary>\n'
+        f"<nodes>\n{members}</nodes>\n<resources>\n{resources}</resources>\n"
+        '<status code="0" message="OK"/>\n</pacemaker-result>\n'
+    )

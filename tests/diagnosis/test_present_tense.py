@@ -1,0 +1,123 @@
+"""What a report says of the present agrees with the history, and nothing lasts once the incident is healed.
+
+tests/data/untrue_of_the_present.txt lists the cases that fail today.  A seeded sample of the cases is run; with
+HA_REPORT_ALL_CASES=1, all of them.  Archives are left to tests/incident/test_history_of_bundles.py.
+"""
+
+import os
+import random
+import re
+
+import pytest
+
+from ha_report.diagnosis.advice import Command
+from ha_report.diagnosis.engine import findings_of
+from ha_report.errors import UserError
+from ha_report.incident.finding import Aspect
+from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.service_state import down_resources
+from reports.postmortem import as_markdown
+from tests.diagnosis.healing import recovery_of
+from tests.diagnosis.test_unrelated_lines import FIELD, folder_of
+from tests.incident.outputs_agree import disagreements, full_report
+from tests.known_failures import listed_in, marks_for
+from tests.rules import small_cases
+from tests.rules.incidents import incident_of, set_date
+
+pytestmark = pytest.mark.long
+
+SHARE = 1 if os.environ.get("HA_REPORT_ALL_CASES") else 0.06  # of the cases
+KNOWN = listed_in("untrue_of_the_present.txt")
+NAMES = [*small_cases.NAMES, *(name for name, case in FIELD.items() if not any(case.glob("*.tar*")))]
+LASTING = re.compile(
+    r"\b(?:is|are) (?:still )?(?:banned|blocked|down|offline|stopped|waiting|not (?:running|started|responding))\b"
+    r"|may still be running|stays UNCLEAN|has not come back|does not start|cannot be recovered"
+)
+DRASTIC = ("destroys", "powers off")
+STOPS_OR_CLEANS_UP = re.compile(
+    r"--cleanup|crm_resource -C|(?:resource|cluster|systemctl) (?:stop|disable|restart|cleanup)|--parameter-value Stopped"
+)
+SUPPOSITION = re.compile(r"\b(?:If no|While) [^.]*\.")
+NAME = r"(?<![\w.-])([\w.-]*\w)"
+
+
+def cases(test):
+    """Yield the cases of a test.  Each name is drawn by itself, so a new case leaves the sample as it is."""
+    for name in NAMES:
+        if random.Random(f"{test} {name}").random() < SHARE:  # noqa: S311 - no secret
+            yield pytest.param(name, id=name, marks=marks_for(f"{test} {name}", KNOWN))
+
+
+def told_as_lasting(finding):
+    """Yield the sentences in the present tense, and the commands that stop, fence or clean up.
+
+    The title of a finding that is marked as over may name its cause in the present tense.
+    """
+    impact = [part.sentence for part in finding.parts if part.aspect is Aspect.IMPACT]
+    warnings = [step for step in finding.remedy if "may still be running" in step]
+    title = [finding.title] if finding.claim.over_us is None else []
+    yield from (str(text) for text in (*title, *impact, *warnings) if LASTING.search(SUPPOSITION.sub("", text)))
+    commands = (step for step in finding.remedy if isinstance(step, Command))
+    yield from (str(command) for command in commands if command.effect in DRASTIC or STOPS_OR_CLEANS_UP.search(command))
+
+
+@pytest.mark.parametrize("name", list(cases("heal")))
+def test_nothing_lasts_once_the_incident_is_healed(name):
+    with folder_of(name) as folder:
+        try:
+            with incident_of(folder) as incident:
+                files = recovery_of(incident)
+        except UserError:
+            files = {}
+        if not files:
+            pytest.skip("the case has no time or no node that a recovery could follow")
+        for file, text in files.items():
+            (folder / file).write_text(text, encoding="utf-8")
+        set_date(folder)
+        with incident_of(folder) as incident:
+            findings = [finding for finding in findings_of(incident) if not finding.claim.is_about_future]
+            lasting = [f"{each.rule}: {text}" for each in findings for text in told_as_lasting(each)]
+            lasting += [f"{name} is down" for name in down_resources(incident)]
+    assert not lasting, "; ".join(lasting)
+
+
+def contradictions(incident, text):
+    """Yield the sentences on the end of the files of which the history has the opposite."""
+    history = history_of(incident)
+
+    def places(name):
+        return whereabouts(incident, name)
+
+    is_false = {
+        rf"{NAME} (?:is not running anywhere|is not started|is down|was still down)\b": lambda name: (
+            is_down_now(incident, name) is False
+        ),
+        rf"{NAME} runs on {NAME}": lambda name, node: node in places(name).stopped,
+        rf"{NAME} may still be running on {NAME}": lambda name, node: (
+            node in (*places(name).stopped, *places(name).running)
+        ),
+        rf"{NAME} (?:is offline|stays UNCLEAN|was out of the cluster)\b": lambda node: is_node_up(incident, node),
+        rf"{NAME} (?:is online|is a member of the cluster)\b(?!,)": lambda node: is_node_up(incident, node) is False,
+        r"reported no service as down()": lambda _: down_resources(incident) & history.periods.keys(),
+    }
+    for pattern, test in is_false.items():
+        yield from (match[0] for match in re.finditer(pattern, SUPPOSITION.sub("", text)) if test(*match.groups()))
+
+
+@pytest.mark.parametrize("name", list(cases("agree")))
+def test_every_output_agrees_with_the_history(name):
+    try:
+        with folder_of(name) as folder, incident_of(folder) as incident:
+            report = full_report(incident, findings_of(incident))
+            texts = [text for each in report.findings for text in (each.title, each.cause, *each.remedy[:1])]
+            texts += [*(step.sentence for step in report.story), as_markdown.render(report)]
+            found = [*disagreements(incident, report), *contradictions(incident, "\n".join(texts))]
+    except UserError:
+        pytest.skip("nothing in the case can be read")
+    assert not found, "; ".join(found)
+
+
+def test_the_known_failures_are_cases():
+    own = {f"{test} {name}" for name in small_cases.NAMES for test in ("heal", "agree")}
+    assert {key for key in KNOWN if not key.partition(" ")[2].startswith("field/")} <= own
