@@ -23,8 +23,8 @@ _STOPS = when_used(r" (?:stop|disable|Stopped|(?:--)?restart)\b")  # other comma
 def as_of_now(incident: Incident, finding: Finding) -> Finding:
     """Return a finding as it holds when the files end."""
     end_us = finding.claim.over_us
-    is_of_fencing = finding.claim.topic == Topic.FENCING and finding.time
-    if is_of_fencing and (done := later_success(incident, finding.node, microseconds(finding.time))):
+    time = finding.time if finding.claim.topic == Topic.FENCING else None
+    if time and (done := later_success(incident, finding.node, microseconds(time))):
         parts = (*(part for part in finding.parts if part.aspect is not Aspect.IMPACT), was_fenced(incident, done))
         finding, end_us = finding._replace(parts=parts), done.end_us
     if end_us is None:

@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from typing import TYPE_CHECKING
 
 from ha_report.incident.cache import per_incident
-from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_about, events_of
+from ha_report.incident.event_lookups import distinct_events, events_about, events_of
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.listing import last_status
+from ha_report.incident.history.members import members_of
 from ha_report.incident.history.model import Membership, NodePeriod
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.history.stays import next_start
+from ha_report.incident.history.weak_services import flapping_services
 from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, microseconds
@@ -40,25 +43,29 @@ def is_forgotten(incident: Incident, failure: Failure) -> bool:
         return True
     if (last := failure.operations[-1].time) is None:
         return False
-    since_us = microseconds(last)
-    events = events_about(incident, [failure.resource], "resource-cleaned", "fail-count")
+    since_us, cleared = microseconds(last), _last_clean_ups(incident, failure.resource)
+    if any(cleared.get((failure.node, operation), 0) >= since_us for operation in (None, failure.operation)):
+        return True
     listed_us, listed = _last_records(incident, failure.node)
-    return any(_clears(event, failure) for event in between(events, since_us, END_OF_TIME - 1)) or (
-        listed_us > since_us + _LAG and failure.resource not in listed
-    )
+    return listed_us > since_us + _LAG and failure.resource not in listed
 
 
-def _clears(event: Event, failure: Failure) -> bool:
-    if event.kind == "resource-cleaned":
-        return event.writer == failure.node
-    return event.value in _NO_COUNT and event.node == failure.node and event.operation in (None, failure.operation)
+@per_incident
+def _last_clean_ups(incident: Incident, resource: str) -> dict[tuple[str | None, str | None], int]:
+    """Return when the failures of a resource were last cleared, by node and operation; None stands for all operations."""
+    return {
+        (event.node, event.operation) if event.kind == "fail-count" else (event.writer, None): event.time_us
+        for event in events_about(incident, [resource], "resource-cleaned", "fail-count")
+        if event.time_us and (event.kind == "resource-cleaned" or event.value in _NO_COUNT)
+    }
 
 
 @per_incident
 def _last_records(incident: Incident, node: str | None) -> tuple[int, frozenset[str]]:
     """Return the time of the last status in XML, and what it has as failed on a node; people shorten a status in text."""
     status = next((each for each in reversed(statuses(incident)) if each.snapshot.format == "crm_mon-xml"), None)
-    if status is None or status.time_us is None or status.node_states.get(node or "") != "online":
+    is_whole = status is not None and not status.snapshot.is_cut_off and status.node_states.get(node or "") == "online"
+    if status is None or status.time_us is None or not is_whole:
         return 0, frozenset()
     files = {each.snapshot.file for each in statuses(incident) if each.order_us >= status.order_us - _LAG}
     failed = [each for each in incident.failed_operations if any(source.file in files for source in each.sources)]
@@ -76,11 +83,23 @@ def end_of_failures(incident: Incident, failures: Sequence[Failure]) -> int | No
         if whereabouts(incident, failure.resource).runs
     ]
     is_settled = all(starts) and not any(may_still_run(incident, failure) for failure in failures)
+    is_settled = is_settled and failures[0].resource not in _flapping(incident)
     return max((start.begin_us or 0 for start in starts if start), default=None) if is_settled else None
 
 
+@per_incident
+def _flapping(incident: Incident) -> frozenset[str]:
+    return frozenset(service.name for service in flapping_services(incident))
+
+
 def membership_after(incident: Incident, node: str | None, time_us: int | None) -> NodePeriod | None:
-    """Return the membership in which a node ends, if it began after a time or a later status shows it."""
+    """Return the membership in which a node ends, if it began after a time or a later status shows it.
+
+    It counts only in a whole cluster: a node that cannot reach the others is a member of its own.
+    """
+    members = members_of(incident)
+    if members.is_split or members.down or members.online <= 1:
+        return None
     periods, status = history_of(incident).nodes.get(node or ""), last_status(incident)
     if time_us is None or not periods or periods[-1].state != Membership.ONLINE:
         return None
@@ -90,11 +109,20 @@ def membership_after(incident: Incident, node: str | None, time_us: int | None) 
 
 def later_success(incident: Incident, node: str | None, begin_us: int) -> Fencing | None:
     """Return the fencing that ended the wait for a node after the failed one of `begin_us`, if none has failed since."""
-    attempts = [fencing for fencing in fencings(incident) if fencing.node == node]
-    if not any(each.begin_us == begin_us and not each.done for each in attempts) or not attempts[-1].done:
-        return None
-    last_failed_us = max(each.begin_us for each in attempts if not each.done)
-    return next(each for each in attempts if each.begin_us > last_failed_us)
+    return _later_successes(incident).get((node, begin_us))
+
+
+@per_incident
+def _later_successes(incident: Incident) -> dict[tuple[str | None, int], Fencing]:
+    successes: dict[str, Fencing] = {}  # the first of each node after its last failure
+    failed: dict[str, list[int]] = defaultdict(list)
+    for fencing in fencings(incident):
+        if fencing.done:
+            successes.setdefault(fencing.node, fencing)
+        else:
+            successes.pop(fencing.node, None)
+            failed[fencing.node].append(fencing.begin_us)
+    return {(node, begin_us): success for node, success in successes.items() for begin_us in failed[node]}
 
 
 def starts_under_way(incident: Incident) -> Iterator[tuple[Event, int]]:
@@ -103,8 +131,10 @@ def starts_under_way(incident: Incident) -> Iterator[tuple[Event, int]]:
     pending = {(base_name(row.id), row.node) for row in incident.resources if row.role == "Starting"}
     if not pending or status is None or status.time_us is None:
         return
-    events = distinct_events(events_of(incident, "operation-requested", "operation-started", "operation-result"))
-    last = {(base_name(each.resource or ""), each.writer): each for each in events if each.operation == "start"}
+    events = distinct_events(events_of(incident, "action-requested", "operation-requested", "operation-result"))
+    last = {
+        (base_name(each.resource or ""), each.node or each.writer): each for each in events if each.operation == "start"
+    }
     for place, event in last.items():
         if place in pending and event.kind != "operation-result" and event.time_us:
             yield event, status.time_us - event.time_us

@@ -55,18 +55,18 @@ def daemon_error(incident: Incident) -> Iterator[Finding]:
 
 
 def _by_membership(incident: Incident, problem: DaemonProblem, finding: Finding) -> Finding:
-    """Return a finding as over if its node is a member again; if the node never left, only a second process ended."""
+    """Return a finding as over if its node is a member again; as a notice if it never left, or was only held up."""
     first, down = problem.events[0], problem.symptom.down
     member = membership_after(incident, problem.node, problem.last_us)
     if member is None or not (down == NODE_DOWN or (down == DAEMON_DOWN and first.program in _OF_MEMBERS)):
         return finding
-    if (member.begin_us or END_OF_TIME) > (problem.last_us or 0):
-        return finding._replace(claim=finding.claim._replace(over_us=member.begin_us))
-    if down == NODE_DOWN or (member.begin_us or 0) > (first.time_us or 0):
-        return finding
-    words = {"program": first.program, "node": problem.node, "time": clock(first.time_us)}
-    title = Phrase("{program} on {node} reported an error at {time}, but {node} is online", **words)
-    return finding._replace(severity="notice", title=title, remedy=(), verify=())
+    has_stayed = down == DAEMON_DOWN and (member.begin_us or END_OF_TIME) < (first.time_us or 0)
+    if has_stayed or finding.severity != "error":
+        words = {"program": first.program or Phrase("a daemon"), "node": problem.node, "time": clock(first.time_us)}
+        title = Phrase("{program} on {node} reported a problem at {time}, but {node} is online", **words)
+        return finding._replace(severity="notice", title=title, cause="", remedy=(), verify=())
+    is_back = (member.begin_us or 0) > (problem.last_us or 0)
+    return finding._replace(claim=finding.claim._replace(over_us=member.begin_us if is_back else None))
 
 
 def _of_set_up(finding: Finding, end_us: int | None) -> Finding:

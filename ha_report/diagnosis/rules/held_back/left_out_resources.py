@@ -1,4 +1,4 @@
-"""Says that resources do not run which a status does not list by name."""
+"""Says that resources do not run which a status does not list by name, or which the configuration has lost."""
 
 from __future__ import annotations
 
@@ -6,10 +6,11 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import watch
-from ha_report.diagnosis.rules.held_back.start_refused import RULE
+from ha_report.diagnosis.rules.held_back.start_refused import RULE, not_started
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.hidden_resources import hidden_resources
+from ha_report.incident.history.intentions import vanished
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -47,3 +48,18 @@ def left_out_resources(incident: Incident) -> Iterator[Finding]:
         remedy=(Phrase("Check which ones they are, and what failed:"), watch(incident)),
         verify=(watch(incident),),
     )
+
+
+def lost_with_configuration(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+    """Yield that the cluster has gone back to a version of its configuration that lacks resources which are down."""
+    if names := [name for name in stopped if name in vanished(incident)]:
+        last, used = vanished(incident)[names[0]]
+        words = {"last": str(last.epoch), "used": str(used.epoch), "file": last.source.file}
+        yield not_started(
+            incident,
+            names,
+            Phrase("the cluster has gone back to an older configuration"),
+            Phrase("Its version (epoch) fell from {last} to {used}. A deletion would have raised it.", **words),
+            quotes(incident, [last.source, used.source]),
+            (Phrase("Restore the configuration with cibadmin, crm or pcs. {file} contains version {last}.", **words),),
+        )

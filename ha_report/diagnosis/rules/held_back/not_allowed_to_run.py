@@ -28,7 +28,7 @@ from ha_report.diagnosis.rules.held_back.inactive_cluster import (
     without_quorum,
 )
 from ha_report.diagnosis.rules.held_back.kept_from_nodes import kept_from_all_nodes
-from ha_report.diagnosis.rules.held_back.left_out_resources import left_out_resources
+from ha_report.diagnosis.rules.held_back.left_out_resources import left_out_resources, lost_with_configuration
 from ha_report.diagnosis.rules.held_back.missing_replica import missing_replicas
 from ha_report.diagnosis.rules.held_back.standby_and_maintenance import maintenance, nodes_in_standby
 from ha_report.diagnosis.rules.held_back.start_refused import RULE, not_started
@@ -70,6 +70,7 @@ def start_refused(incident: Incident) -> Iterator[Finding]:
     is_split = lacks_quorum_by_split(incident)  # which another rule reports, with these resources
     found = [] if is_split else [*without_quorum(incident, stopped, failed_before_quorum(incident))]
     found += [*no_node_may_run(incident, stopped), *all_kept_stopped(incident, stopped)]
+    found += lost_with_configuration(incident, stopped)
     by_hand = [name for name in stopped if stopped_by_hand(incident, name) is not None]
     waiting_for = by_hand if is_split or any(finding.severity == "error" for finding in found) else stopped
     found += [
@@ -129,7 +130,8 @@ def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[Tie]) ->
             setting.remedy,
         )
     served = {base_name(instance.id) for instance in incident.resources if serves(incident, base_name(instance.id))}
-    if not setting.is_disabled or served <= set(stopped_everywhere(incident)):
+    is_at_rest = {node.state for node in incident.nodes} == {"maintenance"}  # which says more than any one resource
+    if not setting.is_disabled or (served <= set(stopped_everywhere(incident)) and not is_at_rest):
         cause = Phrase("Somebody set this. No operation failed.")
         return not_started(incident, names, setting.why, cause, evidence, setting.remedy)
     return Finding(
@@ -262,6 +264,7 @@ RULES = (
         topic=Topic.HELD_BACK,
         looks_at=(
             "nodes in standby or maintenance, and maintenance-mode and stop-all-resources of the cluster",
+            "resources that are missing from a configuration whose version has gone back",
             "stopped resources without a failure: target-role and is-managed, also of their groups and clones",
             "location constraints with -INFINITY and fail counts at the migration threshold, on every node",
             "constraints that an earlier move or ban left behind: cli-ban, cli-prefer",

@@ -275,7 +275,7 @@ def _look_closer(incident: Incident, failure: Failure, reason: str | None) -> It
     if reason and failure.operation != "stop":
         yield Phrase("Fix the error that the agent reports{where}.", where=where([failure]))
     yield from look_closer(incident, failure.resource, failure.node, failure.time_us)
-    if failure.operation == "stop" and failure.rc in _OF_CONFIGURATION:
+    if failure.operation == "stop" and failure.rc in (OcfRc.INVALID_PARAM, OcfRc.NOT_CONFIGURED):
         yield Phrase(
             "The agent rejects its configuration, so another stop would also fail. Correct the parameter first."
         )

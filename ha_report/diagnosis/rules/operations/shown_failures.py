@@ -151,8 +151,8 @@ def start_pending(incident: Incident) -> Iterator[Finding]:
     for start, length_us in starts_under_way(incident):
         if length_us < _USUAL_START:
             continue
-        name = base_name(start.resource or "")
-        words = {"resource": name, "node": start.writer, "time": clock(start.time_us), "seconds": length_us // SECOND}
+        name, node = base_name(start.resource or ""), start.node or start.writer
+        words = {"resource": name, "node": node, "time": clock(start.time_us), "seconds": length_us // SECOND}
         after = incident.quotes.around(Source(start.file, start.line), 0, _LINES_OF_START)
         said = [line for line in after if f"({name})[" in line.text and words_in(line)][-1:]
         yield Finding(
@@ -174,7 +174,7 @@ def start_pending(incident: Incident) -> Iterator[Finding]:
                 for line in said
             ),
             resource=name,
-            node=start.writer,
+            node=node,
             time=utc(start.time_us),
             evidence=(*quotes(incident, [start]), *lines_marking(incident, name, "Starting")),
             remedy=(Phrase("Read the service's own log on {node} from {time} on.", **words),),
