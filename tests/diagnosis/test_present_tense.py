@@ -39,6 +39,7 @@ STOPS_OR_CLEANS_UP = re.compile(
     r"--cleanup|crm_resource -C|(?:resource|cluster|systemctl) (?:stop|disable|restart|cleanup)|--parameter-value Stopped"
 )
 SUPPOSITION = re.compile(r"\b(?:If no|While) [^.]*\.")
+OF_CONSTRAINTS = "because of constraints"  # which a recovery does not remove
 NAME = r"(?<![\w.-])([\w.-]*\w)"
 
 
@@ -56,7 +57,7 @@ def told_as_lasting(finding):
     """
     impact = [part.sentence for part in finding.parts if part.aspect is Aspect.IMPACT]
     warnings = [step for step in finding.remedy if "may still be running" in step]
-    title = [finding.title] if finding.claim.over_us is None else []
+    title = [finding.title] if finding.claim.over_us is None and OF_CONSTRAINTS not in finding.title else []
     yield from (str(text) for text in (*title, *impact, *warnings) if LASTING.search(SUPPOSITION.sub("", text)))
     commands = (step for step in finding.remedy if isinstance(step, Command))
     yield from (str(command) for command in commands if command.effect in DRASTIC or STOPS_OR_CLEANS_UP.search(command))
