@@ -29,6 +29,10 @@ def ha_report(*arguments):
     return done.stdout
 
 
+def collect_from_outside(lab, dest):
+    ha_report("collect", "-F", f"{lab.folder}/ssh_config", "--from-node", "node01", dest)
+
+
 def report_in(folder):
     return json.loads((folder / "report.json").read_text())
 
@@ -47,9 +51,12 @@ def lab():
 @pytest.fixture(scope="module")
 def healthy(lab, tmp_path_factory):
     """The archive that `ha-report collect`, without any argument, writes on a node."""
+    archive = tmp_path_factory.mktemp("healthy") / "bundle.tar.xz"
+    if "HALAB_RELEASE" in lab.environment:  # the Python of another release cannot load our compiled packages
+        collect_from_outside(lab, archive.with_name("bundle"))
+        return archive
     lab.install_on("node01")
     lab("exec", "node01", "sh", "-c", "cd /root && ha-report collect")
-    archive = tmp_path_factory.mktemp("healthy") / "bundle.tar.xz"
     with archive.open("wb") as file:
         command = [lab.script, "exec", "node01", "sh", "-c", "cat /root/ha-report-*.tar.xz"]
         subprocess.run(command, check=True, stdout=file, env=lab.environment)
@@ -68,7 +75,7 @@ def broken(lab, healthy):
     """The bundle that a workstation gathers after the service was moved to a node that lacks its environment file."""
     lab("fail", "env-file-missing")
     dest = healthy.with_name("broken")
-    ha_report("collect", "-F", f"{lab.folder}/ssh_config", "--from-node", "node01", dest)
+    collect_from_outside(lab, dest)
     return dest
 
 
