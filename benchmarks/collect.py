@@ -172,8 +172,8 @@ def spent(run):
 
 
 def gather_with(checkout, folder):
-    """Gather with the defaults of a checkout, and wait until the nodes are done with the login."""
-    source = ["-F", f"{LAB}/ssh_config", "--from-node", NODES[0]]
+    """Gather with a checkout, and wait until the nodes are done with the login."""
+    source = ["-F", f"{LAB}/ssh_config", "--from-node", NODES[0], "--ssh-timeout", "120"]  # on a busy machine
     command = [sys.executable, "-c", COLLECT, "-q", *source, "--no-report", "--force", f"{folder}/load"]
     subprocess.run(command, check=True, cwd=checkout, env=ENVIRONMENT | {"PYTHONPATH": str(checkout)})
     time.sleep(LOGOUT_S)

@@ -53,3 +53,9 @@ def test_a_node_whose_kernel_panicked_was_lost_without_a_shutdown():
         finding["node"] == "node2" and "Failed to receive the leave message" in proof_of(finding)
         for finding in errors_of("kernel-panic")
     )
+
+
+def test_what_collect_gathers_from_healthy_machines_has_no_finding_above_a_notice():
+    report = report_of("set-up-web")
+    assert {finding["severity"] for finding in report["findings"]} == {"notice"}
+    assert (report["state"]["nodes_online"], report["state"]["resources_running"]) == (2, 3)

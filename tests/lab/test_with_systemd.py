@@ -109,10 +109,11 @@ def test_the_bundle_has_the_journal_the_cib_and_the_status(broken, node):
     assert "Current DC: node0" in (broken / node / "crm_mon.txt").read_text()
 
 
-def test_the_report_names_the_broken_unit(broken):
+def test_the_report_names_the_broken_unit_and_what_it_lacks(broken):
     report = report_in(broken)
     first = report["findings"][0]
     assert (first["severity"], first["resource"], first["node"]) == ("error", "shop", "node02")
+    assert "/etc/shop/env" in f"{first['title']} {first['cause']}"
     assert {outage["resource"] for outage in report["state"]["outages"]} & {"shop", "g_shop"}
 
 
