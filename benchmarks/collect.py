@@ -34,6 +34,7 @@ ENVIRONMENT.pop("PYTHONDONTWRITEBYTECODE", None)  # an installed program is comp
 ROUNDS = 5
 OFF_ROUNDS = 3  # with a node without power a round takes most of a minute
 LOAD_ROUNDS = 3
+INCOMPLETE = 3  # the exit status of collect when an item took too long
 IDLE_S = 15
 LOGOUT_S = 12  # systemd ends a user's manager 10 s after the logout; until then, the next login would cost less
 NODES = ("node01", "node02")
@@ -175,7 +176,9 @@ def gather_with(checkout, folder):
     """Gather with a checkout, and wait until the nodes are done with the login."""
     source = ["-F", f"{LAB}/ssh_config", "--from-node", NODES[0], "--ssh-timeout", "120"]  # on a busy machine
     command = [sys.executable, "-c", COLLECT, "-q", *source, "--no-report", "--force", f"{folder}/load"]
-    subprocess.run(command, check=True, cwd=checkout, env=ENVIRONMENT | {"PYTHONPATH": str(checkout)})
+    done = subprocess.run(command, check=False, cwd=checkout, env=ENVIRONMENT | {"PYTHONPATH": str(checkout)})
+    if done.returncode != INCOMPLETE:  # of which collect itself has told
+        done.check_returncode()
     time.sleep(LOGOUT_S)
 
 

@@ -32,6 +32,7 @@ def proof_of(finding):
     [
         ("oom-kill", "web", "Memory cgroup out of memory: Killed process 2967 (nginx)"),
         ("unit-apparmor", "web", "/etc/nginx/conf.d/upload.conf"),
+        ("busy", "web", "/etc/nginx/conf.d/upload.conf"),  # unit-apparmor again, gathered from loaded nodes
         ("sbd-disk-lost", None, "/dev/disk/by-id/scsi-0QEMU_QEMU_HARDDISK_sbd"),
     ],
 )
