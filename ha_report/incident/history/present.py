@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
     from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Event
+    from ha_report.incident.model import Event, FailCount, FailedOperation
     from ha_report.incident.operations.failure import Failure
 
 _NO_COUNT = ("0", "(unset)", "(null)")
@@ -69,7 +69,7 @@ def _last_records(incident: Incident, node: str | None) -> tuple[int, frozenset[
         return 0, frozenset()
     files = {each.snapshot.file for each in statuses(incident) if each.order_us >= status.order_us - _LAG}
     failed = [each for each in incident.failed_operations if any(source.file in files for source in each.sources)]
-    records = (*failed, *status.snapshot.fail_counts, *incident.fail_counts)
+    records: tuple[FailedOperation | FailCount, ...] = (*failed, *status.snapshot.fail_counts, *incident.fail_counts)
     return status.time_us, frozenset(base_name(record.resource) for record in records if record.node == node)
 
 
