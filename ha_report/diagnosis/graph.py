@@ -9,10 +9,11 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping
 from enum import Enum
 from fnmatch import fnmatchcase
+from math import inf
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.confidence import rank_of
-from ha_report.diagnosis.subjects import affected_nodes, affected_resources, failures_of_each
+from ha_report.diagnosis.subjects import affected_nodes, affected_resources, explained_failures, failures_of_each
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import is_node_up
@@ -29,6 +30,7 @@ Claims = Mapping[int, Finding]
 
 _TOGETHER_S = 600  # between the reports of a cause and its consequence
 _CLOCKS_S = 60  # the consequence may have the earlier time
+_AT_ONCE_S = 2  # between lines of two nodes on the same moment
 
 
 class Relation(Enum):
@@ -108,9 +110,7 @@ def _covers(error: Finding, message: Finding, causes: tuple[str, ...]) -> bool:
         return True
     if not any(fnmatchcase(error.rule, pattern) for pattern in causes):
         return False
-    if error.time is None or message.time is None:
-        return True
-    return -_CLOCKS_S <= (message.time - error.time).total_seconds() <= _TOGETHER_S
+    return not (error.time and message.time) or -_CLOCKS_S <= _seconds_between(error, message) <= _TOGETHER_S
 
 
 def repeats(claims: Claims, rules: Mapping[str, Rule]) -> Iterator[Edge]:
@@ -138,7 +138,7 @@ def foreshadowed(incident: Incident, claims: Claims) -> Iterator[Edge]:
             starts.append((number, failed))
     for source, failed in starts:
         key = (failed[0].resource, claims[source].node, _cause_of(claims[source]))
-        if key in monitors and _follows_soon(claims[monitors[key]], claims[source]):
+        if key in monitors and 0 <= _seconds_between(claims[monitors[key]], claims[source]) <= _TOGETHER_S:
             yield Edge(source, Relation.FORESHADOWED, monitors.pop(key))
 
 
@@ -146,10 +146,9 @@ def _cause_of(finding: Finding) -> str | None:
     return finding.claim.faulty or finding.symptom
 
 
-def _follows_soon(first: Finding, second: Finding) -> bool:
-    if first.time is None or second.time is None:
-        return False
-    return 0 <= (second.time - first.time).total_seconds() <= _TOGETHER_S
+def _seconds_between(first: Finding, second: Finding) -> float:
+    """Return how much later the second claim is; without a time, it is not known to be later at all."""
+    return (second.time - first.time).total_seconds() if first.time and second.time else -inf
 
 
 def causes(incident: Incident, claims: Claims) -> Iterator[Edge]:
@@ -183,7 +182,10 @@ def _absent_nodes(incident: Incident, finding: Finding) -> set[str]:
 
 
 def _is_error_on_absent_node(incident: Incident, cause: Finding, effect: Finding) -> bool:
-    return cause.severity == "error" and cause.node in _absent_nodes(incident, effect)
+    """An event needs a cause that is known to be no later; a state can have one from any time."""
+    is_state = effect.time is None or effect.claim.depth == Depth.STATE or effect.claim.topic == Topic.HELD_BACK
+    is_in_time = is_state or _seconds_between(cause, effect) >= -_AT_ONCE_S
+    return is_in_time and cause.severity == "error" and cause.node in _absent_nodes(incident, effect)
 
 
 def _is_about_unexplained_resource(incident: Incident, cause: Finding, effect: Finding) -> bool:
@@ -194,8 +196,14 @@ def _is_about_unexplained_resource(incident: Incident, cause: Finding, effect: F
 
 
 def _is_right_after_on_its_node(incident: Incident, cause: Finding, effect: Finding) -> bool:
-    is_soon = cause.time and effect.time and 0 <= (effect.time - cause.time).total_seconds() <= _CLOCKS_S
-    return bool(is_soon) and cause.node in affected_nodes(incident, effect)
+    return 0 <= _seconds_between(cause, effect) <= _CLOCKS_S and cause.node in affected_nodes(incident, effect)
+
+
+def _is_timeout_after_error(incident: Incident, cause: Finding, effect: Finding) -> bool:
+    is_soon = (
+        cause.severity == "error" and cause.node == effect.node and 0 <= _seconds_between(cause, effect) <= _TOGETHER_S
+    )
+    return is_soon and any(failure.timed_out for failure in explained_failures(incident, [effect]))
 
 
 TESTS: dict[str, Callable[[Incident, Finding, Finding], bool]] = {
@@ -204,4 +212,5 @@ TESTS: dict[str, Callable[[Incident, Finding, Finding], bool]] = {
     "error_on_absent_node": _is_error_on_absent_node,
     "about_unexplained_resource": _is_about_unexplained_resource,
     "right_after_on_its_node": _is_right_after_on_its_node,
+    "timeout_after_error": _is_timeout_after_error,
 }

@@ -16,6 +16,7 @@ from ha_report.incident.history.downtime import is_history
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.overtaken import is_quotation_overtaken
 from ha_report.incident.history.service_state import down_resources, impaired_resources
+from ha_report.incident.nodes.lost_nodes import tells_loss_of_node
 from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.old_records import may_all_be_recovered
@@ -60,6 +61,7 @@ class Rank(NamedTuple):
     is_advice: bool
     severity: int  # in SEVERITIES
     outage: Outage
+    spared_nodes: bool  # of a claim that is over: one that cost a node is graver
     later_incidents: int  # of a claim that is over: the latest incident leads
     confidence: int
     time_us: int  # the earliest is most likely the cause of the others
@@ -90,6 +92,7 @@ def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[s
             is_advice=finding.claim.depth == Depth.ADVICE,
             severity=SEVERITIES.index(_severity(incident, finding)),
             outage=outage,
+            spared_nodes=outage > Outage.NONE and not tells_loss_of_node(incident, finding),
             later_incidents=later.get(id(finding), 0) if outage > Outage.NONE else 0,
             confidence=rank_of(finding.confidence),
             time_us=microseconds(finding.time) if finding.time else END_OF_TIME,

@@ -59,6 +59,7 @@ def _key(rank: Rank, name: str) -> str:
         "is_advice": "yes" if rank.is_advice else "no",
         "severity": SEVERITIES[rank.severity],
         "outage": _word(rank.outage),
+        "spared_nodes": "yes" if rank.spared_nodes else "no",
         "later_incidents": str(rank.later_incidents),
         "confidence": CONFIDENCES[rank.confidence],
         "time_us": "unknown" if rank.time_us == END_OF_TIME else f"{utc(rank.time_us):%Y-%m-%d %H:%M:%S} UTC",

@@ -8,6 +8,8 @@ from collections.abc import Iterable, Sequence
 from ha_report.incident.canonical_names import aliases_among
 from parsers.logs.parsed_log import ParsedLog
 
+_UNNAMED = ("localhost", "localhost.localdomain")
+
 
 def file_node(folders: Sequence[str], log: ParsedLog | None, known_nodes: Counter[str]) -> str | None:
     """Return the node of a file: the folder that is named after a known node, or else the host of most lines."""
@@ -22,11 +24,17 @@ def file_node(folders: Sequence[str], log: ParsedLog | None, known_nodes: Counte
 def node_aliases(logs: Iterable[ParsedLog]) -> dict[str, str]:
     """Return the cluster's names for the hosts of log lines, where they differ.
 
-    syslog may write a short name where the node has a full one, or the other way round, or in other case.
+    syslog may write a short name where the node has a full one, or the other way round, or in other case.  A host
+    that it calls localhost is the node on which its controller runs operations.
     """
     hosts: set[str] = set()
     nodes: set[str] = set()
+    local: set[str] = set()
     for log in logs:
         hosts |= log.hosts.keys()
         nodes |= {event.node for event in log.event_fields if event.node is not None}
-    return aliases_among(hosts, nodes)
+        if not log.hosts.keys().isdisjoint(_UNNAMED):
+            results = (event for event in log.events if event.kind == "operation-result" and event.writer in _UNNAMED)
+            local |= {event.node for event in results if event.node is not None}
+    unnamed = dict.fromkeys(hosts.intersection(_UNNAMED) - nodes, min(local)) if len(local) == 1 else {}
+    return aliases_among(hosts, nodes) | unnamed

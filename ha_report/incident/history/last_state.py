@@ -110,7 +110,8 @@ def is_node_up(incident: Incident, node: str) -> bool | None:
     last = history.nodes[node][-1]
     if last.state == Membership.CUT_OFF:
         has_own_status = not last.is_exact or any(
-            view.node == node and view.is_of_member for view in last_views(incident)
+            node in view.members and (view.node == node or view.is_after(last.begin_us))
+            for view in last_views(incident)
         )
         return has_own_status or history.times.covers(node, (incident.window_us[1] or 0) - _SAME_END) or None
     if last.state == Membership.OFFLINE:  # without fencing, a lost node is shown as offline, too

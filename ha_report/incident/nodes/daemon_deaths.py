@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
-from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of
+from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, written_by
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.time_index import TimeIndex
@@ -59,6 +59,22 @@ def _ends_of_corosync(incident: Incident) -> Iterator[Event]:
         stopped = any(stop.writer == event.writer for stop in between(stops, at - _STOPPED, at))
         if not stopped and (known is None or at - known > _STOPPED):
             yield event._replace(kind="daemon-died", value=COROSYNC, reason=None)
+
+
+@per_incident
+def stops_under_pacemaker(incident: Incident) -> dict[Event, list[Event]]:
+    """Return the lines that corosync was told to stop while Pacemaker ran, each with Pacemaker's reports of the loss."""
+    stops = events_of(incident, "stack-stopping", "daemon-stopping")
+    losses = [event for event in events_of(incident, "connection-lost") if _LAYER.search(event.value or "")]
+    found = {}
+    for stop in distinct_events(event for event in stops if event.program == COROSYNC and event.time_us is not None):
+        at = stop.time_us or 0
+        lost = [event for event in between(losses, at - SECOND, at + _NOTICED) if event.writer == stop.writer]
+        starts = between(written_by(incident, stop.writer or "", ("stack-started",)), at - _STOPPED, at - SECOND)
+        before = between(stops, max([at - _STOPPED, *(start.time_us or 0 for start in starts)]), at)
+        if lost and all(event.program == COROSYNC for event in before if event.writer == stop.writer):
+            found[stop] = distinct_events(lost)
+    return found
 
 
 def _has_death(event: Event, died: list[Event]) -> bool:

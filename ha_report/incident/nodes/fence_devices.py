@@ -32,7 +32,7 @@ _PLUGINS = ("external/", "stonith", "fence_")  # how programs are named that wri
 # What Python prints before the last line of an exception, and what fence agents print after each complaint.
 _NOISE = when_used(
     r"^\s*$|^\s+(?:File|raise|return|self\.)|^During handling|Please use '-h' for usage|^[\s^~]*$"
-    r"|Deprecat|InsecureRequestWarning|warnings\.warn|Ignoring (?:unknown )?option|Delay \d+ second"
+    r"|Deprecat|InsecureRequestWarning|warnings\.warn|Ignoring (?:unknown )?option|Delay \d+ second|\bsetlocale: "
 )
 _BEFORE, _AFTER = 90 * SECOND, 15 * SECOND  # of a result, in which the agent's lines are searched
 # Agents that need a living target or a person (cluster-glue): they are meant for tests.

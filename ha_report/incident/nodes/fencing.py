@@ -71,6 +71,8 @@ def fencings(incident: Incident) -> tuple[Fencing, ...]:
     for event in distinct_events(events_of(incident, "fencing-result")):
         if event.node and event.time_us is not None:
             by_node[event.node].append(event)
+    for node, event in _told_by_devices(incident).items():
+        by_node.setdefault(node, [event])
     for event in distinct_events(events_of(incident, "fencing-impossible")):
         if event.node and event.time_us is not None and event.node not in by_node:  # a result says more
             by_node[event.node] = [event]
@@ -88,6 +90,16 @@ def fencings_while_away(incident: Incident, left_us: int, back_us: int | None) -
 @per_incident
 def _by_time(incident: Incident) -> TimeIndex[Fencing]:
     return TimeIndex(fencings(incident), lambda fencing: (fencing.begin_us, fencing.end_us))
+
+
+def _told_by_devices(incident: Incident) -> dict[str, Event]:
+    """Return as a result the last answer of a device on each node, if it is that the node was reset or powered off."""
+    last = {event.node: event for event in events_of(incident, "fencing-device-result") if event.time_us is not None}
+    return {
+        node: event._replace(status="OK", value=None)
+        for node, event in last.items()
+        if node and event.operation in ("reboot", "off") and event.rc == 0
+    }
 
 
 def _listed(incident: Incident) -> dict[str, list[Event]]:

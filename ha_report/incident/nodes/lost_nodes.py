@@ -12,13 +12,14 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
-from ha_report.incident.event_lookups import between, distinct_events, events_of, written_by
+from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, written_by
 from ha_report.incident.model import Event
-from ha_report.incident.nodes.fencing import fencings
+from ha_report.incident.nodes.fencing import Fencing, fencings, fencings_while_away
 from ha_report.incident.nodes.members_left import changes_of_members, node_names
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
+    from ha_report.incident.finding import Finding
     from ha_report.incident.incident import Incident
 
 _GONE = ("lost", "dead")
@@ -63,6 +64,25 @@ def departures(incident: Incident) -> tuple[Departure, ...]:
     )
 
 
+def fencings_after(incident: Incident, departure: Departure) -> list[Fencing]:
+    """Return the successful fencings of a node that was lost."""
+    during = fencings_while_away(incident, departure.time_us, departure.back_us) if departure.kind == "lost" else ()
+    return [fencing for fencing in during if fencing.done and fencing.node == departure.node]
+
+
+def tells_loss_of_node(incident: Incident, finding: Finding) -> bool:
+    """Say whether a finding quotes that a node was fenced, or left without a shutdown."""
+    lines = (*finding.evidence, *(line for part in finding.parts for line in part.proof))
+    return not _lines_of_losses(incident).isdisjoint((line.file, line.line) for line in lines)
+
+
+@per_incident
+def _lines_of_losses(incident: Incident) -> set[tuple[str, int]]:
+    lost = [event for each in departures(incident) if each.kind not in ("shutdown", "left") for event in each.reports]
+    fenced = [event for fencing in fencings(incident) if fencing.done for event in fencing.results]
+    return {(event.file, event.line) for event in (*lost, *fenced)}
+
+
 def _goings(incident: Incident) -> Iterator[tuple[list[Event], int | None]]:
     """Yield the reports on each departure, and when the node was seen again."""
     by_node: dict[str, list[Event]] = defaultdict(list)
@@ -102,7 +122,7 @@ def _departure(incident: Incident, events: list[Event], back_us: int | None) -> 
         return Departure(node, time_us, "shutdown", tuple(events), tuple(shutdown), back_us)
     if _left_remotely(incident, events):
         return Departure(node, time_us, "shutdown", tuple(events), tuple(events[:1]), back_us)
-    alive = _alive(incident, node, time_us, back_us)
+    alive = _alive(incident, node, time_us, back_us) or _on_other_side(incident, node, time_us, events)
     if alive:
         return Departure(node, time_us, "cut off", tuple(events), tuple(alive), back_us)
     fenced = _fenced_alive(incident, node, time_us)
@@ -176,7 +196,8 @@ def _left_remotely(incident: Incident, events: list[Event]) -> bool:
 
 def _alive(incident: Incident, node: str, time_us: int, back_us: int | None) -> list[Event]:
     """Return the lines that prove that the node kept running: it lost the others, or came back without a restart."""
-    end = time_us + _TOGETHER if back_us is None else back_us + _TOGETHER
+    starts = between(written_by(incident, node, ("stack-started",)), time_us + _ALIVE, END_OF_TIME - 1)
+    end = min([(back_us or time_us) + _TOGETHER, *(start.time_us or 0 for start in starts[:1])])
     lost = [
         event
         for event in between(events_of(incident, "node-state"), time_us - _TOGETHER, end)
@@ -193,6 +214,18 @@ def _alive(incident: Incident, node: str, time_us: int, back_us: int | None) -> 
         if event.node == node or (event.kind == "second-dc" and event.writer == node)
     ]
     return distinct_events([*lost, *returned])
+
+
+def _on_other_side(incident: Incident, node: str, time_us: int, reports: list[Event]) -> list[Event]:
+    """Return the new memberships of other nodes that have the node, but none of the nodes that lost it."""
+    names, strangers = node_names(incident), {None, *(event.writer for event in reports)}
+    return [
+        event
+        for event in between(events_of(incident, "membership"), time_us - SECOND, time_us + _RECENT)
+        if node in (members := {names.get(each) for each in (event.value or "").split()})
+        and event.writer in members - {node}
+        and members.isdisjoint(strangers)
+    ]
 
 
 def _fenced_alive(incident: Incident, node: str, time_us: int) -> list[Event]:

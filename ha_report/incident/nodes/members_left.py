@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import StackFacts
-from ha_report.incident.event_lookups import between, events_of
+from ha_report.incident.event_lookups import between, events_of, written_by
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -105,6 +105,19 @@ def _lost_at_once(event: Event, states: list[Event]) -> dict[str, str]:
     near = between(states, event.time_us, event.time_us + _AT_ONCE)
     lost = {report.node for report in near if report.value == "lost" and report.writer == event.writer and report.node}
     return {ids[0]: lost.pop()} if len(lost) == 1 else {}
+
+
+@per_incident
+def joint_memberships(incident: Incident, node: str, other: str) -> list[Event]:
+    """Return the new memberships that two nodes logged at the same time: their clocks agreed then."""
+    others = written_by(incident, other, ("membership",))
+    return [
+        event
+        for event in written_by(incident, node, ("membership",))
+        if event.time_us is not None
+        and "new membership" in event.text
+        and any(same.value == event.value for same in between(others, event.time_us - SECOND, event.time_us + SECOND))
+    ]
 
 
 def other_names(incident: Incident, node: str) -> frozenset[str]:

@@ -41,6 +41,10 @@ class View(NamedTuple):
         """The nodes that it shows as active members."""
         return tuple(node.name for node in self.snapshot.nodes if (node.state or "").lower().startswith(MEMBER))
 
+    def is_after(self, time_us: int | None) -> bool:
+        """Return whether it is known to have been made after a time."""
+        return time_us is not None and (self.snapshot.time_us or 0) > time_us
+
     def contradicts(self, other: View) -> bool:
         """Return whether this view shows the node of `other` offline, while that node sees itself as a member.
 

@@ -110,7 +110,11 @@ def _sides(group: tuple[Departure, ...]) -> tuple[tuple[str, ...], ...]:
     lost_pairs = {
         frozenset((departure.node, event.writer)) for departure in group for event in departure.reports if event.writer
     }
-    names = sorted({name for pair in lost_pairs for name in pair}, key=natural)
+    writers = {event.writer for departure in group for event in departure.reports}
+    # Nodes with a log come first: only they show who is on which side.
+    names = sorted(
+        {name for pair in lost_pairs for name in pair}, key=lambda name: (name not in writers, natural(name))
+    )
     sides: list[list[str]] = []
     for name in names:
         side = next((side for side in sides if all(frozenset((name, other)) not in lost_pairs for other in side)), None)
@@ -118,7 +122,8 @@ def _sides(group: tuple[Departure, ...]) -> tuple[tuple[str, ...], ...]:
             sides.append([name])
         else:
             side.append(name)
-    return tuple(sorted((tuple(side) for side in sides), key=len, reverse=True))
+    ordered = (tuple(sorted(side, key=natural)) for side in sides)
+    return tuple(sorted(ordered, key=lambda side: (-len(side), natural(side[0]))))
 
 
 def stops_without_quorum(incident: Incident) -> bool:

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import kernel_log, set_parameter, start_cluster, system, watch
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.impact.fenced_nodes import was_fenced
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule import Rule
 from ha_report.files.safe_regex import when_used
@@ -22,7 +23,7 @@ from ha_report.incident.event_lookups import between, distinct_events, events_of
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.daemon_deaths import COROSYNC, deaths, departures_caused_by
-from ha_report.incident.nodes.lost_nodes import Departure
+from ha_report.incident.nodes.lost_nodes import Departure, fencings_after
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, result_lines
 from ha_report.incident.phrases import clock, listed
@@ -149,6 +150,7 @@ def _impact(incident: Incident, node: str | None, daemon: str, died: list[Event]
         yield Part(Aspect.IMPACT, sentence, joined(*(result_lines(incident, failure) for failure in failed)))
     if departure := next(departures_caused_by(incident, died), None):
         yield Part(Aspect.IMPACT, _lost(departure), quotes(incident, departure.reports[:1]))
+        yield from (was_fenced(incident, fencing) for fencing in fencings_after(incident, departure)[:1])
 
 
 def _hung(incident: Incident, node: str | None, daemon: str, death: Event) -> list[Event]:

@@ -88,6 +88,8 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
             nodes=listed(nodes),
         )
         if sides
+        else Phrase("The cluster was split into {sides}", sides=listed(" + ".join(side) for side in partition.sides))
+        if len(nodes) > len(partition.sides)
         else Phrase("{nodes} lost contact with each other", nodes=listed(nodes))
         if nodes
         else Phrase(

@@ -11,9 +11,10 @@ from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.configuration import CollectedNode
 from ha_report.incident.configuration_lookups import collected_nodes
-from ha_report.incident.event_lookups import distinct_events, events_of, quotes
+from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.model import Event
+from ha_report.incident.nodes.members_left import joint_memberships
 from ha_report.incident.phrases import plural
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
@@ -84,9 +85,10 @@ def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
     differences: dict[tuple[str, str], list[int]] = defaultdict(list)
     lines: dict[tuple[str, str], tuple[Event, Event]] = {}
     for request, done in _pairs(incident):
-        pair = request.writer or "", done.writer or ""
-        differences[pair].append((done.time_us or 0) - (request.time_us or 0))
-        lines.setdefault(pair, (request, done))
+        pair, times = (request.writer or "", done.writer or ""), (request.time_us or 0, done.time_us or 0)
+        if not between(joint_memberships(incident, *pair), *sorted(times)):  # else the operation had another request
+            differences[pair].append(times[1] - times[0])
+            lines.setdefault(pair, (request, done))
     for (dc, node), of_pair in differences.items():
         middle = median(of_pair)
         if len(of_pair) >= _LEAST and abs(middle) > _SKEW:

@@ -1,4 +1,4 @@
-"""Nodes on which the cluster was shut down cleanly."""
+"""Nodes on which the cluster was shut down: cleanly, or corosync before Pacemaker."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from bisect import bisect_right
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import is_1_0, start_cluster, watch
+from ha_report.diagnosis.advice import is_1_0, journal, start_cluster, watch
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
@@ -14,6 +14,7 @@ from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.downtime import downtime_after_leaving
 from ha_report.incident.history.model import Membership
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.nodes.daemon_deaths import stops_under_pacemaker
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc
@@ -21,15 +22,37 @@ from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
+    from ha_report.incident.model import Event
 
 _SOON = 120 * SECOND
 
 
 def node_shutdown(incident: Incident) -> Iterator[Finding]:
-    """Say that the cluster was shut down cleanly on a node; its resources moved to other nodes first."""
+    """Say that the cluster was shut down cleanly on a node, or that corosync was stopped while Pacemaker ran."""
+    unclean = stops_under_pacemaker(incident)
+    yield from (_out_of_order(incident, stop, losses) for stop, losses in unclean.items())
     for departure in departures(incident):
-        if departure.kind == "shutdown":
+        if departure.kind == "shutdown" and unclean.keys().isdisjoint(departure.proof):
             yield _shut(incident, departure)
+
+
+def _out_of_order(incident: Incident, stop: Event, losses: list[Event]) -> Finding:
+    words = {"node": stop.writer, "time": clock(stop.time_us)}
+    return Finding(
+        rule="node-shutdown",
+        severity="error",
+        confidence="certain",
+        title=Phrase("corosync on {node|this node} was stopped at {time} while Pacemaker was running", **words),
+        cause=Phrase("Pacemaker cannot run without corosync, and exits without stopping its resources."),
+        node=stop.writer,
+        time=utc(stop.time_us),
+        evidence=quotes(incident, [stop, *losses[:4]]),
+        remedy=(
+            Phrase("Always stop Pacemaker before corosync. Find out who or what stopped corosync:"),
+            journal(incident, stop.time_us).on(stop.writer),
+        ),
+        verify=(watch(incident),),
+    )
 
 
 def _time_of_shutdown(incident: Incident, departure: Departure) -> int | None:
@@ -71,6 +94,7 @@ def _shut(incident: Incident, departure: Departure) -> Finding:
 RULES = (
     Rule(
         id="node-shutdown",
+        until_node_returns=True,
         find=node_shutdown,
         looks_at=(
             'a request for a shutdown: the attribute shutdown, a shutdown request, "Shutting down Pacemaker"',
