@@ -242,8 +242,8 @@ def add_text_clues(file: BundleFile) -> None:
         file.clues.add([latest_date(date)], [utc_offset(date)])
     elif file.input.format not in SYSTEM_READERS:  # their times may be years old
         _add_clues_of_head(file)
-        date, offset = end_of_journal(file.head)
-        file.clues.add([date], [offset])
+        end_us, offset = end_of_journal(file.head)
+        file.clues.add([end_us], [offset])
 
 
 def _add_clues_of_head(file: BundleFile) -> None:
