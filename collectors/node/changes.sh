@@ -1,4 +1,5 @@
 #!/bin/sh
+# shellcheck disable=SC2030,SC2031  # the functions that read these variables run in the same subshell
 # Prints what was changed in the window: packages, and commands by sudo.  A part of the program that runs on a cluster
 # node; see node.sh.  It uses logs.sh, window.sh, resources.sh, paths.sh and rights.sh.
 #
@@ -6,7 +7,7 @@
 #
 # Sources: "Log format" of sudoers(5); syslog.conf(5); those of parsers/system/package_logs.py.
 
-: "${from:=0}" "${to:=0}" "${at:=0}" "${sudo_with_arguments=}" "${sudo_on_files=}" "${value=}"
+: "${from:=0}" "${to:=0}" "${at:=0}" "${sudo_with_arguments=}" "${sudo_on_files=}" "${value=}" "${cap=}"
 
 searched_bytes=16777216  # of each log
 

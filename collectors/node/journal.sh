@@ -9,6 +9,7 @@
 # journal_from in the form journal_form (it calls journal_time), with the options that it gets.
 
 : "${from:=0}" "${to:=0}" "${cap:=0}" "${work=}" "${box=}" "${stamp=}" "${rc=}" "${piece_bytes=}"
+: "${journal_from=}" "${journal_form=}"
 
 journal_block=65536
 
@@ -22,7 +23,7 @@ reversed_entries() {
         read -r journal_error <"$box/errors"
         case $journal_error in 'Unknown output'* | 'Failed to parse timestamp'*) ;; *) break ;; esac
     done
-    return $journal_rc
+    return "$journal_rc"
 }
 
 # Prints seconds since 1970 as journalctl reads them.

@@ -6,7 +6,7 @@
 # while it uses the processor or reads from a disk, and while the node is slow at starting processes; at most for 11 times
 # its limit.
 
-: "${work=}" "${box=}" "${stamp=}" "${item_timeout:=10}" "${turn_file=}" "${effort=}" "${running=}"
+: "${work=}" "${box=}" "${stamp=}" "${item_timeout:=10}" "${turn_file=}" "${effort=}" "${running=}" "${lane=}"
 
 slowest_pace=6
 extensions=5  # limits that a command gets on top, while it works
@@ -38,10 +38,16 @@ wake_later() {
 
 # Waits for process $1, unless it hangs.  One that hangs in the kernel cannot be killed, so its end is not waited for.
 wait_or_end() {
+    wait_gone=0
     while woken=''; wait "$1"; rc=$?; [ $rc -gt 128 ] && [ -n "$woken" ]; do
         stamp
+        # The next `wait` has the status of a process that is gone, unless bash has missed its end.
+        if ! kill -0 "$1"; then
+            [ $((wait_gone += 1)) -lt 2 ] || break
+            continue
+        fi
         # It may have been woken a moment too late for the command before.
-        [ "${stamp%.*}" -ge "$bounded_due" ] && kill -0 "$1" || continue
+        [ "${stamp%.*}" -ge "$bounded_due" ] || continue
         if hangs "$1"; then rc=timed-out; break; fi
         wake_later
     done

@@ -1,4 +1,5 @@
 #!/bin/sh
+# shellcheck disable=SC2030,SC2031  # the functions that read these variables run in the same subshell
 # Finds the logs of a cluster node, and sends them, each cut to the window and from its end backwards.
 # A part of the program that runs on a cluster node; see node.sh, and window.sh for how a log is cut.
 #
@@ -154,7 +155,7 @@ older_pieces() {
     while [ "$log_end" -gt "$log_start" ]; do
         older_begin=$((log_end - 8 * piece_bytes))
         [ $older_begin -gt "$log_start" ] || older_begin=$log_start
-        send "$name" "$log_changed" $older_begin $((log_end - older_begin)) old | compress
+        send "$name" "$log_changed" "$older_begin" $((log_end - older_begin)) old | compress
         log_end=$older_begin
     done
 }

@@ -16,7 +16,7 @@
 # Formats: POSIX.1-2017 XCU 2 (shell), pax ustar.
 
 : "${from:=0}" "${to:=0}" "${asked:=0}" "${cap:=0}" "${ha_logs=}" "${extra_logs=}" "${nodes=}" "${lanes:=4}" "${stamp=}"
-: "${login_s:=0}" "${patient=}" "${rc=}" "${lane=}"
+: "${login_s:=0}" "${patient=}" "${rc=}" "${lane=}" "${piece_bytes=}"
 
 piece_bytes=2097152  # of a log, that the private folder holds at a time
 slow_after=30        # seconds that the items of a slow node take; those of a healthy one take 1 to 3
@@ -93,7 +93,10 @@ phase() {
     done
     echo "$1" >"$work/taking"
     for phase_pid in $phase_pids; do
-        while woken=''; ! wait "$phase_pid" && [ -n "$woken" ]; do send_finished "$1"; done
+        # bash can miss the end of a child that coincides with a signal, and would then wait for ever.
+        while woken=''; kill -0 "$phase_pid" 2>/dev/null && ! wait "$phase_pid" && [ -n "$woken" ]; do
+            send_finished "$1"
+        done
     done
     : >"$work/taking"
     send_finished "$1"
@@ -105,12 +108,12 @@ send_finished() {
     sent_status=status/$1 sent_count=0
     set --
     while read -r sent_name sent_rest; do
-        [ $((sent_count += 1)) -gt $phase_sent ] || continue
+        [ $((sent_count += 1)) -gt "$phase_sent" ] || continue
         echo "$sent_name $sent_rest"
         [ ! -e "$box/out/$sent_name" ] || set -- "$@" "out/$sent_name"
         [ ! -s "$box/err/$sent_name" ] || set -- "$@" "err/$sent_name"
     done <"$box/finished" >"$box/$sent_status"
-    [ $sent_count = $phase_sent ] || send_from_box "$@" "$sent_status"
+    [ $sent_count = "$phase_sent" ] || send_from_box "$@" "$sent_status"
     phase_sent=$sent_count
 }
 

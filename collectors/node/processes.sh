@@ -4,10 +4,10 @@
 #
 # Formats: /proc/PID/stat of proc(5).
 
-: "${work=}"
+: "${work=}" "${running=}"
 
-# Sets stamp: seconds since the node was booted, which costs no process.
-stamp() { read -r stamp stamp_rest </proc/uptime; : "$stamp" "$stamp_rest"; }
+# Sets stamp: seconds since the node was booted, which costs no process.  In bash, a signal can interrupt `read`.
+stamp() { read -r stamp _ </proc/uptime || read -r stamp _ </proc/uptime; : "$stamp"; }
 
 # Sets family: process $1 and all below it, from /proc, as ps is not everywhere and has many dialects.
 family_of() {
@@ -56,7 +56,8 @@ effort_of() {
     family_of "$1"
     effort=0 running='' effort_without=${2-}
     for effort_pid in $family; do
-        [ "$effort_pid" != "$effort_without" ] && read -r effort_line <"/proc/$effort_pid/stat" || continue
+        [ "$effort_pid" != "$effort_without" ] || continue
+        read -r effort_line <"/proc/$effort_pid/stat" || continue
         # shellcheck disable=SC2086  # the fields from the third on
         set -- ${effort_line##*) }
         [ "$1" != R ] || running=yes

@@ -5,7 +5,7 @@
 # Sources: "Resource Agent Actions" of the OCF resource agent API; lib/fencing/st_rhcs.c of Pacemaker, which asks a fence
 # agent on standard input; systemctl(1).
 
-: "${work=}" "${cib_on_disk=}"
+: "${work=}" "${cib_on_disk=}" "${limited_seconds=}" "${step_name=}"
 
 # Prints the CIB that was collected, which has the status, or else the one on disk.
 the_cib() {

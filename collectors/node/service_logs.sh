@@ -10,7 +10,7 @@
 # management.txt of HAProxy, named-checkconf(8), dhcpd(8), httpd(8); src/core/ngx_cycle.c of nginx.
 # resource-agents has no agent for HAProxy; those of others name its file `conffile` or `config`.
 
-: "${work=}" "${value=}" "${account=}" "${account_groups=}" "${strict=}"
+: "${work=}" "${value=}" "${account=}" "${account_groups=}" "${strict=}" "${step_name=}"
 
 # Prints the resources of the CIB that was collected, or else of the CIB $@, and those of their parameters that hold
 # a path, one a line.
