@@ -5,6 +5,7 @@ from datetime import timezone
 
 import pytest
 
+from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.history.members import Members, NodeOutage
 from ha_report.incident.history.service_state import Outage, ServiceState
 from ha_report.incident.model import FailCount, InputFile, NodeState, ResourceState, Snapshot
@@ -98,7 +99,8 @@ def test_a_failed_start_on_another_node_says_first_where_the_resource_runs(attem
 
 
 def test_a_failure_that_no_rule_explains_has_no_confidence():
-    assert verdict(nic_none(), of_rule(NO_ROUTE, "unexplained")).confidence is None
+    bare = NO_ROUTE._replace(rule="unexplained", claim=Claim(depth=Depth.FAILURE))
+    assert verdict(nic_none(), bare).confidence is None
 
 
 def test_the_errors_of_the_agent_come_first_among_the_lines_about_a_failure():
