@@ -15,6 +15,7 @@ from ha_report.incident.configuration import CollectedNode, RunningProcess
 from ha_report.incident.configuration_lookups import collected_nodes, machine_facts
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.history.last_state import has_stopped_cluster, is_node_up
 from ha_report.incident.phrases import listed
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.translation import Phrase
@@ -38,6 +39,9 @@ def daemon_unanswering(incident: Incident) -> Iterator[Finding]:
     for node in collected_nodes(incident):
         if any(finding.node == node.name for finding in frozen):
             continue  # the other daemons wait for it
+        of_pacemaker = _ITEMS["pacemaker-based"] + _ITEMS["pacemaker-fenced"]
+        if has_stopped_cluster(incident, node.name) and any(name.startswith(of_pacemaker) for name in node.unanswered):
+            continue  # Pacemaker does not run there, so it is the host that is slow
         for daemon, beginnings in _ITEMS.items():
             if items := [name for name in node.unanswered if name.startswith(beginnings)]:
                 yield _unanswering_finding(incident, node, daemon, items)
@@ -76,6 +80,7 @@ def _unanswering_finding(incident: Incident, node: CollectedNode, daemon: str, i
     lines = [
         event for event in events_of(incident, "daemon-hung") if event.writer == node.name and event.value == daemon
     ]
+    waits = Part(Aspect.IMPACT, Phrase("The node is still a member, so the cluster may wait for it."))
     return Finding(
         rule="daemon-unanswering",
         severity="error",
@@ -84,7 +89,7 @@ def _unanswering_finding(incident: Incident, node: CollectedNode, daemon: str, i
         cause=Phrase("While the logs were being collected, these commands timed out: {items}.", items=listed(items)),
         parts=(
             Part(Aspect.OPEN, Phrase("The daemon is hung, or the host is overloaded.")),
-            Part(Aspect.IMPACT, Phrase("The node is still a member, so the cluster may wait for it.")),
+            *([waits] if is_node_up(incident, node.name) else []),
         ),
         node=node.name,
         evidence=quotes(incident, [*lines[:3], node.source]),

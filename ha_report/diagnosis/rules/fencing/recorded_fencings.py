@@ -33,7 +33,7 @@ def slot_not_clear(incident: Incident) -> Iterator[Finding]:
     """Say that a node's slot on the sbd disk still holds the message that fenced it.
 
     With SBD_STARTMODE=clean, the node stays out until somebody has cleared its slot.  By default, sbd clears the slot
-    when it starts, so the message shows only that the node has not come back.
+    when it starts, so the message shows only that the node has not rejoined.
     """
     slots: dict[str, list[SbdSlot]] = {}
     for _, facts in machine_facts(incident):
@@ -63,7 +63,7 @@ def _finding(incident: Incident, node: str, held: list[SbdSlot]) -> Finding:
             message=held[0].message,
         )
         if refuses
-        else Phrase("{node} was fenced through the sbd disk and has not come back", node=node)
+        else Phrase("{node} was fenced through the sbd disk and has not rejoined the cluster", node=node)
     )
     mode = (
         Phrase("sbd clears the slot when it starts, so it has not started there since.")

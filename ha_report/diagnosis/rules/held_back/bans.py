@@ -20,6 +20,7 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.rules.held_back.start_refused import RULE
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parents_of, states_of
 from ha_report.incident.constraints import BY_DRBD, LEFT_BY_MOVES, MINUS_INFINITY, constraints, holder_names
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
@@ -34,6 +35,8 @@ from ha_report.translation import Phrase
 if TYPE_CHECKING:
     from ha_report.incident.configuration import Constraint
     from ha_report.incident.incident import Incident
+
+_PROMOTED_ONLY = when_used(r"\b(?:Master|Promoted)\b")
 
 
 def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Finding]:
@@ -52,7 +55,7 @@ def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Fi
         ]
         yield Finding(
             rule=RULE,
-            severity="notice",
+            severity="warning" if any(_bans_where_it_runs(incident, name, row) for row in rows) else "notice",
             confidence="certain",
             title=Phrase(
                 "{name} {what}, because of constraints that an earlier move left behind", name=name, what=listed(what)
@@ -60,9 +63,20 @@ def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Fi
             cause=_effect_of(name, rows, is_banned=bool(away)),
             resource=name,
             evidence=quotes(incident, [row.source for row in rows]),
-            remedy=(Phrase("Remove them unless they are intended:"), clear_bans(incident, name)),
+            remedy=(
+                Phrase("Remove what the move of {name} left behind, unless it is intended:", name=name),
+                clear_bans(incident, name),
+            ),
             verify=(show_scores(incident),),
         )
+
+
+def _bans_where_it_runs(incident: Incident, name: str, row: Constraint) -> bool:
+    """Say whether a constraint bans a resource, and not just its promoted role, from a node on which it runs."""
+    if row.score not in MINUS_INFINITY or _PROMOTED_ONLY.search(row.text):
+        return False
+    running = (state for state in incident.resources if state.runs and state.node == row.node)
+    return any(name in holder_names(incident, base_name(state.id)) for state in running)
 
 
 def _effect_of(name: str, rows: list[Constraint], *, is_banned: bool) -> str:
