@@ -19,6 +19,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.history.listing import last_status
 from ha_report.incident.lines.message_form import Weight, is_mentioned
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.quorum import needs_quorum
@@ -178,5 +179,9 @@ def _with_lost_quorum(incident: Incident, finding: Finding) -> Finding | None:
         return finding
     if finding.claim.topic not in _OF_NETWORK or not needs_quorum(incident):
         return None
-    sentence = Phrase("Quorum is also lost. Without it, nodes run no resources by default.")
+    sentence = (
+        Phrase("Only one side has quorum. Without it, nodes run no resources by default.")
+        if (status := last_status(incident)) and status.snapshot.cluster.quorum
+        else Phrase("Quorum is also lost. Without it, nodes run no resources by default.")
+    )
     return finding._replace(parts=(*finding.parts, Part(Aspect.IMPACT, sentence)))

@@ -5,9 +5,13 @@ import pytest
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
+from ha_report.incident.history.listing import last_status
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.present import is_forgotten
+from ha_report.incident.history.service_state import service_state
 from ha_report.incident.history.stays import doubles
 from ha_report.incident.nodes.lost_nodes import departures
+from ha_report.incident.operations.failures import failures as failures_of
 from ha_report.placement.moves import moves
 from reports import json_report
 from reports.build_report import build_report
@@ -316,3 +320,30 @@ def test_report_json_lists_a_left_over_node_but_does_not_count_it():
         data = json_report.without_events(build_report(incident, [], version="0"))
     assert [node["roles"] for node in data["nodes"] if node["state"] == "offline"] == [["left over"]]
     assert data["state"]["nodes"] == len(data["nodes"]) - 1
+
+
+@pytest.mark.parametrize(("failed", "down"), [([], []), ([result(25, "start", 1), stop(26)], [("web", 20, 60)])])
+def test_a_resource_that_is_enabled_again_is_down_only_if_a_start_fails(read, failed, down):
+    toggled = target_role(9, "Stopped"), stop(10), target_role(20, "Started")
+    assert gaps(read(start(0), *toggled, *failed, start(60))) == down
+
+
+def test_the_outage_of_a_group_begins_with_a_stop_on_request_that_a_failure_prolongs(read):
+    ran = start(0, "ip"), start(1), scheduler(9, "Scheduling Node red for shutdown"), stop(10)
+    cut_short = lost(30, "red", "blue"), fenced(35, "red", by="blue"), start(40, "ip", "blue"), start(50, node="blue")
+    [recovery] = service_state(read(*ran, *cut_short, files={"crm.txt": GROUP})).recoveries
+    assert (recovery.name, recovery.longest_us, recovery.is_requested) == ("site", at(50) - at(10), False)
+
+
+@pytest.mark.parametrize(("later", "is_gone"), [([], False), ([fenced(20, "red", by="blue")], True)])
+def test_a_fencing_erases_the_failures_of_its_node(read, later, is_gone):
+    incident = read(start(0), result(10, "stop", 1), *later)
+    assert is_forgotten(incident, failures_of(incident)[0]) is is_gone
+
+
+@pytest.mark.parametrize(("second", "shown"), [(101, "red"), (1000, "blue")])
+def test_of_two_sides_at_one_time_the_lists_follow_that_with_quorum(read, second, shown):
+    quorate = status(row("web", "Started red"), second=100, nodes="Online: [ red ]\nOFFLINE: [ blue ]")
+    alone = status(row("web", "Stopped"), second=second, nodes="Online: [ blue ]\nOFFLINE: [ red ]", dc="blue")
+    files = {"red/crm_mon.txt": quorate, "blue/crm_mon.txt": alone.replace("with quorum", "WITHOUT quorum")}
+    assert last_status(read(files=files)).snapshot.cluster.dc == shown

@@ -279,3 +279,11 @@ def test_an_error_without_a_path_leads_to_the_folder_of_the_service_that_differs
         "bind: Permission denied", paths=(paths("/srv/tally drwxr-x--- clerk"), paths("/srv/tally dr-xr-x--- clerk"))
     )
     assert (first_command(finding), finding.confidence) == (("chmod 750 /srv/tally", "node02"), "likely")
+
+
+@pytest.mark.parametrize(
+    "said", ["Too many open files: '/srv/tally/day.db'", "Setup problem: couldn't find command: sealer"]
+)
+def test_a_missing_path_is_not_the_cause_of_an_error_that_says_something_else(examine, said):
+    finding = examine(said, "book=/srv/tally/day.db", paths=(paths("/srv/tally/day.db"),) * 2)
+    assert "day.db is missing" not in finding.title

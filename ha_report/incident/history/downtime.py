@@ -105,7 +105,11 @@ def is_history(incident: Incident, resource: str, time_us: int) -> bool:
 def _gaps(incident: Incident) -> dict[str, list[Gap]]:
     history = history_of(incident)
     return {
-        name: [part for gap in _of_resource(incident, name) for part in _parts(gap, history.unwanted.get(name, ()))]
+        name: [
+            part
+            for gap in _of_resource(incident, name)
+            for part in _parts(incident, gap, history.unwanted.get(name, ()))
+        ]
         for name in history.periods
         if serves(incident, name)
     }
@@ -186,10 +190,10 @@ def _periods_of(incident: Incident, node: str, is_away: bool) -> TimeIndex[NodeP
     return TimeIndex(periods, lambda period: (period.begin_us or 0, period.end_us or END_OF_TIME))
 
 
-def _parts(gap: Gap, unwanted: Sequence[Span]) -> Iterator[Gap]:
+def _parts(incident: Incident, gap: Gap, unwanted: Sequence[Span]) -> Iterator[Gap]:
     """Yield a gap in parts: while the resource was meant to run, and while it was disabled or removed.
 
-    The moment that it takes to start a resource that was enabled again belongs to the stop on request.
+    The moment that it takes to start a resource that was enabled again belongs to the stop on request, unless a start failed.
     """
     begin_us, end_us = gap.begin_us, gap.end_us or END_OF_TIME
     for span in unwanted:
@@ -201,10 +205,19 @@ def _parts(gap: Gap, unwanted: Sequence[Span]) -> Iterator[Gap]:
             break
         if since_us > begin_us:
             yield gap._replace(begin_us=begin_us, end_us=since_us, ended_by=span.source)
-        is_last = span.end_us >= end_us or (gap.end_us is not None and end_us - span.end_us <= _NO_ROUND_TRIP)
+        has_failed = span.end_us < end_us and _failed_starts(incident, gap.resource).touches(span.end_us, end_us)
+        is_prompt = gap.end_us is not None and end_us - span.end_us <= _NO_ROUND_TRIP and not has_failed
+        is_last = span.end_us >= end_us or is_prompt
         until_us = gap.end_us if is_last else span.end_us
         yield gap._replace(begin_us=max(since_us, begin_us), end_us=until_us, kind=span.what, cause=Cause.REQUEST)
         if is_last:
             return
-        begin_us, gap = span.end_us, gap._replace(cause=None)
+        begin_us, gap = span.end_us, gap._replace(cause=Cause.FAILURE if has_failed else None)
     yield gap._replace(begin_us=begin_us)
+
+
+@per_incident
+def _failed_starts(incident: Incident, name: str) -> TimeIndex[Period]:
+    periods = (period for of_node in history_of(incident).periods[name].values() for period in of_node)
+    failed = (period for period in periods if period.cause == Cause.FAILURE and period.operation == "start")
+    return TimeIndex(failed, lambda period: (period.begin_us or 0, period.begin_us or 0))

@@ -13,20 +13,35 @@ from ha_report.incident.history.model import AWAY, RUNS, Cause, Membership, Peri
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import Status, statuses
 from ha_report.incident.model import NodeState, ResourceState
+from ha_report.incident.nodes.node_views import View
 from ha_report.incident.resource_names import base_name
+from ha_report.times import SECOND
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
+_SAME_GATHERING = 60 * SECOND
 _PING = "ping"  # a host outside the cluster that Heartbeat watches
 
 
 def last_status(incident: Incident) -> Status | None:
-    """Return the status that the lists follow: the last output of crm_mon with nodes, else the last other one."""
+    """Return the status that the lists follow: the last output of crm_mon with nodes, else the last other one.
+
+    Of the sides of a split cluster, it is the one with quorum.
+    """
     shown = tuple(status for status in statuses(incident) if not status.snapshot.is_cut_off) or statuses(incident)
     printed = [status for status in shown if status.snapshot.nodes and not status.is_cib]
     dated = [status for status in printed if status.time_us is not None]
+    if dated and dated[-1].snapshot.cluster.quorum is False:
+        return next((status for status in reversed(dated) if _is_quorate_side(status, dated[-1])), dated[-1])
     return (dated or printed or shown)[-1] if shown else None
+
+
+def _is_quorate_side(status: Status, last: Status) -> bool:
+    """Say whether a status has quorum, is of the same time as the last one, and has no member in common with it."""
+    if not status.snapshot.cluster.quorum or last.order_us - status.order_us > _SAME_GATHERING:
+        return False
+    return set(View("", status.snapshot).members).isdisjoint(View("", last.snapshot).members)
 
 
 def listed_nodes(incident: Incident) -> list[NodeState]:

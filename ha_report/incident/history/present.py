@@ -46,8 +46,16 @@ def is_forgotten(incident: Incident, failure: Failure) -> bool:
     since_us, cleared = microseconds(last), _last_clean_ups(incident, failure.resource)
     if any(cleared.get((failure.node, operation), 0) >= since_us for operation in (None, failure.operation)):
         return True
+    if _last_fenced_us(incident, failure.node) >= since_us:  # the controller then erases the node's records
+        return True
     listed_us, listed = _last_records(incident, failure.node)
     return listed_us > since_us + _LAG and failure.resource not in listed
+
+
+@per_incident
+def _last_fenced_us(incident: Incident, node: str | None) -> int:
+    """Return when a node was last fenced; 0 if it never was."""
+    return max((fencing.end_us for fencing in fencings(incident) if fencing.done and fencing.node == node), default=0)
 
 
 @per_incident

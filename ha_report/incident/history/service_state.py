@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from typing import TYPE_CHECKING, Literal, NamedTuple
 
@@ -264,10 +265,11 @@ def _recoveries(incident: Incident) -> tuple[Recovery, ...]:
 
 
 def _recovery(name: str, gaps: list[Gap]) -> Recovery:
-    """Return the longest interruption of a service; one on request counts only if there was no other."""
-    unplanned = [gap for gap in gaps if gap.cause != Cause.REQUEST]
-    spans = joined((gap.begin_us, gap.end_us or gap.begin_us) for gap in unplanned or gaps)
-    return Recovery(name, max(end - begin for begin, end in spans), is_requested=not unplanned)
+    """Return the longest interruption of a service; one that was wholly on request counts only if there was no other."""
+    begins = sorted(gap.begin_us for gap in gaps if gap.cause != Cause.REQUEST)
+    spans = list(joined((gap.begin_us, gap.end_us or gap.begin_us) for gap in gaps))
+    unplanned = [(begin, end) for begin, end in spans if bisect_left(begins, begin) < bisect_right(begins, end)]
+    return Recovery(name, max(end - begin for begin, end in unplanned or spans), is_requested=not begins)
 
 
 def _with_groups(incident: Incident, names: Iterable[str]) -> dict[str, list[str]]:

@@ -37,6 +37,7 @@ class Error(Enum):
     )
     NO_SPACE = r"no space|is full|disk full|ENOSPC|out of (?:disk )?space|errno[:= ]+28\b"
     READ_ONLY = r"read-?only file ?system|EROFS"
+    EXHAUSTED = r"too many open files|cannot allocate memory|resource temporarily unavailable|E[MN]FILE|ENOMEM"
     IN_USE = r"already in use|address in use|EADDRINUSE"
     NOT_LOCAL = r"cannot assign requested address|address not available|EADDRNOTAVAIL"
     UNREACHABLE = r"network is unreachable|no route to host|E(?:NET|HOST)UNREACH"

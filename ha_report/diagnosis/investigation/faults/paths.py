@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.rights import not_executable, wrong_rights
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.nodes.node_lookups import first_missing, full_file_system, mount_of
 from ha_report.incident.nodes.node_paths import (
@@ -30,6 +31,7 @@ _OF_KERNEL = ("/dev", "/proc", "/sys")  # agents create these by activating stor
 # An error in one of these is most often about what the program was given.
 _OF_PROGRAMS, _SCRIPTS = ("/usr/lib", "/usr/lib64", "/usr/share", "/etc/init.d"), (".py", ".sh", ".pl", ".rb")
 _OF_ONE_NODE = (".key", ".crt", ".pem", ".csr", ".keytab", "/debian.cnf")  # such files often differ on purpose
+_NO_COMMAND = when_used(r"find command: \w|\w: command not found")
 _SHARED_FOLDERS = {"/etc", "/etc/default", "/etc/sysconfig"}
 
 
@@ -47,7 +49,8 @@ def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
             path: bearing for bearing, text in reversed([*inquiry.texts(*errors)]) for path in _paths_in(inquiry, text)
         }
         named = dict.fromkeys(_paths_of_service(inquiry), Bearing.NEARBY) | named
-        if inquiry.reports(*errors) and not any(_paths_in(inquiry, message) for message in inquiry.messages):
+        is_named = any(_paths_in(inquiry, message) or _NO_COMMAND.search(message.words) for message in inquiry.messages)
+        if inquiry.reports(*errors) and not is_named:
             # The message has a relative name, or none.  Another node must then show that the path is not as it should be.
             compared = (
                 path
