@@ -330,7 +330,7 @@ def test_a_resource_that_is_enabled_again_is_down_only_if_a_start_fails(read, fa
 
 def test_the_outage_of_a_group_begins_with_a_stop_on_request_that_a_failure_prolongs(read):
     ran = start(0, "ip"), start(1), scheduler(9, "Scheduling Node red for shutdown"), stop(10)
-    cut_short = lost(30, "red", "blue"), fenced(35, "red", by="blue"), start(40, "ip", "blue"), start(50, node="blue")
+    cut_short = result(30, "monitor", 7, "ip"), stop(31, "ip"), start(40, "ip", "blue"), start(50, node="blue")
     [recovery] = service_state(read(*ran, *cut_short, files={"crm.txt": GROUP})).recoveries
     assert (recovery.name, recovery.longest_us, recovery.is_requested) == ("site", at(50) - at(10), False)
 

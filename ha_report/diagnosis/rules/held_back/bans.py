@@ -25,6 +25,7 @@ from ha_report.incident.configuration_lookups import parents_of, states_of
 from ha_report.incident.constraints import BY_DRBD, LEFT_BY_MOVES, MINUS_INFINITY, constraints, holder_names
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
+from ha_report.incident.history.statuses import statuses
 from ha_report.incident.model import Source
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
@@ -72,10 +73,10 @@ def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Fi
 
 
 def _bans_where_it_runs(incident: Incident, name: str, row: Constraint) -> bool:
-    """Say whether a constraint bans a resource, and not just its promoted role, from a node on which it runs."""
-    if row.score not in MINUS_INFINITY or _PROMOTED_ONLY.search(row.text):
+    """Say whether a constraint bans a resource, and not just its promoted role, from a node where a status shows it."""
+    if row.score not in MINUS_INFINITY or _PROMOTED_ONLY.search(row.text) or not statuses(incident):
         return False
-    running = (state for state in incident.resources if state.runs and state.node == row.node)
+    running = (state for state in incident.resources if state.runs and not state.failed and state.node == row.node)
     return any(name in holder_names(incident, base_name(state.id)) for state in running)
 
 
