@@ -7,6 +7,7 @@
 # stamp; of rights.sh: reach, opened, leave_out.
 
 : "${from:=0}" "${to:=0}" "${cap:=0}" "${ha_logs=}" "${extra_logs=}" "${work=}" "${box=}" "${stamp=}" "${piece_bytes:=0}"
+: "${item_files=}"
 
 longest_name=95  # with "out/", what fits into one block of a tar header
 
@@ -98,7 +99,7 @@ logs() (
     make_box logs
     : >"$work/older"
     limited logs 30 find_logs
-    logs_rc=$rc began=$stamp seen=' ' names=' logs '
+    logs_rc=$rc began=$stamp seen=' ' names=" logs $item_files "
     mv "$box/out/logs" "$work/logs-found"
     while read -r log_size log_changed log_id log_path; do
         case $seen in *" $log_id "*) continue ;; esac
@@ -238,7 +239,7 @@ packed() {
     if [ "$log_end" -gt "$cap" ]; then rc=skipped; else send "$name" "$log_changed" 0 "$log_end" | compress; fi
 }
 
-# Sets name: the file in the bundle; where two logs have one name, the second is named after its path.
+# Sets name: the file in the bundle; a log whose name an item or another log has is named after its path.
 log_name() {
     name=${1##*/}
     case $name in ha-log) name=ha-log.txt ;; esac

@@ -125,7 +125,8 @@ def _folders(folders: list[Folder]) -> str:
 
 def assembled(window: Window, phases: dict[str, tuple[Item, ...]], flow: list[str], key: str = "") -> str:
     """Return the program that runs the lines of `flow`, in which `phase NAME` takes the items of that phase."""
-    parts = ["#!/bin/sh", *_settings(window, key), *map(_text, SCRIPTS)]
+    files = shlex.quote(" ".join(row.file for rows in phases.values() for row in rows))
+    parts = ["#!/bin/sh", *_settings(window, key), f"item_files={files}", *map(_text, SCRIPTS)]
     number = 0
     for name, rows in phases.items():
         if name == "journal":

@@ -163,6 +163,6 @@ def test_collect_leaves_not_one_secret_on_the_disk(each, tmp_path, monkeypatch):
     done = run("collect", "-S", "-Q", "-f", "2000-01-01", "-t", "now", *logs, "x", status=(0, 3))
     assert done.exit_code == 0, done.stderr
     [node] = json.loads((tmp_path / "here/x/manifest.json").read_text())["nodes"]
-    came = {item["name"] for item in node["items"] if item["bytes"]}
-    assert {path.name for path in files} <= came
+    came = {item["command"] for item in node["items"] if item["bytes"]}
+    assert {str(path) for path in files} <= came
     assert leaks(tmp_path / "here", each.secrets) == []
