@@ -155,6 +155,8 @@ def _quotations(incident: Incident, explanation: Explanation, alike: Sequence[Ex
     lines = [(trouble, line) for line in (fault and fault.said, explanation.headline, message, reason) if line]
     lines = [(trouble, line) for _, line in lines if line.source or line in sentences]
     lines += [*((trouble, line) for line in explanation.leads), *_on_other_nodes(explanation, alike)]
+    if reason and reason.weight is Weight.NOTHING:  # it says only that something failed, so a line with a reason leads
+        lines.sort(key=lambda each: each[1] is not explanation.headline and each[1].weight is not Weight.REASON)
     known_words: list[str] = []
     for its_trouble, line in lines:
         if not (known_words and is_mentioned(line.words, *known_words)):

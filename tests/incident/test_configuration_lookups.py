@@ -79,9 +79,11 @@ def test_fencing_by_watchdog_needs_a_watchdog_and_a_timeout(read, properties, fe
     assert fences_by_watchdog(read(files={"crm.txt": f"{WEB}\nproperty {properties}\n"})) is fences
 
 
-@pytest.mark.parametrize("parameter", ["pcmk_host_list", "pcmk_host_map", "hostlist", "hostname"])
+@pytest.mark.parametrize("parameter", ["pcmk_host_list={}", "pcmk_host_map={}:1", "hostlist={}", "hostname={}"])
 def test_the_device_for_a_node_is_the_one_that_names_it(read, parameter):
-    devices = [f"primitive st_{node} stonith:external/ipmi params {parameter}={node}\n" for node in ("red", "blue")]
+    devices = [
+        f"primitive st_{node} stonith:external/ipmi params {parameter.format(node)}\n" for node in ("red", "blue")
+    ]
     incident = read(files={"crm.txt": "".join(devices)})
     assert [device_for(incident, node) for node in ("red", "blue", "green")] == ["st_red", "st_blue", None]
 

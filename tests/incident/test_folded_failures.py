@@ -100,10 +100,10 @@ def test_a_message_in_two_logs_is_taken_from_the_detail_log(read):
     assert [event.file for event in lines_of_agent(log, failures(log)[0])] == ["red/pacemaker.log"]
 
 
-@pytest.mark.parametrize(("others", "found"), [(0, ["no httpd"]), (400, [])])
-def test_only_in_a_short_text_an_error_of_another_attempt_explains_a_failure(read, others, found):
+@pytest.mark.parametrize("others", [0, 400])
+def test_an_error_of_another_attempt_is_not_of_a_failure_however_long_the_text_is(read, others):
     rest = line(200, "red", "backup", "copied another file") * others
-    assert messages(read(agent(0, "ERROR: no httpd"), agent(1, "ERROR: no table", "db"), FAILED, rest)) == found
+    assert messages(read(agent(0, "ERROR: no httpd"), agent(1, "ERROR: no table", "db"), FAILED, rest)) == []
 
 
 def test_without_times_the_errors_above_the_result_explain_it(read):

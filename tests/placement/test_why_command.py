@@ -59,7 +59,7 @@ def test_json_has_the_same_reasons(banned):
     assert (node["node"], node["verdict"]) == ("node01", "may not run")
     ban = next(reason for reason in node["reasons"] if reason["kind"] == "left-by-move")
     assert ban["constraint"] == "cli-ban-app-on-node01"
-    assert ban["remedy"][0]["effect"] == "changes"
+    assert [step["effect"] for step in ban["remedy"] if "command" in step] == ["changes"]
 
 
 def test_the_last_input_counts_unless_a_time_is_given(bundle):

@@ -101,7 +101,7 @@ def test_a_second_move_is_put_down_to_stickiness_only_if_that_would_have_prevent
 
 def test_a_failure_has_the_deciding_words_the_setting_and_the_earlier_warning(sections):
     found = sections(EXPIRED)
-    assert "health check" in found["Summary"]
+    assert "web could not start on node01: the TLS certificate of the server has expired" in found["Summary"]
     assert "\n> verify error:num=10:certificate has expired\n" in found["Root cause"]
     assert "`start-failure-is-fatal`" in found["Contributing factors"]
     assert "web had already failed once, at 2026-11-23 02:01:00." in found["Contributing factors"]

@@ -37,11 +37,11 @@ Nov 23 02:01:35 node01 pacemaker-controld[95]:  notice: Result of start operatio
 """
 
 
-def test_what_an_unknown_agent_says_is_quoted_as_its_own_message_errors_first(tmp_path):
+def test_what_an_unknown_agent_says_is_quoted_as_its_own_message_and_its_reason_leads(tmp_path):
     (tmp_path / "messages").write_text(UNKNOWN)
     first = diagnosed(tmp_path)[0]
     assert first.title == "r_app could not start on node01: The ledger wants seat 45"
-    assert "The agent also wrote: Engine failed to start. The agent also wrote: seat 44 is old." in first.cause
+    assert "The agent also wrote: seat 44 is old. The agent also wrote: Engine failed to start." in first.cause
 
 
 def test_the_log_of_an_unknown_service_is_quoted_where_a_parameter_names_it(tmp_path):

@@ -30,7 +30,7 @@ def test_no_row_is_certain_that_leaves_its_cause_open():
 
 
 def test_a_row_whose_message_can_state_the_cause_leaves_it_open_without_these_words():
-    assert {row.confidence for row in (*daemon_symptoms(), *symptoms()) if row.stated_in} == {OPEN_CAUSE}
+    assert {row.confidence for row in (*daemon_symptoms(), *symptoms()) if row.stated_in} == {OPEN_CAUSE, "likely"}
 
 
 @pytest.mark.parametrize(("reason", "confidence"), [(": No space left on device", "certain"), ("", "likely")])

@@ -126,7 +126,7 @@ def test_an_interface_that_is_down_is_told_before_an_address_without_nic_has_to_
 def test_a_service_that_died_has_its_failure_cleared_on_each_node_that_it_died_on(case):
     findings = errors(diagnosed_copy(DATA / "service-died" / case))
     died = next(finding for finding in findings if finding.rule == "service-died")
-    nodes = {"positive-both": ["node01", "node02"], "positive-two-causes": ["node02"]}.get(case, ["node01"])
+    nodes = {"positive-both": ["node01", "node02"], "positive-two-causes": ["node02"], "positive-expired": []}[case]
     cleared = [line for line in died.remedy if "--cleanup" in line]
     assert cleared == [f"$ crm_resource --cleanup --resource r_app --node {node}" for node in nodes]
     assert [finding.rule for finding in findings] == (

@@ -14,7 +14,7 @@ Current DC: node02 (version 2.1.5-7.el8) - partition with quorum
 Last updated: Mon Nov 23 14:53:00 2026
 
 2 nodes configured
-2 resource instances configured
+1 resource instance configured
 
 {nodes}
 

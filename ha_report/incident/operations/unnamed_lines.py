@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.model import Event
 from ha_report.incident.resource_names import base_name
@@ -40,18 +41,18 @@ def lines_of_renamed(incident: Incident, failure: Failure, lines: Iterable[Event
     People rename resources in what they paste, and miss a line.
     """
     at = failure.time_us
-    with_results = {
-        base_name(name) for name in (*_resources_of(events_of(incident, "operation-result")), failure.resource)
-    }
+    with_results = _with_results(incident)
     near = [
         event
         for event in lines
         if event.kind == "agent-output" and event.resource and event.operation == failure.operation
         and at is not None and event.time_us is not None and 0 <= event.time_us - at <= _SAME_MOMENT
         and failure.node in (event.node, event.writer) and base_name(event.resource) not in with_results
+        and base_name(event.resource) != base_name(failure.resource)
     ]  # fmt: skip
     return tuple(near) if len({event.resource for event in near}) == 1 else ()
 
 
-def _resources_of(events: Iterable[Event]) -> Iterator[str]:
-    yield from (event.resource for event in events if event.resource)
+@per_incident
+def _with_results(incident: Incident) -> frozenset[str]:
+    return frozenset(base_name(event.resource) for event in events_of(incident, "operation-result") if event.resource)
