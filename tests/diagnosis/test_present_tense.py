@@ -7,6 +7,7 @@ HA_REPORT_ALL_CASES=1, all of them.  Archives are left to tests/incident/test_hi
 import os
 import random
 import re
+from pathlib import Path
 
 import pytest
 
@@ -29,6 +30,7 @@ pytestmark = pytest.mark.long
 
 SHARE = 1 if os.environ.get("HA_REPORT_ALL_CASES") else 0.06  # of the cases
 KNOWN = listed_in("untrue_of_the_present.txt")
+UNHEALABLE = set((Path(__file__).parent.parent / "data/cannot_be_healed.txt").read_text().splitlines()[1:])
 NAMES = [*small_cases.NAMES, *(name for name, case in FIELD.items() if not any(case.glob("*.tar*")))]
 LASTING = re.compile(
     r"\b(?:is|are) (?:still )?(?:banned|blocked|down|offline|stopped|waiting|not (?:running|started|responding))\b"
@@ -63,7 +65,7 @@ def told_as_lasting(finding):
     yield from (str(command) for command in commands if command.effect in DRASTIC or STOPS_OR_CLEANS_UP.search(command))
 
 
-@pytest.mark.parametrize("name", list(cases("heal")))
+@pytest.mark.parametrize("name", [case for case in cases("heal") if case.id not in UNHEALABLE])
 def test_nothing_lasts_once_the_incident_is_healed(name):
     with folder_of(name) as folder:
         try:
@@ -72,7 +74,7 @@ def test_nothing_lasts_once_the_incident_is_healed(name):
         except UserError:
             files = {}
         if not files:
-            pytest.skip("the case has no time or no node that a recovery could follow")
+            pytest.skip("the case has no time or no node that a recovery could follow; list it in cannot_be_healed.txt")
         for file, text in files.items():
             (folder / file).write_text(text, encoding="utf-8")
         set_date(folder)
