@@ -43,9 +43,8 @@ def texts_in_tables() -> Iterator[tuple[str, str | tuple[str, str]]]:
     """Yield the file and the text of each entry of tables, which no call contains."""
     yield "ha_report/translation.py", translation.UNTOLD
     yield from (("ha_report/incident/story/step.py", text) for text in story_step.SENTENCES.values())
-    yield from (
-        ("ha_report/incident/changes/change.py", text) for text in (*change.SENTENCES.values(), change.OTHERWISE)
-    )
+    changes = (*change.SENTENCES.values(), *change.SENTENCES_WITH_USER.values(), change.OTHERWISE)
+    yield from (("ha_report/incident/changes/change.py", text) for text in changes)
     yield from (("reports/formatting.py", text) for text in (*formatting.FAILED.values(), formatting.FAILED_OTHERWISE))
     counted = (*no_failure.COUNTED.values(), no_failure.NO_FAILURE, no_failure.NO_CLUSTER)
     yield from (("reports/no_failure.py", pair) for pair in counted)

@@ -5,6 +5,7 @@ import gzip
 import pytest
 
 from ha_report.incident.changes import limits
+from ha_report.incident.changes.change import CHANGED, SETTING, Change
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.story.changes import with_change_steps
 from ha_report.incident.story.steps import steps
@@ -38,7 +39,8 @@ def told(incident):
 def test_a_diff_that_all_nodes_log_is_one_change_with_its_old_value_and_its_author(read):
     log = [setting(10.5 + lag, 6, 81, node=node) for lag, node in ((0, "red"), (0.1, "blue"))]
     [change] = changes_of(read(RUNS, *log, files=inputs(saved(1, 5, port=80), saved(10, 6, port=81))))
-    assert change.sentence == "params port=81 was set for web (before: port=80), by root from blue with cibadmin"
+    assert change.sentence == "root set port=81 for web (it was port=80)"
+    assert (change.node, change.command) == ("blue", "cibadmin")
     assert (seconds(change.time_us), change.since_us, change.sources) == (10.5, None, (("messages", 5),))
 
 
@@ -54,16 +56,16 @@ def test_a_clock_that_is_ahead_repeats_no_change(read):
 @pytest.mark.parametrize(
     ("edits", "expected"),
     [
-        ([f"-- {PORT}"], ["params port=80 was deleted from web"]),
-        ([f"-- {WEB}"], ["primitive web was deleted"]),
-        (["-- /cib/configuration/constraints/rsc_location[@id='ban']"], ['The constraint "location ban web -inf: red" was deleted']),
+        ([f"-- {PORT}"], ["Someone removed port=80 from web"]),
+        ([f"-- {WEB}"], ["Someone deleted the resource web"]),
+        (["-- /cib/configuration/constraints/rsc_location[@id='ban']"], ["Someone allowed web on red again (constraint ban)"]),
         (
             ["+  /cib/configuration/constraints/rsc_location[@id='ban']:  @score=50, @node=blue"],
-            ["location ban web 50: blue was set (before: location ban web -inf: red)"],
+            ["Someone changed the location constraint ban for web"],
         ),
         (
             [f"++ {WEB}:  <operations/>", '++     <op id="m" name="monitor" interval="9s" timeout="5s"/>', "++   </operations>"],
-            ["op monitor interval=9s timeout=5s was set for web"],
+            ["Someone set the operation monitor interval=9s timeout=5s for web"],
         ),
         (
             [
@@ -73,21 +75,37 @@ def test_a_clock_that_is_ahead_repeats_no_change(read):
                 '++     <instance_attributes id="new">',
                 '++       <nvpair id="new-port" name="port" value="80"/>',
             ],
-            ["group g was added"],
+            ["Someone added the group g"],
         ),
         ([f'++ {PROPERTIES}:  <nvpair id="x" name="last-lrm-refresh" value="17"/>'], []),
-        ([f'++ {PROPERTIES}:  <nvpair id="x" name="batch-limit" value="a &amp; b"/>'], ['property batch-limit="a & b" was set for the cluster']),
+        ([f'++ {PROPERTIES}:  <nvpair id="x" name="batch-limit" value="a &amp; b"/>'], ['Someone set batch-limit="a & b" for the cluster']),
+        ([f'++ {PROPERTIES}:  <nvpair id="x" name="maintenance-mode" value="true"/>'], ["Someone put the cluster in maintenance mode"]),
+        ([f"++ /cib/configuration/constraints:  {BAN.replace('ban', 'new')}"], ["Someone banned web from red (constraint new)"]),
     ],
 )  # fmt: skip
-def test_each_edit_is_told_in_the_syntax_of_the_shell(read, edits, expected):
+def test_each_edit_is_told_in_words(read, edits, expected):
     assert told(read(RUNS, diff(10, 6, *edits), files=inputs(saved(1, 5, port=80, constraints=BAN)))) == expected
+
+
+@pytest.mark.parametrize(
+    ("name", "before", "after", "expected"),
+    [
+        ("attributes standby", "off", "on", "oncall put x in standby"),
+        ("attributes standby", "on", None, "oncall took x out of standby"),
+        ("meta target-role", None, "Stopped", "oncall stopped x"),
+        ("meta target-role", "Stopped", None, "oncall told the cluster to start x"),
+        ("params standby", None, "on", "oncall set standby=on for x"),
+    ],
+)
+def test_a_setting_that_stands_for_a_request_is_told_as_that(name, before, after, expected):
+    assert Change(0, SETTING, CHANGED, "x", name, before, after, user="oncall").sentence == expected
 
 
 def test_a_resource_that_moves_into_a_group_is_not_new_even_if_no_cib_has_it(read):
     moved = diff(
         10, 6, f"-- {WEB}", '++ /cib/configuration/resources:  <group id="g"/>', '++   <primitive id="web" type="x"/>'
     )
-    assert told(read(RUNS, moved)) == ["group g was added"]
+    assert told(read(RUNS, moved)) == ["Someone added the group g"]
 
 
 def test_elements_without_an_id_of_their_own_stay_with_their_resource(read):
@@ -99,7 +117,7 @@ def test_elements_without_an_id_of_their_own_stay_with_their_resource(read):
 
     longer = diff(12, 12, f"+  {WEB}/operations/op[@id='web-m']:  @interval=20s")
     assert told(read(RUNS, monitored(10, "web"), monitored(11, "db"), longer))[2:] == [
-        "op monitor interval=20s was set for web (before: interval=9s)"
+        "Someone set the operation monitor interval=20s for web (it was interval=9s)"
     ]
 
 
@@ -113,7 +131,7 @@ def test_a_compressed_log_has_the_same_changes(tmp_path):
     log = RUNS + filler + diff(10, 6, f"-- {PORT}") + filler + setting(20, 7, 82)
     (tmp_path / "messages.gz").write_bytes(gzip.compress(log.encode()))
     with incident_of(tmp_path) as incident:
-        assert told(incident) == ["params port was deleted from web", "params port=82 was set for web"]
+        assert told(incident) == ["Someone removed port from web", "Someone set port=82 for web"]
 
 
 def old_side(sign, epoch, pair):
@@ -139,7 +157,7 @@ OLD, NEW = '<nvpair value="80" id="web-instance_attributes-port" />', '<nvpair i
     ids=["1.0", "1.1.10"],
 )
 def test_old_versions_log_the_old_value(read, lines):
-    assert told(read(RUNS, based(10, *lines))) == ["params port=81 was set for web (before: port=80)"]
+    assert told(read(RUNS, based(10, *lines))) == ["Someone set port=81 for web (it was port=80)"]
 
 
 @pytest.mark.parametrize(("epoch", "since", "user"), [(6, None, "root"), (7, 5, None)])
@@ -153,7 +171,9 @@ def test_inputs_of_the_scheduler_show_time_and_author_only_of_the_next_epoch(rea
 def test_what_the_controller_writes_into_the_cib_is_no_change(read):
     later = saved(9, 6).replace("cibadmin", "crmd").replace("<nodes>", '<nodes><node id="3" uname="green"/>')
     assert told(read(RUNS, files=inputs(saved(1, 5), later))) == []
-    assert told(read(RUNS, files=inputs(saved(1, 5), later.replace("crmd", "cibadmin")))) == ["node 3: green was added"]
+    assert told(read(RUNS, files=inputs(saved(1, 5), later.replace("crmd", "cibadmin")))) == [
+        "root added the node green"
+    ]
 
 
 def test_a_secret_that_only_one_file_has_masked_has_not_changed(read):
@@ -176,7 +196,7 @@ def test_the_set_up_of_a_new_cluster_is_left_out(read):
     elected = diff(1, 2, f'++ {PROPERTIES}:  <nvpair id="v" name="dc-version" value="2.1.5"/>', origin="red/crmd")
     added = diff(2, 3, '++ /cib/configuration/resources:  <primitive id="web" class="lsb" type="web"/>')
     assert told(read(elected, added, setting(3, 4, 80), start(5), setting(9, 5, 81))) == [
-        "params port=81 was set for web (before: port=80)"
+        "Someone set port=81 for web (it was port=80)"
     ]
 
 
@@ -233,7 +253,7 @@ def test_a_package_has_the_command_that_removed_it(read):
     incident = read(RUNS, sudo(5, "apt-get remove nginx"))
     with_system(incident, package_changes=(package(9, "nginx"), package(300, "tzdata", "upgraded")))
     assert [change.sentence for change in changes_of(incident)] == [
-        "The package nginx was removed on red, by alice with apt-get remove nginx",
+        "alice removed the package nginx on red",
         "The package tzdata was upgraded from 1.0 to 1.1 on red",
     ]
 
@@ -255,7 +275,7 @@ def test_a_boot_names_a_new_kernel(read):
     incident = read(RUNS, boot(10, "6.1.0-1"), boot(11, "6.1.0-1"), sudo(400, "reboot"), boot(500, "6.1.0-2"))
     assert [change.sentence for change in changes_of(incident)] == [
         "red booted",
-        "red booted the kernel 6.1.0-2 (before: 6.1.0-1), by alice with reboot",
+        "alice rebooted red into the kernel 6.1.0-2 (before: 6.1.0-1)",
     ]
 
 
@@ -264,7 +284,7 @@ def test_the_story_has_a_change_before_its_effect_and_an_upgrade_in_one_step(rea
     with_system(incident, package_changes=tuple(package(20 + number, f"p{number}", "upgraded") for number in range(9)))
     story = with_change_steps(incident, steps(incident))
     assert [step.sentence_key for step in story][:4] == ["started", "changed", "stopped", "changed"]
-    assert story[3].sentence == "The packages p0, p1, p2, p3, p4 and 4 more were changed on red"
+    assert story[3].sentence == "Someone changed the packages p0, p1, p2, p3, p4 and 4 more on red"
 
 
 @pytest.mark.parametrize(

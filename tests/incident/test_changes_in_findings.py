@@ -23,9 +23,7 @@ def changed(incident):
 
 def test_a_parameter_that_changed_since_the_last_start_is_named_with_its_line(read):
     incident = read(setting(1.5, 6, 79), RAN[0], setting(580, 7, 81), RAN[1], *FAILS, setting(700, 8, 82), files=CIB)
-    assert changed(incident) == [
-        "params port=81 was set for web (before: port=79) at 10:09:40, from blue with cibadmin."
-    ]
+    assert changed(incident) == ["Someone set port=81 for web (it was port=79) at 10:09:40."]
     assert any("@value=81" in line.text for line in findings_of(incident)[0].evidence)
 
 
@@ -109,6 +107,6 @@ def test_all_outputs_have_the_changes_without_old_and_new_passwords(tmp_path):
     sentences = [change["text"] for change in report["changes"]]
     assert sentences == [step["text"] for step in report["story"] if step["kind"] == "changed"] == list(frame["text"])
     assert (report["changes"][1]["name"], report["changes"][1]["before"]) == ("params passwd", "******")
-    assert texts["index.html"].partition('id="timeline')[2].count("was set for web") >= 2
+    assert texts["index.html"].partition('id="timeline')[2].count(" for web") >= 2
     everything = "".join(texts.values()) + frame.to_csv()
     assert [password for password in ("Tr0ub4dor", "c0rrectHorse") if password in everything] == []

@@ -125,9 +125,7 @@ def test_the_search_has_the_quoted_lines_that_are_no_events_and_the_downloads_do
 
 def test_a_change_is_a_row_with_its_command():
     change = Change(BEGIN_US, TICKET, "revoked", "berlin", command="crm_ticket", sources=(Source("log", 3),))
-    assert [(row.kind, row.text) for row in change_rows([change])] == [
-        ("change", "The ticket berlin was revoked, with crm_ticket")
-    ]
+    assert [(row.kind, row.text) for row in change_rows([change])] == [("change", "The ticket berlin was revoked")]
 
 
 def test_the_events_that_matter_have_the_deciding_line_and_nothing_of_the_start_up():

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -18,6 +19,9 @@ ADDED, CHANGED, DELETED = "added", "changed", "deleted"
 
 _MASK = when_used(r"\*{4,}")  # as collectors write it in place of a secret
 _LONGEST = 300  # characters of a value in a sentence; a longer one is left out, as a cut could hide that it is a secret
+_BAN = when_used(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")
+_MOVE = when_used(r"location cli-prefer-\S+ (?P<resource>\S+) (?:role=Started )?inf: (?P<node>\S+)")
+_TRUE = ("true", "on", "yes", "y", "1")  # crm_str_to_boolean of Pacemaker
 
 SENTENCES = {
     (TICKET, "granted"): "The ticket {subject} was granted",
@@ -28,19 +32,25 @@ SENTENCES = {
     (RULE, "began"): "The rule of the constraint {subject} reached its start date ({after})",
     (PACKAGE, "installed"): "The package {subject} was installed",
     (PACKAGE, "removed"): "The package {subject} was removed",
-    (
-        PACKAGE,
-        "upgraded",
-    ): "The package {subject} was upgraded from {before|?} to {after|?}",
-    (
-        PACKAGE,
-        "downgraded",
-    ): "The package {subject} was downgraded from {before|?} to {after|?}",
+    (PACKAGE, "upgraded"): "The package {subject} was upgraded from {before|?} to {after|?}",
+    (PACKAGE, "downgraded"): "The package {subject} was downgraded from {before|?} to {after|?}",
     (FILE, "modified"): "{subject} was modified",
     (FILE, CHANGED): "{subject} was replaced, or its owner or mode was set (now {after})",
     (COMMAND, "ran"): "{user} ran sudo {command}",
     (BOOT, "booted"): "{subject} booted",
     (KERNEL, CHANGED): "{subject} booted the kernel {after} (before: {before})",
+}
+SENTENCES_WITH_USER = {
+    (TICKET, "granted"): "{user} granted the ticket {subject}",
+    (TICKET, "revoked"): "{user} revoked the ticket {subject}",
+    (PACKAGE, "installed"): "{user} installed the package {subject}",
+    (PACKAGE, "removed"): "{user} removed the package {subject}",
+    (PACKAGE, "upgraded"): "{user} upgraded the package {subject} from {before|?} to {after|?}",
+    (PACKAGE, "downgraded"): "{user} downgraded the package {subject} from {before|?} to {after|?}",
+    (FILE, "modified"): "{user} edited {subject}",
+    (FILE, CHANGED): "{user} replaced {subject} or set its owner or mode (now {after})",
+    (BOOT, "booted"): "{user} rebooted {subject}",
+    (KERNEL, CHANGED): "{user} rebooted {subject} into the kernel {after} (before: {before})",
 }
 OTHERWISE = "{subject} was changed"
 
@@ -66,59 +76,67 @@ class Change(NamedTuple):
 
     @property
     def what(self) -> Phrase:
-        """What was changed, without time, node and user, and without a full stop."""
+        """Who changed what, without time and node, and without a full stop.  The command is in the lines of `sources`."""
         if self.kind == SETTING:
-            return _setting(self)
+            return _switch(self) or _setting(self)
         if self.kind in OF_CONFIGURATION:
-            return _object(self)
+            return _placement(self) or _object(self)
         words = {"before": self.before, "after": self.after, "user": self.user, "command": self.command}
-        template = SENTENCES.get((self.kind, self.effect), OTHERWISE)
+        key = self.kind, self.effect
+        template = (self.user and SENTENCES_WITH_USER.get(key)) or SENTENCES.get(key, OTHERWISE)
         return Phrase(template, subject=self.subject, **{name: word for name, word in words.items() if word})
 
     @property
     def sentence(self) -> Phrase:
-        """What was changed, where and by whom, without a full stop."""
+        """Who changed what and where, without a full stop."""
         return attributed(self, None if self.kind in (BOOT, KERNEL) else self.node)
 
 
 def attributed(change: Change, nodes: str | None, when: str | None = None) -> Phrase:
-    """Return what was changed, with the nodes, the time, the user and the command as far as they are known."""
-    return with_author(change.what, change, nodes, when)
-
-
-def with_author(what: Phrase, change: Change, nodes: str | None, when: str | None = None) -> Phrase:
-    """Return the same with other words for what was changed."""
+    """Return who changed what, with the nodes that it changed and the time."""
+    what = change.what
     if change.kind in OF_NODE and nodes:
         what = Phrase("{change} on {node}", change=what, node=nodes)
-    if when:
-        what = Phrase("{change} {when}", change=what, when=when)
-    if change.kind == COMMAND:
-        return what
-    by = [
-        Phrase("by {user}", user=change.user) if change.user else "",
-        Phrase("from {node}", node=nodes) if nodes and change.kind not in OF_NODE else "",
-        Phrase("with {command}", command=_short(change.command)) if change.command else "",
-    ]
-    return Phrase("{change}, {how}", change=what, how=Phrase.joined(by)) if any(by) else what
+    return Phrase("{change} {when}", change=what, when=when) if when else what
+
+
+def _switch(change: Change) -> Phrase | None:
+    """Return a setting as the request that it stands for, if it is one."""
+    words = {"user": change.user, "subject": change.subject or Phrase("the cluster")}
+    value = (change.after or "").lower()
+    if change.name == "attributes standby":
+        if value in _TRUE:
+            return Phrase("{user|Someone} put {subject} in standby", **words)
+        return Phrase("{user|Someone} took {subject} out of standby", **words)
+    if change.name in ("attributes maintenance", "meta maintenance", "property maintenance-mode"):
+        if value in _TRUE:
+            return Phrase("{user|Someone} put {subject} in maintenance mode", **words)
+        return Phrase("{user|Someone} took {subject} out of maintenance mode", **words)
+    if change.name == "meta target-role" and value == "stopped":
+        return Phrase("{user|Someone} stopped {subject}", **words)
+    if change.name == "meta target-role" and (value == "started" or (change.before == "Stopped" and not value)):
+        return Phrase("{user|Someone} told the cluster to start {subject}", **words)
+    return None
 
 
 def _setting(change: Change) -> Phrase:
-    name, subject = change.name or "", change.subject or Phrase("the cluster")
+    words = {"user": change.user, "subject": change.subject or Phrase("the cluster")}
+    before, after = (_pair(change.name or "", value) for value in (change.before, change.after))
     if change.effect == DELETED:
-        return Phrase("{setting} was deleted from {subject}", setting=_pair(name, change.before), subject=subject)
-    words = {"setting": _pair(name, change.after), "subject": subject}
+        return Phrase("{user|Someone} removed {setting} from {subject}", setting=before, **words)
     if change.before is None:
-        return Phrase("{setting} was set for {subject}", **words)
-    before = _short(change.before) if name.startswith("op ") else _pair(name.rpartition(" ")[2], change.before)
-    return Phrase("{setting} was set for {subject} (before: {before})", before=before, **words)
+        return Phrase("{user|Someone} set {setting} for {subject}", setting=after, **words)
+    before = _short(change.before) if (change.name or "").startswith("op ") else before
+    return Phrase("{user|Someone} set {setting} for {subject} (it was {before})", before=before, setting=after, **words)
 
 
 def _pair(name: str, value: str | None) -> str:
-    if value is None:
-        return name
-    if name.startswith("op ") or name in ("agent", "members"):
-        return f"{name} {_short(value)}"
-    return f"{name}={quoted(_short(value))}"
+    """Return a setting.  A value stays beside its name, by which a secret is recognised and masked."""
+    keyword, _, own_name = name.partition(" ")
+    if keyword == "op":
+        return Phrase("the operation {name}", name=f"{own_name} {_short(value or '')}".rstrip())
+    name = name if keyword.endswith("_defaults") else own_name or name
+    return name if value is None else f"{name}={quoted(_short(value))}"
 
 
 def quoted(value: str) -> str:
@@ -130,24 +148,32 @@ def _short(text: str) -> str:
     return text if len(text) <= _LONGEST else "…"
 
 
-def _object(change: Change) -> Phrase:
-    before, after = (_statement(change, text) for text in (change.before, change.after))
-    if change.kind == CONSTRAINT and change.effect == ADDED:
-        return Phrase('The constraint "{statement}" was added', statement=after)
-    if change.kind == CONSTRAINT and change.effect == DELETED:
-        return Phrase('The constraint "{statement}" was deleted', statement=before)
+def _placement(change: Change) -> Phrase | None:
+    """Return a ban or a move as the request that it stands for."""
+    words = {"user": change.user, "constraint": change.subject}
+    if change.effect == ADDED and (move := _MOVE.fullmatch(change.after or "")):
+        return Phrase("{user|Someone} told the cluster to move {resource} to {node}", **words, **move.groupdict())
+    if change.effect == CHANGED or not (ban := _BAN.fullmatch(change.after or change.before or "")):
+        return None
+    words |= ban.groupdict()
     if change.effect == ADDED:
-        return Phrase("{statement} was added", statement=after)
+        return Phrase("{user|Someone} banned {resource} from {node} (constraint {constraint})", **words)
+    return Phrase("{user|Someone} allowed {resource} on {node} again (constraint {constraint})", **words)
+
+
+def _object(change: Change) -> Phrase:
+    words = {"kind": change.name, "name": change.subject, "resources": listed(change.resources)}
+    if change.kind == CONSTRAINT and change.resources:
+        thing = Phrase("the {kind} constraint {name} for {resources}", **words)
+    elif change.name == "primitive":
+        thing = Phrase("the resource {name}", **words)
+    else:
+        thing = Phrase("the {kind} {name}", **words)
+    if change.effect == ADDED:
+        return Phrase("{user|Someone} added {thing}", user=change.user, thing=thing)
     if change.effect == DELETED:
-        return Phrase("{statement} was deleted", statement=before)
-    if change.before is None:
-        return Phrase("{statement} was set", statement=after)
-    return Phrase("{statement} was set (before: {before})", statement=after, before=before)
-
-
-def _statement(change: Change, text: str | None) -> str:
-    """Return an object's statement; of a resource, or if it is long, only keyword and name."""
-    return text if text and change.kind != RESOURCE and len(text) <= _LONGEST else f"{change.name} {change.subject}"
+        return Phrase("{user|Someone} deleted {thing}", user=change.user, thing=thing)
+    return Phrase("{user|Someone} changed {thing}", user=change.user, thing=thing)
 
 
 def differ(before: str | None, after: str | None) -> bool:

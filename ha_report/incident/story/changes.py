@@ -7,7 +7,7 @@ from heapq import merge
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.cache import per_incident
-from ha_report.incident.changes.change import FILE, OF_CONFIGURATION, PACKAGE, Change, with_author
+from ha_report.incident.changes.change import FILE, OF_CONFIGURATION, PACKAGE, Change
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.phrases import date_and_clock, listed
 from ha_report.incident.story.step import Step
@@ -72,13 +72,14 @@ def _sentences(batch: _Batch) -> Iterator[tuple[Change, str]]:
     if len(names) > _MOST_NAMED:
         first_names = Phrase.joined(names[:_MOST_NAMED], ", ")
         named = Phrase("{items} and {count} more", items=first_names, count=f"{len(names) - _MOST_NAMED:,}")
+    words = {"user": first.user, "names": named, "node": first.node}
     if batch.kind == PACKAGE:
-        what = Phrase("The packages {names} were changed", names=named)
+        what = Phrase("{user|Someone} changed the packages {names} on {node}", **words)
     elif batch.kind == FILE:
-        what = Phrase("The files {names} were changed", names=named)
+        what = Phrase("The files {names} were changed on {node}", **words)
     else:
-        what = Phrase("The configuration of {names} was changed", names=named)
-    yield first, _with_time(first, with_author(what, first, first.node))
+        what = Phrase("{user|Someone} changed the configuration of {names}", **words)
+    yield first, _with_time(first, what)
 
 
 def _with_time(change: Change, sentence: str) -> str:
