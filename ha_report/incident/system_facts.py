@@ -99,6 +99,34 @@ class Denial(NamedTuple):
     source: Source
 
 
+class ConfigLine(NamedTuple):
+    """A line of a service's configuration, without its comment and with single spaces."""
+
+    path: str
+    number: int
+    text: str
+    source: Source
+
+
+class ConfigFile(NamedTuple):
+    """A configuration file of a service."""
+
+    path: str
+    lines: tuple[ConfigLine, ...]
+    is_whole: bool
+    source: Source
+
+
+class FolderEntries(NamedTuple):
+    """How many entries below a service's data folder have one mode and owner."""
+
+    folder: str
+    number: int
+    mode: str  # "-rw-------"
+    owner: str  # the account's name, or its number if it has none
+    source: Source
+
+
 class AgentParameter(NamedTuple):
     """A parameter as the meta-data of its agent describes it."""
 
@@ -142,6 +170,8 @@ class SystemFacts(NamedTuple):
     package_changes: tuple[PackageChange, ...] = ()
     sudo_commands: tuple[SudoCommand, ...] = ()
     agents: tuple[Agent, ...] = ()
+    config_files: tuple[ConfigFile, ...] = ()
+    folder_entries: tuple[FolderEntries, ...] = ()
     unit_settings: tuple[Setting, ...] = ()  # "nginx.service Restart"
     security_modes: tuple[Setting, ...] = ()  # "SELinux", "AppArmor", "AppArmor /usr/sbin/named"
     denials: tuple[Denial, ...] = ()

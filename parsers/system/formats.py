@@ -9,7 +9,16 @@ from collections.abc import Callable, Sequence
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.system_facts import SystemFacts
-from parsers.system import package_logs, paths, resource_needs, security, sudo_lines, tables, unit_settings
+from parsers.system import (
+    package_logs,
+    paths,
+    resource_needs,
+    security,
+    service_files,
+    sudo_lines,
+    tables,
+    unit_settings,
+)
 from parsers.system.local_times import NodeTime
 
 _Reader = Callable[[Sequence[str], str, NodeTime], SystemFacts]
@@ -35,6 +44,8 @@ SYSTEM_READERS: dict[str, _Reader] = {
     "system-passwd": _timeless(resource_needs.passwd_and_group),
     "system-accounts": _timeless(resource_needs.accounts),
     "system-agents": _timeless(resource_needs.agents),
+    "system-service-config": _timeless(service_files.configurations),
+    "system-data-folders": _timeless(service_files.data_folders),
     "system-fstab": _timeless(tables.fstab),
     "system-mounts": _timeless(tables.mounts),
     "system-sysctl": _timeless(tables.sysctls),
@@ -44,10 +55,7 @@ SYSTEM_READERS: dict[str, _Reader] = {
     "system-security": _timeless(security.modes),
     "system-denials": _timeless(security.denials),
     # These make no events, whatever their lines say.  Those of a crash have no time, and may be years old.
-    **{
-        f"system-{name}": _no_facts
-        for name in ("boots", "crash", "bonds", "sar", "jobs", "data-folders", "service-config")
-    },
+    **{f"system-{name}": _no_facts for name in ("boots", "crash", "bonds", "sar", "jobs")},
 }
 _FIRST_LINE = when_used(rf"# ha-report: (?P<name>[a-z-]+)$|{package_logs.FIRST_LINE}")
 

@@ -1,0 +1,97 @@
+"""The text of the services' configurations, in any syntax, and the lines in which two nodes differ."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cache import per_incident
+from ha_report.incident.nodes.node_network import network_at
+from ha_report.incident.nodes.node_system import system_of
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.system_facts import ConfigFile, ConfigLine
+
+_KEY = when_used(r"[^\s=:]*")
+_TOKEN = when_used(r"[\w.-]+")
+
+
+class LineDifference(NamedTuple):
+    """A setting that two nodes have with other values, or that only one of them has."""
+
+    path: str
+    own: ConfigLine | None
+    other: ConfigLine | None
+
+
+@per_incident
+def config_files(incident: Incident, node: str) -> dict[str, ConfigFile]:
+    """Return the configuration files whose text was gathered on a node, by path."""
+    return {file.path: file for file in system_of(incident, node).config_files}
+
+
+@per_incident
+def differing_lines(incident: Incident, node: str, peer: str) -> tuple[LineDifference, ...]:
+    """Return the differences of the files that were gathered whole on both nodes; `own` is the line of `node`.
+
+    Comments, spacing and order do not count, nor does it if each node has its own name or address in a line.
+    """
+    theirs = config_files(incident, peer)
+    found: list[LineDifference] = []
+    for path, file in config_files(incident, node).items():
+        if path in theirs and file.is_whole and theirs[path].is_whole:
+            own, other = _neutral(incident, node, file), _neutral(incident, peer, theirs[path])
+            found += _paired(path, _surplus(own, other), _surplus(other, own))
+    return tuple(found)
+
+
+def key_of(line: ConfigLine) -> str:
+    """Return the name of the setting in a line: its first word."""
+    return _KEY.match(line.text)[0]  # type: ignore[index]  # it also matches nothing
+
+
+def _neutral(incident: Incident, node: str, file: ConfigFile) -> dict[ConfigLine, str]:
+    """Return the text of each line without the node's own name and addresses."""
+    network = network_at(incident, node, None)
+
+    def neutral(word: str) -> str:
+        is_address = word[0].isdigit() and "." in word and not word.startswith("127.")
+        is_own = word.partition(".")[0] == node.partition(".")[0] or (is_address and network and network.holds(word))
+        return "\0" if is_own else word
+
+    return {line: _TOKEN.sub(lambda word: neutral(word[0]), line.text) for line in file.lines}
+
+
+def _surplus(own: dict[ConfigLine, str], other: dict[ConfigLine, str]) -> list[ConfigLine]:
+    """Return the lines for which the other file has no equal, as it stands or in its neutral form."""
+    lines = list(own)
+    for text_of, available in (
+        (lambda line: line.text, Counter(line.text for line in other)),
+        (own.__getitem__, _unmatched(other, own)),
+    ):
+        remaining = []
+        for line in lines:
+            available[text_of(line)] -= 1
+            if available[text_of(line)] < 0:
+                remaining.append(line)
+        lines = remaining
+    return lines
+
+
+def _unmatched(lines: dict[ConfigLine, str], others: dict[ConfigLine, str]) -> Counter[str]:
+    texts = {line.text for line in others}
+    return Counter(neutral for line, neutral in lines.items() if line.text not in texts)
+
+
+def _paired(path: str, own: list[ConfigLine], other: list[ConfigLine]) -> Iterator[LineDifference]:
+    """Yield the lines that set the same thing together."""
+    waiting: dict[str, list[ConfigLine]] = {}
+    for line in reversed(other):
+        waiting.setdefault(key_of(line), []).append(line)
+    for line in own:
+        alike = waiting.get(key_of(line))
+        yield LineDifference(path, line, alike.pop() if alike else None)
+    yield from (LineDifference(path, None, line) for line in sorted(each for rest in waiting.values() for each in rest))

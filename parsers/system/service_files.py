@@ -1,0 +1,50 @@
+"""Reads what the collector prints of the services' files: the text of their configurations, and who owns their data."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.model import Source
+from ha_report.incident.system_facts import ConfigFile, ConfigLine, FolderEntries, SystemFacts
+
+_HEADING = "==> "
+_ENTRIES = when_used(r"(?P<count>\d{1,9})\t(?P<mode>[-d][-rwxsStT]{9})\S*\tuid=(?P<uid>\d{1,10})\((?P<owner>[^)]*)\)\t")
+
+
+def _sections(lines: Sequence[str]) -> Iterator[tuple[str, int, Sequence[str]]]:
+    """Yield each path with the number of its heading's line, and the lines below that."""
+    starts = [place for place, line in enumerate(lines) if line.startswith(_HEADING)]
+    for start, end in zip(starts, [*starts[1:], len(lines)], strict=False):
+        path = lines[start].removeprefix(_HEADING).rstrip()
+        if path.startswith("/") and " (not gathered: " not in path:
+            yield path, start + 1, lines[start + 1 : end]
+
+
+def configurations(lines: Sequence[str], file: str) -> SystemFacts:
+    """Read service_config.txt, in which the line N of a file stands N lines below its name."""
+    files = []
+    for path, heading, texts in _sections(lines):
+        settings = (
+            ConfigLine(path, number, " ".join(text.split()), Source(file, heading + number))
+            for number, text in enumerate(texts, 1)
+            if text.strip() and not text.startswith("# ha-report: ")
+        )
+        is_whole = (
+            not any(text.startswith("# ha-report: ") for text in texts) and texts[-1:] != [] and not texts[-1].strip()
+        )
+        files.append(ConfigFile(path, tuple(settings), is_whole, Source(file, heading)))
+    return SystemFacts(config_files=tuple(files))
+
+
+def data_folders(lines: Sequence[str], file: str) -> SystemFacts:
+    """Read data_folders.txt, which counts the entries of each folder by mode, owner and group."""
+    rows = []
+    for path, heading, texts in _sections(lines):
+        for number, text in enumerate(texts, heading + 1):
+            if found := _ENTRIES.match(text):
+                owner = found["uid"] if found["owner"] == "UNKNOWN" else found["owner"]
+                rows.append(
+                    FolderEntries(path.rstrip("/"), int(found["count"]), found["mode"], owner, Source(file, number))
+                )
+    return SystemFacts(folder_entries=tuple(rows))
