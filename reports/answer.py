@@ -145,7 +145,7 @@ def calm_parts(state: ServiceState, *, is_sure: bool) -> Iterator[AnswerPart]:
         yield AnswerPart("bad", Phrase("The nodes cannot see each other"), sides)
     if state.has_trouble:
         return
-    if state.is_cut_off or not (state.has_status and (state.members.total or state.resources)):
+    if is_state_unknown(state):
         yield AnswerPart("doubtful", Phrase("Current state not known"), None)
     elif state.hidden:
         text = Phrase.counted("{count} resource that the status does not name",
@@ -156,6 +156,11 @@ def calm_parts(state: ServiceState, *, is_sure: bool) -> Iterator[AnswerPart]:
         yield AnswerPart("good", Phrase("No service is down"), None)
     else:
         yield AnswerPart("good", nothing_down(state, is_sure=is_sure), None)
+
+
+def is_state_unknown(state: ServiceState) -> bool:
+    """Return whether no whole status shows the nodes or the resources."""
+    return state.is_cut_off or not (state.has_status and (state.members.total or state.resources))
 
 
 def nothing_down(state: ServiceState, *, is_sure: bool) -> str:

@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import fields, replace
 from typing import TYPE_CHECKING
 
 from ha_report.incident.changes.limits import notes_on_limits
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.history.downtime import downtime
-from ha_report.incident.history.last_state import whereabouts
-from ha_report.incident.history.service_state import service_state
 from ha_report.incident.history.stays import placement
 from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.model import NodeState, Source
@@ -19,20 +17,15 @@ from ha_report.incident.story.chapters import is_outdated
 from ha_report.incident.story.step import Step
 from ha_report.incident.story.steps import steps
 from ha_report.times import instant, utc
-from reports.answer import Clock, answer_of
-from reports.chapter_tabs import chapter_tabs, older_failures
+from reports.build_summary import summary_as_read
+from reports.chapter_tabs import older_failures
 from reports.configuration_table import settings_of
 from reports.context_lines import line_contexts
-from reports.event_rows import change_rows, event_table, quoted_rows
+from reports.event_rows import change_rows, quoted_rows
 from reports.excerpts import excerpt_of
-from reports.no_failure import has_logs
-from reports.node_cards import node_cards
 from reports.postmortem.build_postmortem import postmortem_of
-from reports.proof_lines import proofs_of
-from reports.repeated_failures import group_failures
-from reports.report_data import AnswerPart, Downtime, FailureGroup, InputRow, Placement, Report, StoryStep
+from reports.report_data import Downtime, FailureGroup, InputRow, Placement, Report, StoryStep
 from reports.timeline.build_timeline import build_timeline, with_focus
-from reports.verdict import verdict_of
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -42,63 +35,35 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import InputFile
     from ha_report.incident.node_answers import ClusterAnswers
-    from reports.report_data import Verdict
 
 
 def build_report(
     incident: Incident, findings: Sequence[Finding], *, version: str, answers: ClusterAnswers | None = None
 ) -> Report:
     """Return the report; `findings` are in their order, the root cause first, and `answers` say where each resource may run."""
-    events = event_table(incident.event_rows, incident.failed_operations)
-    failure_groups = group_failures(incident.failed_operations)
-    begin, end = incident.window_us
-    cards = node_cards(incident, failure_groups)
-    timeline = build_timeline(incident, events, [card.node.name for card in cards])
+    summary = summary_as_read(incident, findings, version)
+    events, verdict, proofs = summary.events, summary.verdict, summary.proofs
+    timeline = build_timeline(incident, events, [card.node.name for card in summary.cards])
     told = with_change_steps(incident, steps(incident))
     story = tuple(map(story_step, told))
-    window, state = (utc(begin), utc(end)), service_state(incident)
-    verdict = verdict_of(incident, findings, failure_groups, events, state)
-    tabs = chapter_tabs(incident, findings, verdict)
     shown = [verdict.finding] if verdict.finding else [entry for entry in findings if not is_outdated(incident, entry)]
     time = next((finding.time for finding in shown if finding.time is not None), None)
-    has_failures = bool(failure_groups) or verdict.finding is not None
-    proofs = proofs_of(findings, verdict, events, incident.failed_operations)
     evidence = [verdict.evidence, *(finding.evidence for finding in findings)]
     quoted = [line for lines in evidence for line in (*proofs[lines].first, *proofs[lines].rest)]
     contexts = line_contexts(incident, quoted)
     besides_events = (*change_rows(changes_of(incident)), *quoted_rows(quoted, contexts, events))
     report = Report(
-        version=version,
-        zone=incident.zone,
+        **{field.name: getattr(summary, field.name) for field in fields(summary)},
         sources=tuple(incident.sources),
-        window=window,
-        answer=answer_of(
-            state,
-            Clock(window, incident.zone),
-            has_failures=has_failures,
-            is_healthy=verdict.is_healthy,
-            is_sure=not runs_where_it_failed(incident, verdict),
-            has_logs=has_logs(incident),
-            has_incidents=bool(tabs),
-            has_reminder=verdict.reminder is not None,
-        )
-        + tuple(AnswerPart("source", None, caveat) for caveat in incident.caveats),
-        state=state,
-        verdict=verdict,
-        cluster=incident.cluster,
         nodes=tuple(incident.nodes),
         left_over=tuple(NodeState(name, "offline", roles=("left over",)) for name in incident.strangers),
         resources=tuple(incident.resources),
         fail_counts=tuple(incident.fail_counts),
-        cards=cards,
         failed_operations=tuple(incident.failed_operations),
-        failure_groups=failure_groups,
-        findings=tuple(findings),
-        events=events,
         quoted_rows=besides_events,
         excerpt=excerpt_of(
             events.with_rows(besides_events),
-            failure_times(failure_groups, findings, story),
+            failure_times(summary.failure_groups, findings, story),
             {Source(line.file, line.line) for line in proofs[verdict.evidence].first},
         ),
         story=story,
@@ -113,20 +78,10 @@ def build_report(
         timeline=timeline and with_focus(timeline, time),
         contexts=contexts,
         differences=tuple(differences_of(incident, findings)),
-        proofs=proofs,
         answers=answers,
-        chapters=tabs,
         older=older_failures(incident, findings, verdict),
     )
     return in_original_lines(replace(report, postmortem=postmortem_of(incident, report, told)), incident.line_maps)
-
-
-def runs_where_it_failed(incident: Incident, verdict: Verdict) -> bool:
-    """Return whether the cluster runs the resource of an error on the node that the error names."""
-    finding = verdict.finding
-    if finding is None or finding.severity != "error" or finding.resource is None:
-        return False
-    return finding.node in whereabouts(incident, finding.resource).running
 
 
 def failure_times(

@@ -208,6 +208,7 @@ def finding_entry(finding: Finding) -> dict[str, Any]:
         "time": iso(finding.time),
         "evidence": [quoted(line) for line in finding.evidence],
         "remedy": list(finding.remedy),
+        "restore": [line for line in finding.remedy if line in (*finding.restore, *finding.workaround)],
         "verify": list(finding.verify),
         "references": list(finding.references),
     }

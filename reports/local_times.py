@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import fields, is_dataclass, replace
 from datetime import datetime, timezone
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from ha_report.times import TimeWord
 from ha_report.translation import with_words
@@ -14,14 +14,16 @@ from reports.event_table import EventTable
 from reports.report_data import Excerpt
 
 if TYPE_CHECKING:
-    from reports.report_data import Report
+    from reports.report_data import Summary
+
+_Summary = TypeVar("_Summary", bound="Summary")
 
 
-def in_local_time(report: Report) -> Report:
+def in_local_time(report: _Summary) -> _Summary:
     """Return the report as people read it: each time, also those in sentences, in the zone of the cluster's logs."""
     if report.zone is timezone.utc:
         return report
-    localised: Report = _Localiser(report.zone).value(report)
+    localised: _Summary = _Localiser(report.zone).value(report)
     return localised
 
 

@@ -9,7 +9,7 @@ from ha_report.incident.finding import Aspect
 from reports.control_characters import one_line
 from reports.finding_parts import further_reading, labelled_parts, short_title
 from reports.markdown_text import escaped, fenced, shortened
-from reports.remedy_steps import RemedyStep, StepCommand, all_steps
+from reports.remedy_steps import MILD, RemedyStep, StepCommand, plan_of, sections
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Iterator
@@ -20,7 +20,6 @@ if TYPE_CHECKING:
     from reports.report_data import Report, Verdict
 
 LONGEST = 2_000  # characters of a log line, and of a sentence, which may quote one
-HARMLESS = ("reads", "side effects", "changes")  # effects of commands; others follow a sentence that warns of them
 _BETWEEN_SENTENCES = when_used(r"(?<=[\w)`\"][\w)`\"][.]) +|(?<=。)")
 _LINK = when_used(r"(?:^|(?<=: ))https://[^\s<>`]+$")
 
@@ -85,8 +84,8 @@ def proof(evidence: Iterable[Evidence]) -> Iterator[str]:
 def remedy(finding: Finding, nodes: Collection[str], say: Language, printed: set[str]) -> Iterator[list[str]]:
     """Yield the lines of each step of the remedy, then of the verification; steps are numbered through."""
     number = 0
-    for title, steps in zip((say("Remedy"), say("Verify")), all_steps(finding, nodes), strict=True):
-        heading = [f"**{title}**", ""]
+    for title, steps in sections(plan_of(finding, nodes)):
+        heading = [f"**{say.text(title)}**", ""]
         for step in steps:
             lines = step_lines(step, number + 1, say, printed)
             if lines:
@@ -98,7 +97,7 @@ def remedy(finding: Finding, nodes: Collection[str], say: Language, printed: set
 def step_lines(step: RemedyStep, number: int, say: Language, printed: set[str]) -> list[str]:
     """Return a step: its sentence, and its commands in fences, as they are typed; nothing if all is in `printed`."""
     text = prose(step.sentence or "", say)
-    has_risk = any(command.effect not in HARMLESS for command in step.commands)
+    has_risk = any(command.effect not in MILD for command in step.commands)
     sentence = text if has_risk else new_sentences(text, printed)
     commands = [line for command in step.commands for line in command_lines(command, say)]
     all_commands = "\n".join(commands)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from itertools import pairwise
+from itertools import groupby, pairwise
 from typing import TYPE_CHECKING, NamedTuple, Protocol, cast
 
 from ha_report.files.safe_regex import when_used
@@ -23,7 +23,14 @@ EFFECTS = {
     "destroys": Phrase("can destroy data"),
     "powers off": Phrase("powers a node off"),
 }
+HEADINGS = {
+    "restore": Phrase("To restore the service"),
+    "fix": Phrase("To fix the cause"),
+    "verify": Phrase("Verify"),
+}
+THEN_RESTORE = Phrase("Then, to restore the service")
 SHELLS = ("crm", "pcs")
+MILD = ("reads", "side effects", "changes")  # effects of commands; others follow a sentence that warns of them
 OVERVIEW = "$ crm_mon -1"
 # What a command of a verification must show, by its beginning, for those that come without a sentence.
 EXPECTED = {
@@ -124,6 +131,8 @@ class RemedyStep(NamedTuple):
 
     sentence: str | None
     commands: tuple[StepCommand, ...]
+    kind: str = "fix"  # a key of HEADINGS
+    number: int = 0
 
 
 def remedy_steps(
@@ -186,6 +195,54 @@ def all_steps(finding: Finding, nodes: Collection[str]) -> tuple[list[RemedyStep
         )
         for step in remedy_steps(_verification(finding), nodes, place, finding.resource)
     ]
+
+
+def plan_of(finding: Finding, nodes: Collection[str]) -> list[RemedyStep]:
+    """Return all steps with their kinds and numbers.
+
+    A workaround comes first.  No other step moves, as it may rely on those before it.
+    """
+    remedy, verification = all_steps(finding, nodes)
+    at_once = [step for step in remedy if _is_among(step, finding.workaround)]
+    steps = [
+        *(step._replace(kind="restore") for step in at_once),
+        *(
+            step._replace(kind="restore" if not at_once and _is_among(step, finding.restore) else "fix")
+            for step in remedy
+            if step not in at_once
+        ),
+        *(step._replace(kind="verify") for step in verification),
+    ]
+    return [step._replace(number=number) for number, step in enumerate(steps, 1)]
+
+
+def _is_among(step: RemedyStep, lines: Collection[str]) -> bool:
+    return step.sentence in lines or any(f"$ {command.text}" in lines for command in step.commands)
+
+
+def sections(steps: Sequence[RemedyStep]) -> Iterator[tuple[str, list[RemedyStep]]]:
+    """Yield each run of steps of one kind with its heading."""
+    for kind, run in groupby(steps, lambda step: step.kind):
+        found = list(run)
+        yield THEN_RESTORE if kind == "restore" and found[0].number > 1 else HEADINGS[kind], found
+
+
+def first_steps(steps: Sequence[RemedyStep]) -> list[RemedyStep]:
+    """Return the first step that restores and the first that fixes, with the steps before them.
+
+    Only a clean-up comes without those, as it does no harm when it is too early: the resource fails again.
+    """
+    shown: list[RemedyStep] = []
+    for place, step in enumerate(steps):
+        if step.kind != "verify" and all(step.kind != other.kind for other in shown):
+            shown = [*shown, step] if _is_clean_up(step, steps[:place]) else [*steps[: place + 1]]
+    return shown
+
+
+def _is_clean_up(step: RemedyStep, before: Iterable[RemedyStep]) -> bool:
+    """Return whether a step only cleans up, and follows none that stops, destroys or powers off anything."""
+    is_mild = all(command.effect in MILD for earlier in before for command in earlier.commands)
+    return is_mild and bool(step.commands) and all(CLEANS_UP.search(command.text) for command in step.commands)
 
 
 def has_alternatives(steps: Iterable[RemedyStep]) -> bool:

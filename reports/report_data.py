@@ -283,44 +283,23 @@ class Postmortem(NamedTuple):
     sections: tuple[tuple[str, tuple[Block, ...]], ...]  # each with its heading
 
 
-@dataclass(frozen=True)
-class Report:
-    """Everything that the outputs show of an incident."""
+@dataclass(frozen=True, kw_only=True)
+class Summary:
+    """What the short outputs show of an incident."""
 
     version: str  # of the program that made it
-    sources: tuple[str, ...]  # as given on the command line
+    zone: timezone = timezone.utc  # of the cluster's logs
     window: tuple[datetime | None, datetime | None]
     answer: tuple[AnswerPart, ...]
     state: ServiceState
     verdict: Verdict
     cluster: ClusterFacts
-    nodes: tuple[NodeState, ...]
-    resources: tuple[ResourceState, ...]
-    fail_counts: tuple[FailCount, ...]
     cards: tuple[NodeCard, ...]
-    failed_operations: tuple[FailedOperation, ...]
     failure_groups: tuple[FailureGroup, ...]
     findings: tuple[Finding, ...]
     events: EventTable
-    excerpt: Excerpt
-    story: tuple[StoryStep, ...]
-    inputs: tuple[InputRow, ...]
-    notes: tuple[str, ...]
-    placement: tuple[Placement, ...] = ()
-    downtime: tuple[Downtime, ...] = ()
-    zone: timezone = timezone.utc  # of the cluster's logs
-    timeline: Timeline | None = None  # None: no event has a time
-    settings: tuple[Setting, ...] = ()
-    changes: tuple[Change, ...] = ()
-    contexts: Mapping[Evidence, LineContext] = field(default_factory=dict)  # by the quoted line
-    answers: ClusterAnswers | None = None  # None: no CIB shows the state of the nodes
-    chapters: tuple[ChapterTab, ...] = ()  # the incidents, if there are several; the first has the verdict
-    left_over: tuple[NodeState, ...] = ()  # listed by the status, but no nodes of the cluster
-    older: tuple[Finding, ...] = ()  # failures from before the logs
-    differences: tuple[Difference, ...] = ()  # between the nodes, the relevant first
-    quoted_rows: tuple[EventRow, ...] = ()  # quoted lines and changes; their numbers follow those of the events
-    postmortem: Postmortem | None = None
     proofs: Mapping[tuple[Evidence, ...], Proof] = field(default_factory=dict)  # by the lines of a finding or verdict
+    chapters: tuple[ChapterTab, ...] = ()  # the incidents, if there are several; the first has the verdict
 
     def proof(self, evidence: tuple[Evidence, ...]) -> Proof:
         """Return the lines of a finding or a verdict in the order in which they are shown."""
@@ -330,6 +309,38 @@ class Report:
     def other_findings(self) -> tuple[Finding, ...]:
         """The findings without the one that is the verdict."""
         return tuple(finding for finding in self.findings if finding is not self.verdict.finding)
+
+    @cached_property
+    def node_names(self) -> frozenset[str]:
+        """The names of all nodes that a snapshot, a failure or a log names."""
+        return frozenset(card.node.name for card in self.cards)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Report(Summary):
+    """Everything that the outputs show of an incident."""
+
+    sources: tuple[str, ...]  # as given on the command line
+    nodes: tuple[NodeState, ...]
+    resources: tuple[ResourceState, ...]
+    fail_counts: tuple[FailCount, ...]
+    failed_operations: tuple[FailedOperation, ...]
+    excerpt: Excerpt
+    story: tuple[StoryStep, ...]
+    inputs: tuple[InputRow, ...]
+    notes: tuple[str, ...]
+    placement: tuple[Placement, ...] = ()
+    downtime: tuple[Downtime, ...] = ()
+    timeline: Timeline | None = None  # None: no event has a time
+    settings: tuple[Setting, ...] = ()
+    changes: tuple[Change, ...] = ()
+    contexts: Mapping[Evidence, LineContext] = field(default_factory=dict)  # by the quoted line
+    answers: ClusterAnswers | None = None  # None: no CIB shows the state of the nodes
+    left_over: tuple[NodeState, ...] = ()  # listed by the status, but no nodes of the cluster
+    older: tuple[Finding, ...] = ()  # failures from before the logs
+    differences: tuple[Difference, ...] = ()  # between the nodes, the relevant first
+    quoted_rows: tuple[EventRow, ...] = ()  # quoted lines and changes; their numbers follow those of the events
+    postmortem: Postmortem | None = None
 
     @property
     def headlines(self) -> tuple[Finding, ...]:
@@ -358,11 +369,6 @@ class Report:
         """The findings on known bugs of which the files show no sign."""
         bugs = (finding for finding in self.other_findings if finding.claim.topic is Topic.KNOWN_BUG)
         return tuple(finding for finding in bugs if finding.severity == "notice")
-
-    @cached_property
-    def node_names(self) -> frozenset[str]:
-        """The names of all nodes that a snapshot, a failure or a log names."""
-        return frozenset(card.node.name for card in self.cards)
 
     @property
     def unplaced(self) -> tuple[ResourceState, ...]:

@@ -42,7 +42,13 @@ MORE_LANES = (MORE_NODES, MORE_RESOURCES)
 
 
 def lines(
-    report: Report, *, colour: bool, encoding: str = "utf-8", language: str = "en", width: int = WIDTH
+    report: Report,
+    *,
+    colour: bool,
+    encoding: str = "utf-8",
+    language: str = "en",
+    width: int = WIDTH,
+    everything: bool = False,
 ) -> list[str]:
     """Return the lines to print; those of the plot are ASCII where `encoding` lacks block characters."""
     report, terminal = in_local_time(report), Terminal(colour, language_of(language), width)

@@ -5,7 +5,6 @@ Explanations are cut to fit.  Steps never are: a sentence may warn of the comman
 
 from __future__ import annotations
 
-from functools import partial
 from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
@@ -13,16 +12,16 @@ from ha_report.incident.finding import Aspect
 from ha_report.translation import Phrase
 from reports.finding_parts import labelled_parts, short_title
 from reports.local_times import in_local_time
-from reports.remedy_steps import all_steps
-from reports.terminal_finding import answer, confidence_of, quotation, quoted_line, step_lines
+from reports.remedy_steps import first_steps, plan_of
+from reports.terminal_finding import answer, confidence_of, quotation, quoted_line, steps
 from reports.terminal_style import columns
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator, Sequence
+    from collections.abc import Iterable, Iterator
 
     from reports.finding_parts import LabelledParts
     from reports.remedy_steps import RemedyStep
-    from reports.report_data import Report, Verdict
+    from reports.report_data import Summary, Verdict
     from reports.terminal_style import Terminal
 
 ROWS = 23  # of a screen of 24, so that the prompt after them leaves the first one visible
@@ -36,37 +35,31 @@ _OPEN_QUOTATION = when_used(r"“[^”]*$|「[^」]*$")
 _COLOUR = when_used(r"\x1b\[[\d;]*m")
 
 
-def state_and_headline(report: Report, terminal: Terminal) -> list[str]:
+def state_and_headline(report: Summary, terminal: Terminal) -> list[str]:
     """Return what is down, and the headline."""
     report = in_local_time(report)
     return [*_state(report, terminal), *_title(report.verdict, terminal)]
 
 
-def lines(report: Report, terminal: Terminal) -> list[str]:
+def lines(report: Summary, terminal: Terminal) -> list[str]:
     """Return lines that take at most ROWS rows of the terminal."""
     report = in_local_time(report)
     headline = report.verdict
     head = [*_state(report, terminal), "", *_title(headline, terminal)]
     finding = headline.finding or headline.reminder
-    remedy, verify = all_steps(finding, report.node_names) if finding else ([], [])
-    steps = [*remedy, *verify]
-    block = partial(_step_block, remedies=len(remedy), terminal=terminal)
-    room = ROWS - len(head) - len(_footer(len(steps), terminal))
+    plan = plan_of(finding, report.node_names) if finding else []
+    room = ROWS - len(head) - len(_footer(len(plan), terminal))
     reserved = len(_explanation(headline, terminal, EXPLANATION_ROWS))
-    shown = _first_steps(steps, lambda tried: _rows(block(tried), terminal) <= room - reserved)
-    if not any(step.commands for step in shown):
-        more = _first_steps(steps, lambda tried: _rows(block(tried), terminal) <= room - min(reserved, _FIRST_ROWS))
-        shown = more if any(step.commands for step in more) else shown
-    todo = block(shown)
+    shown = _fitting_steps(plan, terminal, room - min(reserved, _FIRST_ROWS), room - reserved)
+    todo = _step_block(shown, terminal)
     why = _explanation(headline, terminal, room - _rows(todo, terminal))
     body = [*why, *todo]
     for extra in (*_other_findings(report, terminal), _deciding_line(report, terminal)):
         body += extra if _rows([*body, *extra], terminal) <= room else []
-    whole = sum(step == original for step, original in zip(shown, steps, strict=False))
-    return [*head, *body, *_footer(len(steps) - whole, terminal)]
+    return [*head, *body, *_footer(sum(step not in shown for step in plan), terminal)]
 
 
-def _state(report: Report, terminal: Terminal) -> list[str]:
+def _state(report: Summary, terminal: Terminal) -> list[str]:
     state = list(answer(report, terminal))
     return state if len(state) <= ANSWER_ROWS else [*state[: ANSWER_ROWS - 1], "  …"]
 
@@ -121,46 +114,54 @@ def _may_end(text: str, place: int) -> bool:
     return text[place] == " " or columns(text[place]) > 1
 
 
-def _first_steps(steps: Sequence[RemedyStep], fit: Callable[[list[RemedyStep]], bool]) -> list[RemedyStep]:
-    """Return the first steps that fit; the one with the first command may lose its last commands."""
-    shown: list[RemedyStep] = []
-    for step in steps:
-        part = next((part for part in _beginnings(step, shown) if fit([*shown, part])), None)
-        shown += [part] if part else []
+def _fitting_steps(plan: list[RemedyStep], terminal: Terminal, most: int, usual: int) -> list[RemedyStep]:
+    """Return the first step of each kind and the first command in `most` rows, and more steps in `usual` rows."""
+    first = first_steps(plan)
+    if _rows(_step_block(first, terminal), terminal) > most:
+        first = []
+    shown = {step.number: step for step in first}
+    for step in (step for step in plan if step.number not in shown):
+        has_command = any(earlier.commands for earlier in shown.values())
+        part = next(
+            (
+                part
+                for part in ((step,) if has_command else _beginnings(step))
+                if _rows(_step_block([*shown.values(), part], terminal), terminal) <= (usual if has_command else most)
+            ),
+            None,
+        )
+        shown |= {part.number: part} if part else {}
         if part != step:
             break
-    return shown
+    return list(shown.values())
 
 
-def _beginnings(step: RemedyStep, before: Sequence[RemedyStep]) -> Iterator[RemedyStep]:
+def _beginnings(step: RemedyStep) -> Iterator[RemedyStep]:
+    """Yield a step, then the same without its last commands."""
     yield step
-    if not any(earlier.commands for earlier in before):
-        counts = range(min(len(step.commands), ROWS) - 1, 0, -1)
-        yield from (step._replace(commands=step.commands[:count]) for count in counts)
+    counts = range(min(len(step.commands), ROWS) - 1, 0, -1)
+    yield from (step._replace(commands=step.commands[:count]) for count in counts)
 
 
-def _step_block(steps: Sequence[RemedyStep], remedies: int, terminal: Terminal) -> list[str]:
-    """Return the rows of steps, of which those after the first `remedies` verify."""
-    rows = [""] if steps else []
-    for number, step in enumerate(steps):
-        rows += [terminal.paint(terminal.say("Verify"), "head")] if number == remedies else []
-        rows += step_lines(number + 1, step, terminal)
-    return rows
+def _step_block(shown: Iterable[RemedyStep], terminal: Terminal) -> list[str]:
+    rows = list(steps(sorted(shown, key=lambda step: step.number), terminal, spaced=False))
+    return ["", *rows] if rows else []
 
 
-def _other_findings(report: Report, terminal: Terminal) -> Iterator[list[str]]:
+def _other_findings(report: Summary, terminal: Terminal) -> Iterator[list[str]]:
     """Yield the rows of the first other errors; where no finding leads, of any others on what happened."""
     others = [
         found
         for found in report.other_findings
-        if found.severity == "error" or not (report.verdict.finding or found.claim.is_about_future)
+        if (found.severity == "error" or not (report.verdict.finding or found.claim.is_about_future))
+        and found.title not in (report.verdict.cause or "")
     ]
     for finding in others[:MOST_OTHERS]:
         text = terminal.say("{label}: {text}", label=Phrase("Also found"), text=short_title(finding.title))
         yield _cut(text, _FIRST_ROWS, terminal, later="  ")
 
 
-def _deciding_line(report: Report, terminal: Terminal) -> list[str]:
+def _deciding_line(report: Summary, terminal: Terminal) -> list[str]:
     proof = report.proof(report.verdict.evidence)
     return ["", *quoted_line(proof.first[0], proof.marked, terminal)] if proof.first else []
 

@@ -8,17 +8,17 @@ from ha_report.incident.finding import Aspect
 from ha_report.translation import Phrase
 from reports.control_characters import one_line
 from reports.finding_parts import labelled_parts
-from reports.remedy_steps import all_steps
+from reports.remedy_steps import plan_of, sections
 from reports.terminal_style import columns, padded
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
+    from collections.abc import Iterable, Iterator, Sequence
 
     from ha_report.incident.finding import Finding
     from ha_report.incident.model import Evidence
     from reports.finding_parts import LabelledParts
     from reports.remedy_steps import RemedyStep, StepCommand
-    from reports.report_data import Report, Verdict
+    from reports.report_data import Report, Summary, Verdict
     from reports.terminal_style import Terminal
 
 ANSWER_STYLES = {"bad": "error", "doubtful": "warning", "good": "notice"}
@@ -27,7 +27,7 @@ COMMAND_INDENT = "     "
 _RUNNING_TEXT = (Aspect.CAUSE, Aspect.IMPACT)  # their parts are one paragraph
 
 
-def answer(report: Report, terminal: Terminal) -> Iterator[str]:
+def answer(report: Summary, terminal: Terminal) -> Iterator[str]:
     """Yield what is down now; a line for each kind of trouble, then the rest."""
     for part in report.answer:
         if part.kind in ANSWER_STYLES:
@@ -52,7 +52,7 @@ def verdict(report: Report, terminal: Terminal) -> Iterator[str]:
     yield ""
     yield from explanation(headline.finding, terminal) if headline.finding else terminal.wrapped(headline.cause or "")
     if found := headline.finding or headline.reminder:
-        yield from steps(found, report, terminal)
+        yield from steps(plan_of(found, report.node_names), terminal)
     if headline.evidence:
         proof = report.proof(headline.evidence)
         yield from terminal.heading(say("Proof") if headline.finding else say("Log lines about it"))
@@ -110,20 +110,17 @@ def quoted_line(line: Evidence, marked: Sequence[str], terminal: Terminal) -> It
     yield from terminal.marked(terminal.wrapped(line.text, "    "), marked)
 
 
-def steps(finding: Finding, report: Report, terminal: Terminal) -> Iterator[str]:
-    """Yield remedy and verification in numbered steps."""
-    say, number = terminal.say, 0
-    for title, found in zip((say("Remedy"), say("Verify")), all_steps(finding, report.node_names), strict=True):
-        if found:
-            yield from terminal.heading(title)
+def steps(plan: Iterable[RemedyStep], terminal: Terminal, *, spaced: bool = True) -> Iterator[str]:
+    """Yield numbered steps below the heading of their kind."""
+    for heading, found in sections(list(plan)):
+        yield from terminal.heading(terminal.say.text(heading))[not spaced :]
         for step in found:
-            number += 1
-            yield from step_lines(number, step, terminal)
+            yield from step_lines(step, terminal)
 
 
-def step_lines(number: int, step: RemedyStep, terminal: Terminal) -> Iterator[str]:
+def step_lines(step: RemedyStep, terminal: Terminal) -> Iterator[str]:
     """Yield a step; commands that follow each other with the same machine and effect have one label."""
-    yield from terminal.wrapped(f"{number}. {terminal.say.text(step.sentence or '')}", "  ", COMMAND_INDENT)
+    yield from terminal.wrapped(f"{step.number}. {terminal.say.text(step.sentence or '')}", "  ", COMMAND_INDENT)
     shells = [command.shell for command in step.commands if command.shell]
     before = ""
     for command in step.commands:

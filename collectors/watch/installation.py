@@ -26,12 +26,15 @@ REMOVE = (
 )
 
 
-def switch_on(access: ssh.Access, nodes: Iterable[str], program: str, keep: int) -> Mapping[str, str]:
+def switch_on(
+    access: ssh.Access, nodes: Iterable[str], program: str, keep: int, then: Path | None = None
+) -> Mapping[str, str]:
     """Install the agent on all nodes, then tell the cluster of it; return the problem of each node that has one.
 
     With a problem, the cluster is told nothing.  Raises UserError if the cluster refuses.
     """
     settings = {"program": program, "keep": str(keep), "alert": (HERE / "alert.sh").read_text("utf-8").rstrip("\n")}
+    settings["then_option"] = shlex.join(["--then", str(then)]) if then else ""
     problems = _on_all(access, nodes, _program("install_watch", settings))
     if not problems:
         _tell_cluster(ADD)

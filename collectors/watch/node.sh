@@ -1,8 +1,9 @@
 #!/bin/sh
 # Installs and removes what lets a node gather bundles by itself.  installation.py puts before it the settings: program, the
-# path of ha-report, keep, the number of bundles, and alert, the text of alert.sh.  It calls `install_watch` or `remove_watch`.
+# path of ha-report, keep, the number of bundles, then_option, the quoted option --then, and alert, the text of alert.sh.
+# It calls `install_watch` or `remove_watch`.
 
-: "${program=}" "${keep=}" "${alert=}"
+: "${program=}" "${keep=}" "${then_option=}" "${alert=}"
 
 PATH=$PATH:/usr/sbin:/sbin
 home=/var/lib/ha-report
@@ -18,12 +19,15 @@ install_watch() {
     [ "$(id -u)" = 0 ] || fail 'only root may install it'
     [ -x "$program" ] || program=$(command -v ha-report) || fail 'ha-report is not installed'
     "$program" watch --help </dev/null >/dev/null 2>&1 || fail "$program has no watch: it is too old"
+    if [ "$then_option" ]; then
+        refusal=$(eval "\"\$program\" watch gather $then_option" </dev/null 2>&1) || fail "${refusal#Error: }"
+    fi
     command -v sudo >/dev/null || fail 'sudo is not installed, by which Pacemaker starts the gathering'
     mkdir -p "$home/bundles" || exit
     chmod 700 "$home/bundles"
     printf '%s\n' "$alert" >"$home/alert" || exit
     # Nothing of the caller gets here but one line of standard input; sudo sets the environment.
-    printf '#!/bin/sh\nexec "%s" watch gather --keep %s\n' "$program" "$keep" >"$home/gather" || exit
+    printf '#!/bin/sh\nexec "%s" watch gather --keep %s\n' "$program" "$keep${then_option:+ $then_option}" >"$home/gather" || exit
     chmod 755 "$home/alert" "$home/gather"
     allow_gathering
 }

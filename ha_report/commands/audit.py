@@ -22,7 +22,7 @@ from ha_report.incident.audit_result import Audit
 from ha_report.incident.check_result import Level
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
-from reports.audit import json_audit, terminal, words
+from reports.audit import json_audit, monitoring, terminal, words
 from reports.language import language_of
 
 _NOT_REHEARSED = "no failover was rehearsed, as the files have no CIB with a service that runs"
@@ -30,8 +30,7 @@ _NOT_REHEARSED = "no failover was rehearsed, as the files have no CIB with a ser
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
 @click.argument("sources", nargs=-1, metavar="[SOURCE]...")
-@click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", show_default=True,
-              help="Format of the output.")  # fmt: skip
+@options.form
 @click.option("-o", "--output", "dest", type=click.Path(path_type=Path), metavar="PAGE",
               help="Also write an HTML page; in a directory, it is audit.html.")  # fmt: skip
 @click.option("-Z", "--force", is_flag=True, help="Replace an existing page.")
@@ -83,6 +82,7 @@ def audit(
     access = [*(["--user", user] if user else []), *(["--ssh-config", ssh_config] if ssh_config else []), *["--sudo"] * sudo]  # fmt: skip
     if sources and access:
         raise click.UsageError("--user, --ssh-config and --sudo are for gathering: leave them out, or give no SOURCE.")
+    options.refuse_check(form, check=check)
     page = _free_page(dest, force=force) if dest else None
     deviations = read_deviations(accept, names_of_checks()) if accept else []
     with (
@@ -94,6 +94,12 @@ def audit(
         _write(page, result, language)
     if form == "json":
         click.echo(json_audit.render(result), nl=False)
+    elif form == "prometheus":
+        click.echo(monitoring.prometheus(result))
+    elif form == "nagios":
+        click.echo(monitoring.nagios(result))
+        print_problems([*missing, *unread])
+        sys.exit(monitoring.status_of(result).value)
     else:
         screen.print_paged("\n".join(terminal.lines(result, options.terminal(language), everything=everything)), pager=pager)  # fmt: skip
     problems = [*missing, *unread, *[_NOT_REHEARSED] * (check and not result.scenarios)]

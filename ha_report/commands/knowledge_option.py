@@ -21,9 +21,9 @@ def with_knowledge(command: Callable[..., None]) -> Callable[..., None]:
     A broken file is named and left out, and the result is partial: a typing mistake must not cost the report on an outage.
     """
 
-    @click.option("--knowledge", "folders", multiple=True, metavar="DIR",
-                  type=click.Path(exists=True, file_okay=False, readable=False, path_type=Path),
-                  help="Also use the symptoms in DIR/*.toml, besides those in /etc/ha-report/knowledge and ~/.config/ha-report/knowledge.")  # fmt: skip
+    @click.option("--knowledge", "folders", multiple=True, metavar="PATH",
+                  type=click.Path(exists=True, readable=False, path_type=Path),
+                  help="Also use the symptoms in this file, or in the *.toml files of this directory, besides those in /etc/ha-report/knowledge and ~/.config/ha-report/knowledge.")  # fmt: skip
     @wraps(command)
     def run(folders: tuple[Path, ...], **given: Any) -> None:
         files, problems = site_files(folders)

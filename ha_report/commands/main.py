@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import os
 from importlib import import_module
+from itertools import pairwise
+from typing import Any
 
 import click
 
@@ -32,6 +34,7 @@ Exit status:
   2  wrong command line
   3  partial result; the messages name what could not be read
   4  with --check only: a finding has severity error, a failover will fail, or a symptom file has a mistake
+With --format nagios: 0 OK, 1 warning, 2 critical, 3 unknown.
 """
 
 
@@ -55,7 +58,20 @@ class _Commands(click.Group):
 
     def parse_args(self, context: click.Context, arguments: list[str]) -> list[str]:
         is_show = not context.resilient_parsing and _means_show(arguments)
+        context.meta["is_plugin"] = "--format=nagios" in arguments or ("--format", "nagios") in pairwise(arguments)
         return super().parse_args(context, ["show", *arguments] if is_show else arguments)
+
+    def invoke(self, context: click.Context) -> Any:
+        try:
+            return super().invoke(context)
+        except click.ClickException as error:
+            if not context.meta.get("is_plugin"):
+                raise
+            # Monitoring would take the usual statuses 1 and 2 for the state of the cluster.
+            from reports.monitoring import Status, plugin_line  # noqa: PLC0415 - --help loads no report
+
+            click.echo(plugin_line(Status.UNKNOWN, error.format_message().splitlines()[:1]))
+            context.exit(Status.UNKNOWN.value)
 
     def resolve_command(
         self, context: click.Context, arguments: list[str]

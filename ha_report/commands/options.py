@@ -89,6 +89,14 @@ force = click.option("-Z", "--force", is_flag=True, help="Replace an existing re
 redact = click.option(
     "--redact/--no-redact", default=True, help="Mask passwords, keys and tokens in the output. [default: yes]"
 )
+form = click.option(
+    "--format",
+    "form",
+    type=click.Choice(["text", "json", "nagios", "prometheus"]),
+    default="text",
+    show_default=True,
+    help="Format of the output. With nagios, the exit status is that of a plugin: 0 OK, 1 warning, 2 critical, 3 unknown.",
+)
 pager = click.option("--pager/--no-pager", default=True, help=screen.PAGER_HELP)
 quiet = click.option("-q", "--quiet", is_flag=True, help="Print only errors.")
 _from = click.option(
@@ -114,6 +122,12 @@ cluster = click.option(
     help="If the files cover several clusters, choose the one with this name or node. [default: the one in most trouble]",
 )
 reading = together(_from, _to, timezone(FROM_FILES), cluster, language, unpack_limit, _jobs)
+
+
+def refuse_check(form: str, *, check: bool) -> None:
+    """Raise a usage error if two options ask for an exit status."""
+    if check and form == "nagios":
+        raise click.UsageError("--format nagios has its own exit status: leave out --check.")
 
 
 def terminal(language: str) -> Terminal:

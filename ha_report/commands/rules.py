@@ -17,6 +17,7 @@ import click
 from ha_report import knowledge_check
 from ha_report.commands import screen
 from ha_report.commands.knowledge_option import with_knowledge
+from ha_report.commands.problems import print_problems
 from ha_report.diagnosis.advice import is_command
 from ha_report.diagnosis.advice.symptom_steps import command_of, lines_of
 from ha_report.diagnosis.engine import rules as every
@@ -29,6 +30,7 @@ from ha_report.incident.incident import Readings
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.model import Advice, Step, Symptom
 from ha_report.knowledge.schema import SCHEMA
+from ha_report.knowledge.site import symptom_paths
 from ha_report.knowledge.symptom_file import SymptomFile
 
 _PIPED_WIDTH = 100
@@ -37,9 +39,9 @@ _OPTIONAL = when_used(r"\{\w+\|\}")  # an argument that a command can do without
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
-@click.argument("names", nargs=-1, metavar="[RULE | WORD... | --check FILE...]")
+@click.argument("names", nargs=-1, metavar="[RULE | WORD... | --check PATH...]")
 @click.option("--check", is_flag=True,
-              help="Test your own symptom files: syntax, examples, near misses, placeholders and speed.")  # fmt: skip
+              help="Test your own symptom files, or directories of them: syntax, examples, near misses, placeholders and speed.")  # fmt: skip
 @click.option("--schema", is_flag=True, help="Print the JSON schema of symptom files, for editors.")
 @click.option("--pager/--no-pager", default=True, help=screen.PAGER_HELP)
 @with_knowledge
@@ -56,13 +58,23 @@ def rules(names: tuple[str, ...], check: bool, schema: bool, pager: bool) -> Non
     if schema and (names or check):
         raise click.UsageError("--schema takes no other argument.")
     if check and not names:
-        raise click.UsageError("--check needs a FILE.")
+        raise click.UsageError("--check needs a file or a directory.")
     if schema:
         click.echo(SCHEMA.read_text("utf-8"), nl=False)
     elif not check:
         screen.print_paged("\n".join(_looked_up(names)), pager=pager)
-    elif sum(map(_mistakes_in, names)):
+    elif _mistakes_under(names):
         sys.exit(CHECK_FAILED)
+
+
+def _mistakes_under(names: Iterable[str]) -> int:
+    """Check files, and the files in folders; one that would not be used counts as a mistake."""
+    problems: list[str] = []
+    paths = list(symptom_paths(map(Path, names), problems))
+    if not (paths or problems):
+        raise UserError(f"There is no *.toml file in {', '.join(names)}.")
+    print_problems(problems)
+    return len(problems) + sum(_mistakes_in(str(path)) for path in paths)
 
 
 def _mistakes_in(name: str) -> int:

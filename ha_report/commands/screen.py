@@ -29,8 +29,9 @@ def wants_colour() -> bool:
 
 
 def terminal_width() -> int | None:
-    """Return the columns of the terminal; None if the output goes elsewhere."""
-    return max(shutil.get_terminal_size().columns, NARROWEST) if sys.stdout.isatty() else None
+    """Return the columns of the terminal; None if the output goes elsewhere, and COLUMNS does not give them."""
+    is_known = sys.stdout.isatty() or os.environ.get("COLUMNS", "").lstrip("0").isdecimal()
+    return max(shutil.get_terminal_size().columns, NARROWEST) if is_known else None
 
 
 def width() -> int:

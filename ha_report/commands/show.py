@@ -1,4 +1,7 @@
-"""The command `show`: prints the report in the terminal."""
+"""The command `show`: prints the report in the terminal.
+
+Each output imports its own modules: loading them takes longer than a small report, and a plugin runs every minute.
+"""
 
 from __future__ import annotations
 
@@ -13,21 +16,24 @@ from ha_report.commands import options, screen
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.problems import exit_with_problems, print_problems
 from ha_report.commands.progress import progress_bar
-from ha_report.diagnosis.engine import diagnosis_of
-from ha_report.diagnosis.trace import trace_of
+from ha_report.diagnosis.engine import Diagnosis, diagnosis_of
 from ha_report.errors import CHECK_FAILED
+from ha_report.incident.incident import Incident
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from ha_report.sources import STDIN
-from reports import terminal, terminal_brief
-from reports.build_report import build_report
+from reports import monitoring
+from reports.build_summary import build_summary
 from reports.control_characters import visible
-from reports.report_data import Report
+from reports.report_data import Summary
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
 @click.argument("sources", nargs=-1, metavar="[SOURCE]...")
 @click.option("-b", "--brief", is_flag=True, help="Print one screen: what is down, why, and the first steps.")
+@click.option("-a", "--all", "everything", is_flag=True,
+              help="Also print the files that were read, and known bugs of which the files show no sign.")  # fmt: skip
+@options.form
 @options.reading
 @options.redact
 @options.pager
@@ -37,6 +43,8 @@ from reports.report_data import Report
 def show(
     sources: tuple[str, ...],
     brief: bool,
+    everything: bool,
+    form: str,
     begin: str | None,
     end: str | None,
     zone: tzinfo | None,
@@ -57,10 +65,14 @@ def show(
     \b
     ha-report show --brief incident.tar.xz
     ha-report show /var/log/pacemaker/pacemaker.log
+    ha-report show --format json incident.tar.xz
+    cibadmin --query | ha-report show --format nagios
     ssh node01 journalctl -o short-iso -u pacemaker | ha-report show -
     """  # noqa: D301 - click wants the backspace itself
-    if brief and trace:
-        raise click.UsageError("Give --brief or --trace, not both.")
+    views = {"--brief": brief, "--all": everything, "--trace": trace, f"--format {form}": form != "text"}
+    if len(chosen := [name for name, is_given in views.items() if is_given]) > 1:
+        raise click.UsageError(f"Give {chosen[0]} or {chosen[1]}, not both.")
+    options.refuse_check(form, check=check)
     if not (sources or screen.has_piped_input()):
         raise click.UsageError("Give a SOURCE, or pipe a log into the command.")
     window = options.window_of(begin, end, zone)
@@ -71,23 +83,48 @@ def show(
         ) as (incident, problems),
     ):
         diagnosis, mask = diagnosis_of(incident), Mask(incident, secrets=redact)
-        encoding = sys.stdout.encoding or "ascii"
         if trace:
-            lines = [visible(line.replace("\n", " ")) for line in trace_of(incident, diagnosis, mask(diagnosis.claims))]
-            text = "\n".join(lines or ["No rule made a claim."]).encode(encoding, "replace").decode(encoding)
+            text = _trace(incident, diagnosis, mask)
+        elif brief or form != "text":
+            summary = mask(build_summary(incident, diagnosis.findings, version=__version__))
+            text = _short(summary, form, language)
         else:
-            report = mask(build_report(incident, diagnosis.findings, version=__version__))
-            text = "\n".join(_lines(report, encoding, language, brief=brief))
-    screen.print_paged(text, pager=pager and not brief)
+            text = _whole(incident, diagnosis, mask, language, everything=everything)
+    screen.print_paged(text, pager=pager and not brief and form == "text")
+    if form == "nagios":
+        print_problems(problems)
+        sys.exit(monitoring.status_of(summary.state).value)
     if check and any(finding.severity == "error" for finding in diagnosis.findings):
         print_problems(problems)
         sys.exit(CHECK_FAILED)
     exit_with_problems(problems)
 
 
-def _lines(report: Report, encoding: str, language: str, *, brief: bool) -> list[str]:
-    if brief:
-        return terminal_brief.lines(report, options.terminal(language))
-    return terminal.lines(
-        report, colour=screen.wants_colour(), encoding=encoding, language=language, width=screen.width()
-    )
+def _short(summary: Summary, form: str, language: str) -> str:
+    if form == "json":
+        from reports import json_verdict  # noqa: PLC0415
+
+        return json_verdict.render(summary)
+    if form == "text":
+        from reports import terminal_brief  # noqa: PLC0415
+
+        return "\n".join(terminal_brief.lines(summary, options.terminal(language)))
+    return monitoring.nagios(summary) if form == "nagios" else monitoring.prometheus(summary)
+
+
+def _whole(incident: Incident, diagnosis: Diagnosis, mask: Mask, language: str, *, everything: bool) -> str:
+    from reports import terminal  # noqa: PLC0415
+    from reports.build_report import build_report  # noqa: PLC0415
+
+    report = mask(build_report(incident, diagnosis.findings, version=__version__))
+    look = {"encoding": sys.stdout.encoding or "ascii", "language": language}
+    lines = terminal.lines(report, colour=screen.wants_colour(), width=screen.width(), everything=everything, **look)
+    return "\n".join(lines)
+
+
+def _trace(incident: Incident, diagnosis: Diagnosis, mask: Mask) -> str:
+    from ha_report.diagnosis.trace import trace_of  # noqa: PLC0415
+
+    encoding = sys.stdout.encoding or "ascii"
+    lines = [visible(line.replace("\n", " ")) for line in trace_of(incident, diagnosis, mask(diagnosis.claims))]
+    return "\n".join(lines or ["No rule made a claim."]).encode(encoding, "replace").decode(encoding)

@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
+import io
 import os
 import shutil
 import sys
 import syslog
 import time
+from contextlib import redirect_stdout, suppress
 from pathlib import Path
 
 import click
 
 from collectors import nodes
 from collectors.node.ssh import Access
-from collectors.watch import incidents, installation
+from collectors.watch import incidents, installation, site_program
 from ha_report.commands.collect import collect
 from ha_report.errors import PARTIAL, UserError
 
@@ -36,8 +38,10 @@ def watch() -> None:
 @watch.command()
 @click.option("--keep", type=click.IntRange(1, 1000), default=KEEP, show_default=True, metavar="N",
               help="Keep the last N bundles on each node.")  # fmt: skip
+@click.option("--then", type=click.Path(path_type=Path, readable=False), metavar="PROGRAM",
+              help="After each collection, run PROGRAM as root, with the output of show --format json on its input. It must be on all nodes, and only root may be able to change it and its directories.")  # fmt: skip
 @_ssh_options
-def on(keep: int, ssh_options: tuple[str, ...]) -> None:
+def on(keep: int, then: Path | None, ssh_options: tuple[str, ...]) -> None:
     """Enable automatic collection on all nodes of the cluster.
 
     Installs an alert agent on each node over ssh, and adds it to the cluster's configuration. At the
@@ -45,7 +49,7 @@ def on(keep: int, ssh_options: tuple[str, ...]) -> None:
     """
     access = Access(options=ssh_options)
     members = _members(access)
-    problems = installation.switch_on(access, members, _program(), keep)
+    problems = installation.switch_on(access, members, _program(), keep, then and then.absolute())
     for node, problem in problems.items():
         click.echo(f"ha-report: {node}: {problem}", err=True)
     if problems:
@@ -86,17 +90,28 @@ def list_bundles() -> None:
 
 @watch.command(hidden=True)
 @click.option("--keep", type=click.IntRange(1, 1000), default=KEEP, metavar="N", help="Keep the last N bundles.")
-def gather(keep: int) -> None:
-    """Gather a bundle if the failure on standard input begins an incident; the alert agent calls it."""
+@click.option(
+    "--then", type=click.Path(path_type=Path, readable=False), metavar="PROGRAM", help="Run PROGRAM afterwards."
+)
+def gather(keep: int, then: Path | None) -> None:
+    """Gather a bundle if the failure on standard input begins an incident; the alert agent calls it.
+
+    Without a failure, only check PROGRAM.
+    """
     home = installation.HOME
     failure = sys.stdin.readline(FAILURE_CHARACTERS).strip()
+    if not failure and then and (reason := site_program.objection(then)):
+        raise UserError(reason)
     if not failure or not home.is_dir() or not incidents.begins_incident(home / STATE, failure, time.time()):
         return
     (home / GATHERING).write_text(f"{os.getpid()}\n")
     os.nice(10)
     time.sleep(SETTLE_S)
     syslog.openlog("ha-report")
-    syslog.syslog(syslog.LOG_NOTICE, f"{failure}: {_gathered(home / BUNDLES / time.strftime('%Y%m%d-%H%M%S'))}")
+    dest = home / BUNDLES / time.strftime("%Y%m%d-%H%M%S")
+    syslog.syslog(syslog.LOG_NOTICE, f"{failure}: {_gathered(dest)}")
+    if then and (problem := _handed_over(dest, then)):
+        syslog.syslog(syslog.LOG_ERR, f"{failure}: {problem}")
     incidents.remove_oldest(home / BUNDLES, keep)
     (home / GATHERING).unlink(missing_ok=True)
 
@@ -112,6 +127,19 @@ def _gathered(dest: Path) -> str:
     except UserError as error:
         return f"no bundle was gathered: {error.message}"
     return f"the report is in {dest}/index.html"
+
+
+def _handed_over(bundle: Path, program: Path) -> str | None:
+    """Run the site's program with the verdict on a bundle; return what went wrong."""
+    from ha_report.commands.show import show  # noqa: PLC0415 - the other commands of watch need no diagnosis
+
+    verdict = io.StringIO()
+    try:
+        with redirect_stdout(verdict), suppress(SystemExit):  # the bundle has not everything
+            show.main(["--format", "json", str(bundle)], "ha-report", standalone_mode=False)
+    except UserError as error:
+        return f"{program} was not run: {error.message}"
+    return site_program.run(program, verdict.getvalue().strip(), bundle)
 
 
 def _members(access: Access) -> tuple[str, ...]:

@@ -176,6 +176,7 @@ def _with_aftermath(incident: Incident, failures: list[Failure], finding: Findin
         title=finding.title + _and_fenced(followed.fenced),
         evidence=joined(finding.evidence, quotes(incident, followed.sources)),
         remedy=(*_still_needed(incident, failures, finding.remedy), *followed.remedy),
+        workaround=tuple(followed.remedy),
         parts=(*finding.parts, *unknown, *(Part(Aspect.IMPACT, sentence) for sentence in followed.sentences)),
         claim=finding.claim._replace(over_us=end_of_failures(incident, failures)),
     )

@@ -9,6 +9,7 @@ import ha_report.diagnosis.rules
 from ha_report.diagnosis import graph
 from ha_report.diagnosis.graph import Edge
 from ha_report.diagnosis.impact.past_troubles import as_of_now
+from ha_report.diagnosis.impact.restoring_steps import with_restoring_steps
 from ha_report.diagnosis.ranking import Rank, ranks_of
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.wording import findings_in_words
@@ -73,7 +74,8 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
         edges.append(edge)
         kept[edge.target] = graph.as_deep_as(claims[edge.source], kept[edge.target])
     ranks = ranks_of(incident, kept, rows)
-    return Diagnosis(findings_in_words(incident, claims, edges, list(ranks)), claims, edges, ranks)
+    findings = findings_in_words(incident, claims, edges, list(ranks))
+    return Diagnosis([with_restoring_steps(incident, finding) for finding in findings], claims, edges, ranks)
 
 
 def _is_background(finding: Finding) -> bool:

@@ -33,8 +33,15 @@ def format_answer(answer: Answer, form: str, width: int | None = None) -> str:
 
 
 def table(answer: Answer, width: int | None = None) -> str:
-    """Return aligned columns with their names above, numbers to the right; long cells are wrapped to fit `width`."""
-    cells = [list(answer.columns), *([cell(value, whole=bool(width)) for value in row] for row in answer.rows)]
+    """Return aligned columns with their names above, numbers to the right; long cells are wrapped to fit `width`.
+
+    The name of a column of times says their zone.
+    """
+    names = [
+        f"{name} (UTC)" if any(isinstance(row[place], datetime) for row in answer.rows) else name
+        for place, name in enumerate(answer.columns)
+    ]
+    cells = [names, *([cell(value, whole=bool(width)) for value in row] for row in answer.rows)]
     widths = _fitted([max(map(columns, column)) for column in zip(*cells, strict=True)], width)
     if widths is None:
         return _records(cells, width or WIDEST)

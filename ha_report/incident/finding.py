@@ -49,3 +49,5 @@ class Finding(NamedTuple):
     claim: Claim = Claim()  # the same as data, for decisions
     # Rules give the parts besides `cause`.  A finished finding has its cause among them, and all of them in `cause`.
     parts: tuple[Part, ...] = ()
+    restore: tuple[str, ...] = ()  # the lines of `remedy` that bring a service back; the others fix the cause
+    workaround: tuple[str, ...] = ()  # those that do so at once, whatever the cause

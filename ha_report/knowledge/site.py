@@ -31,7 +31,7 @@ def site_files(folders: Iterable[Path] = ()) -> tuple[SiteFiles, list[str]]:
     """Return the usable files of the usual folders and of `folders`, and a line for each that is left out."""
     files: list[tuple[str, bytes]] = []
     problems: list[str] = []
-    for path in _paths([*filter(os.path.isdir, usual_folders()), *folders], problems):
+    for path in symptom_paths([*filter(os.path.isdir, usual_folders()), *folders], problems):
         try:
             file = SymptomFile(str(path), path.read_bytes())
         except OSError as problem:
@@ -44,8 +44,12 @@ def site_files(folders: Iterable[Path] = ()) -> tuple[SiteFiles, list[str]]:
     return tuple(files), problems
 
 
-def _paths(folders: Iterable[Path], problems: list[str]) -> Iterator[Path]:
+def symptom_paths(folders: Iterable[Path], problems: list[str]) -> Iterator[Path]:
+    """Yield the symptom files in folders; a path that is no folder is such a file, whatever its name."""
     for folder in folders:
+        if not os.path.isdir(folder):  # noqa: PTH112 - Path.is_dir raises an error where it may not look
+            yield folder
+            continue
         try:
             for path in sorted(path for path in folder.iterdir() if path.name[0] != "."):
                 if path.suffix.lower() == ".toml":

@@ -42,7 +42,7 @@ from reports.language import Language, language_of
 from reports.local_times import in_local_time
 from reports.node_cards import counts_by_node, counts_by_resource
 from reports.postmortem.as_markdown import text_of
-from reports.remedy_steps import all_steps, has_alternatives, remedy_steps
+from reports.remedy_steps import has_alternatives, plan_of, remedy_steps, sections
 from reports.timeline.layout import TimelineLayout
 from reports.timeline.svg import SvgWriter
 
@@ -158,7 +158,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "nodes_of": partial(nodes_of, report),
         "below": findings_below(report),
         "finding_markdown": partial(finding_markdown, report=report, say=say),
-        "all_steps": partial(all_steps, nodes=report.node_names),
+        "sections_of": lambda finding: list(sections(plan_of(finding, report.node_names))),
         "remedy_steps": partial(remedy_steps, nodes=report.node_names),
         "risky": risky_settings(report),
         "folder": folder,
@@ -201,7 +201,7 @@ def shell_switch(report: Report) -> str | None:
     below = findings_below(report)
     for section, findings in (("verdict", report.headlines), ("findings", (*below.shown, *below.advice))):
         for finding in findings:
-            if any(map(has_alternatives, all_steps(finding, report.node_names))):
+            if has_alternatives(plan_of(finding, report.node_names)):
                 return section
     return None
 

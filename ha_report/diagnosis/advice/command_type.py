@@ -22,6 +22,12 @@ if TYPE_CHECKING:
 Tool = Literal["pacemaker", "crm", "pcs", "fence agent", "system"]
 
 _PACEMAKER = when_used(r"(?:crm_\w+|stonith_admin|attrd_updater|cibadmin)$")
+_STARTS_NODE = when_used(r"systemctl start (?:corosync|pacemaker)|service (?:corosync|pacemaker|heartbeat) start")
+_RESUMES = when_used(
+    r"crm_resource .*--(?:cleanup|refresh|clear|un-move|delete-parameter target-role)\b"
+    r"|crm (?:node (?:online|ready)|resource (?:start|manage)) |pcs \w+ (?:unstandby|unmaintenance|enable|manage) "
+    r"|(?:crm configure property|pcs property set) (?:maintenance-mode|stop-all-resources)=false"
+)
 _NAME = when_used(r"\{(\w+)(?:\|([^{}]*))?\}")
 _PUT = when_used("\0(\\d+)\0")
 _UNKNOWN = "\0?\0"
@@ -68,6 +74,16 @@ class Command(str):
         if program.lstrip("'").startswith("fence_"):
             return "fence agent"
         return "pacemaker" if _PACEMAKER.match(program) else "system"
+
+    @property
+    def starts_node(self) -> bool:
+        """Whether it starts the cluster on a node."""
+        return bool(_STARTS_NODE.match(self.text))
+
+    @property
+    def resumes(self) -> bool:
+        """Whether it lets the cluster run a resource again, and repairs nothing."""
+        return self.starts_node or bool(_RESUMES.match(self.text))
 
     def on(self, node: str | None) -> Command:
         """Return the same command, to be run on `node`."""

@@ -1,0 +1,74 @@
+"""Builds the summary, which is all that the short outputs show, and the beginning of a report."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ha_report.incident.history.last_state import whereabouts
+from ha_report.incident.history.service_state import service_state
+from ha_report.incident.lines.line_map import in_original_lines
+from ha_report.times import utc
+from reports.answer import Clock, answer_of
+from reports.chapter_tabs import chapter_tabs
+from reports.event_rows import event_table
+from reports.no_failure import has_logs
+from reports.node_cards import node_cards
+from reports.proof_lines import proofs_of
+from reports.repeated_failures import group_failures
+from reports.report_data import AnswerPart, Summary
+from reports.verdict import verdict_of
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from ha_report.incident.finding import Finding
+    from ha_report.incident.incident import Incident
+    from reports.report_data import Verdict
+
+
+def build_summary(incident: Incident, findings: Sequence[Finding], *, version: str) -> Summary:
+    """Return the summary; `findings` are in their order, the root cause first."""
+    return in_original_lines(summary_as_read(incident, findings, version), incident.line_maps)
+
+
+def summary_as_read(incident: Incident, findings: Sequence[Finding], version: str) -> Summary:
+    """Return the summary with the numbers that lines have in the texts that were read, not in the original files."""
+    events = event_table(incident.event_rows, incident.failed_operations)
+    failure_groups = group_failures(incident.failed_operations)
+    begin, end = incident.window_us
+    window, state = (utc(begin), utc(end)), service_state(incident)
+    verdict = verdict_of(incident, findings, failure_groups, events, state)
+    tabs = chapter_tabs(incident, findings, verdict)
+    answer = answer_of(
+        state,
+        Clock(window, incident.zone),
+        has_failures=bool(failure_groups) or verdict.finding is not None,
+        is_healthy=verdict.is_healthy,
+        is_sure=not runs_where_it_failed(incident, verdict),
+        has_logs=has_logs(incident),
+        has_incidents=bool(tabs),
+        has_reminder=verdict.reminder is not None,
+    )
+    return Summary(
+        version=version,
+        zone=incident.zone,
+        window=window,
+        answer=(*answer, *(AnswerPart("source", None, caveat) for caveat in incident.caveats)),
+        state=state,
+        verdict=verdict,
+        cluster=incident.cluster,
+        cards=node_cards(incident, failure_groups),
+        failure_groups=failure_groups,
+        findings=tuple(findings),
+        events=events,
+        proofs=proofs_of(findings, verdict, events, incident.failed_operations),
+        chapters=tabs,
+    )
+
+
+def runs_where_it_failed(incident: Incident, verdict: Verdict) -> bool:
+    """Return whether the cluster runs the resource of an error on the node that the error names."""
+    finding = verdict.finding
+    if finding is None or finding.severity != "error" or finding.resource is None:
+        return False
+    return finding.node in whereabouts(incident, finding.resource).running
