@@ -35,6 +35,8 @@ SCRIPTS = (
     "limits.sh",
     "node.sh",
 )
+# paths.txt and accounts.txt look up what it names, so it comes before them.
+_NEEDS = Item("needs.txt", "needs | titled needs", "runs ldd on the services' programs, as nobody if root collects", 30)
 CAP_BYTES = 200 << 20
 ITEM_TIMEOUT_S = 10  # the limits of the items are written for this
 
@@ -55,6 +57,7 @@ class Window:
     service_config: str = "failed"  # a key of machine_items.SERVICE_CONFIG
     item_timeout_s: int = ITEM_TIMEOUT_S  # all limits grow with it
     login_s: int = 0  # the program may begin so long after `asked_s`
+    for_audit: bool = False  # also gather what each service uses
     is_open: bool = False  # it ends "now": on each node, when that has taken the cluster's status
 
 
@@ -64,7 +67,10 @@ def program(window: Window, only: Collection[str] | None = None, key: str = "") 
     "logs" and the name of any log stand for all logs, and "NAME/" for a folder.  What is named is collected even from a slow
     node.  Files get checksums only with a `key`.
     """
-    phases = {name: _chosen(rows, window.quick, only) for name, rows in collected_items.PHASES.items()}
+    phases = {}
+    for name, rows in collected_items.PHASES.items():
+        phases |= {"audit": (_NEEDS,)} if window.for_audit and name == "needs" else {}
+        phases[name] = _chosen(rows, window.quick, only)
     if window.wait_s:
         phases = {"wait": (waiting(window.wait_s),), **phases}
     folders = [folder for folder in collected_items.FOLDERS if only is None or f"{folder.name}/" in only]
@@ -127,6 +133,7 @@ def assembled(window: Window, phases: dict[str, tuple[Item, ...]], flow: list[st
     """Return the program that runs the lines of `flow`, in which `phase NAME` takes the items of that phase."""
     files = shlex.quote(" ".join(row.file for rows in phases.values() for row in rows))
     parts = ["#!/bin/sh", *_settings(window, key), f"item_files={files}", *map(_text, SCRIPTS)]
+    parts += [_text("audit.sh")] if "audit" in phases else []
     number = 0
     for name, rows in phases.items():
         if name == "journal":

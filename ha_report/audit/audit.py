@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
+from functools import reduce
 from typing import TYPE_CHECKING
 
 from ha_report import __version__
@@ -11,12 +12,14 @@ from ha_report.audit.accepted import Deviation, with_acceptance
 from ha_report.audit.margins import margins_of
 from ha_report.audit.problems import Kind
 from ha_report.audit.rehearsal import rehearsal_of
+from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of
-from ha_report.incident.audit_result import Audit, Problem
+from ha_report.incident.audit_result import Audit, Problem, Trial
 from ha_report.incident.check_result import CheckOutcome, CheckResult, Level
 from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.times import local_zone, utc
+from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
@@ -29,17 +32,20 @@ _ALSO_REHEARSED = {
     "spare-node": ("node-standby", "node-offline"),
     "capacity": ("capacity",),
     "two-node": ("no-quorum",),
-    "device-for-each-node": ("no-device",),
+    "device-for-each-node": ("no-device", "no-switch"),
     "device-state": ("device-disabled", "device-failed"),
     "device-placement": ("device-banned",),
     "address-network": ("no-segment", "interface-down", "no-interface"),
     "address-interface": ("no-interface",),
     "agents-installed": ("no-agent", "unit-masked", "probe-failed"),
-    "files-present": ("no-path",),
-    "accounts-present": ("no-account",),
+    "files-present": ("no-path", "other-content"),
+    "accounts-present": ("no-account", "other-ids"),
+    "certificates": ("expired",),
     "on-fail-block": ("on-fail",),
+    "on-fail-ignore": ("on-fail",),
 }
-_OF_ONE_PARAMETER = ("files-present", "accounts-present")  # a resource can have several such faults
+_MOST_MERGED = 4  # sentences in one title
+_OF_ONE_PARAMETER = ("files-present", "accounts-present", "certificates")  # a resource can have several such faults
 
 
 def names_of_checks() -> set[str]:
@@ -47,9 +53,9 @@ def names_of_checks() -> set[str]:
     return {kind.value for kind in Kind} | {check for subject in SUBJECTS for check in checks_in(subject)}
 
 
-def audit_of(incident: Incident, deviations: Iterable[Deviation] = ()) -> Audit:
+def audit_of(incident: Incident, deviations: Iterable[Deviation] = (), trials: Sequence[Trial] = ()) -> Audit:
     """Return the audit of a cluster."""
-    rehearsal, results = rehearsal_of(incident), checks_of(incident)
+    rehearsal, results = rehearsal_of(incident, trials), checks_of(incident)
     faults = [result for result in results if result.outcome is CheckOutcome.FAILED]
     found = [*rehearsal.problems, *(_problem(fault) for fault in faults if not _is_shown(fault, rehearsal.problems))]
     found.sort(key=lambda problem: list(Level).index(problem.level))
@@ -63,12 +69,13 @@ def audit_of(incident: Incident, deviations: Iterable[Deviation] = ()) -> Audit:
         nodes=tuple(known_nodes(incident)),
         services=rehearsal.services,
         scenarios=rehearsal.scenarios,
-        problems=tuple(problem for problem in problems if problem.accepted is None),
+        problems=_merged(problem for problem in problems if problem.accepted is None),
         accepted=tuple(problem for problem in problems if problem.accepted is not None),
         passed=tuple(result for result in results if result.outcome is CheckOutcome.PASSED),
         not_made=tuple(result for result in results if result.outcome is CheckOutcome.NOT_MADE),
         margins=margins_of(incident),
         notes=(*rehearsal.notes, *notes),
+        trials=tuple(trials),
     )
 
 
@@ -86,14 +93,48 @@ def _problem(fault: CheckResult) -> Problem:
     )
 
 
+def _merged(problems: Iterable[Problem]) -> tuple[Problem, ...]:
+    """Return one entry for the faults that one check finds on several nodes or in several settings."""
+    alike: dict[object, list[Problem]] = {}
+    for number, problem in enumerate(problems):
+        alike.setdefault(number if problem.scenarios else (problem.rule, problem.level, str(problem.why)), []).append(
+            problem
+        )
+    parts = (group[at : at + _MOST_MERGED] for group in alike.values() for at in range(0, len(group), _MOST_MERGED))
+    return tuple(reduce(_joined, part) for part in parts)
+
+
+def _joined(first: Problem, second: Problem) -> Problem:
+    fixes = [[_bound(step, problem.place) for step in problem.fix] for problem in (first, second)]
+    known = {(str(step), getattr(step, "node", None)) for step in fixes[0]}
+    return first._replace(
+        sentence=Phrase.joined((Phrase("{sentence}.", sentence=first.sentence), second.sentence)),
+        resources=tuple(dict.fromkeys((*first.resources, *second.resources))),
+        nodes=tuple(dict.fromkeys((*first.nodes, *second.nodes))),
+        proof=tuple(dict.fromkeys((*first.proof, *second.proof))),
+        fix=(*fixes[0], *(step for step in fixes[1] if (str(step), getattr(step, "node", None)) not in known)),
+    )
+
+
+def _bound(step: str, node: str | None) -> str:
+    """Return a step of a fix; a command for the problem's own node then names that node."""
+    return step.on(node) if isinstance(step, Command) and step.node is None and step.tool == "system" else step
+
+
+def _has_thing(problem: Problem, fault: CheckResult) -> bool:
+    """Return whether a problem is about the path or account of a fault."""
+    paths = [word for word in fault.sentence.split() if word.startswith("/")]
+    shares_line = not {line.text for line in fault.proof}.isdisjoint(line.text for line in problem.proof)
+    return shares_line or any(f"{path} differs" in problem.why for path in paths)
+
+
 def _is_shown(fault: CheckResult, problems: Sequence[Problem]) -> bool:
     """Return whether the rehearsal reports the fault of a check, and as no less severe."""
     levels, kinds = [*Level, None], _ALSO_REHEARSED.get(fault.id, ())
-    lines = {line.text for line in fault.proof}
     return any(
         kind in kinds and fault.resource in (None, resource) and fault.node in (None, node, *problem.nodes)
         for problem in (problems if kinds else ())
         if levels.index(problem.level) <= levels.index(fault.level)
-        and (fault.id not in _OF_ONE_PARAMETER or lines.intersection(line.text for line in problem.proof))
+        and (fault.id not in _OF_ONE_PARAMETER or _has_thing(problem, fault))
         for kind, resource, node in problem.causes
     )

@@ -18,6 +18,7 @@ class Cause(NamedTuple):
     resource: str | None = None
     node: str | None = None
     rc: int | None = None  # of a start that is certain to fail
+    is_intended: bool = False  # somebody wrote a constraint for this very service
 
 
 def in_cib(file: str, *lines: int | None) -> tuple[Source, ...]:

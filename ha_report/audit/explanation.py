@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.audit.cause import Cause, in_cib
+from ha_report.diagnosis.advice import networking, watch_attributes
+from ha_report.diagnosis.checks.cluster import using
 from ha_report.diagnosis.placement_remedies import is_after_failure, remedies
 from ha_report.incident.audit_result import Ending, Fate
-from ha_report.placement.model import Kind
+from ha_report.incident.configuration_lookups import agent_type, primitives_in
+from ha_report.incident.constraints import constraints
+from ha_report.placement.cib.values import line_of
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.nodes import node_reasons
 from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason
@@ -35,7 +40,9 @@ _MINOR = (
     "promoted-max",
     "unexplained",
 )
-_PLACED_BY_DESIGN = ("location", "opt-in", "discovery", "remote-node")
+_PLACED_BY_DESIGN = ("location", "opt-in", "discovery", "remote-node", "anti-colocation")
+# Agents that measure a node's network, with the attribute that they set unless the parameter name has another.
+_OF_CONNECTIVITY = {"ping": "pingd", "pingd": "pingd", "ethmonitor": "ethmonitor-{interface}"}
 _ONLY_NODE = Cause("only-node", Phrase("The cluster has no other node."))
 _OF_LOST_NODES = ("node-lost", "node-lost-for-good", "node-offline", "remote-offline", "guest-offline")
 
@@ -61,11 +68,15 @@ class Explanation:
         if not causes:
             is_alone = all(answer.node == self._node for answer in answers) and fate.ending is not Ending.UNPROMOTED
             return [_ONLY_NODE] if is_alone else [cause._replace(is_certain=False) for cause in distinct]
-        top = moment.resource(fate.service)
-        serves_its_nodes = top is not None and top.kind == Kind.CLONE and not top.promotable
-        if serves_its_nodes and all(cause.kind in _PLACED_BY_DESIGN for cause in causes):
-            return [cause._replace(is_certain=False) for cause in causes]  # it may be needed on that node alone
-        return causes
+        if not all(cause.kind in _PLACED_BY_DESIGN for cause in causes):
+            return causes
+        # A constraint on one member, or on another resource, may not have been meant for the whole service.
+        own = (None, fate.service, *(fate.stopped or ()), *self._only_member(fate.service))
+        return [cause._replace(is_certain=False, is_intended=cause.resource in own) for cause in causes]
+
+    def _only_member(self, service: str) -> list[str]:
+        members = primitives_in(self._incident, service)
+        return members if len(members) == 1 else []
 
     def _of_answer(self, answer: Answer) -> Iterator[Cause]:
         """Yield all that has to change on a node; on that of the failure, only what holds for all nodes."""
@@ -83,7 +94,55 @@ class Explanation:
             starts = self._played.barred
             yield from (cause for cause in starts if cause.resource == reason.resource and reason.node in (None, cause.node))  # fmt: skip
             return
-        yield _cause(self._incident, self._file, reason)
+        cause = _cause(self._incident, self._file, reason)
+        yield self._by_attribute(cause, reason) if reason.kind == "location" else cause
+
+    def _by_attribute(self, cause: Cause, reason: Reason) -> Cause:
+        """Return a ban as what it is if its rule follows an attribute that an agent sets: a state, and no decision."""
+        incident, node = self._incident, self._played.after.moment.node(reason.node or "")
+        rows = (row for row in constraints(incident, "location") if row.id == reason.element)
+        named = {word for row in rows for word in re.findall(r"[\w.-]+", row.text) if word not in row.resources}
+        for resource in using(incident, *_OF_CONNECTIVITY, "attribute"):
+            default = _OF_CONNECTIVITY.get(agent_type(resource.agent) or "", f"opa-{resource.id}")
+            name = resource.parameters.get("name") or default.replace(
+                "{interface}", resource.parameters.get("interface", "")
+            )
+            if name not in named or node is None:
+                continue
+            if agent_type(resource.agent) not in _OF_CONNECTIVITY:
+                return cause._replace(kind="node-attribute")
+            value = node.attributes.get(name)
+            words = {
+                "node": node.name,
+                "name": name,
+                "resource": resource.id,
+                "id": reason.element,
+                "other": reason.resource,
+            }
+            sentence = (
+                Phrase(
+                    "{resource} has not measured the connectivity of {node} ({name} is not set), so {id} keeps {other} away.",
+                    **words,
+                )
+                if value is None
+                else Phrase(
+                    "{node} lacks connectivity: {resource} has set {name} to {value}, so {id} keeps {other} away.",
+                    value=str(value),
+                    **words,
+                )
+            )
+            step = Phrase(
+                "Repair the network of {node}, and make sure that {resource} runs there. Then check {name}:", **words
+            )
+            hosts = resource.parameters.get("host_list", "").split()[:1]
+            fix = (
+                step,
+                *(networking.REACHABLE.given(ip=host).on(node.name) for host in hosts),
+                watch_attributes(incident),
+            )
+            sources = (*in_cib(self._file, line_of(value)), *cause.sources)
+            return cause._replace(kind="no-connectivity", sentence=sentence, sources=sources, fix=fix)
+        return cause
 
 
 def absent_nodes(incident: Incident, file: str, moment: Moment) -> list[Cause]:

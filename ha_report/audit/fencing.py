@@ -6,10 +6,12 @@ Sources: `register_if_fencing_device()`, `can_fence_host_with_device()` and `top
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.audit.cause import Cause, in_cib
+from ha_report.audit.last_proof import last_proof_of_device
+from ha_report.audit.trials import refusal
 from ha_report.diagnosis.advice import (
     add_fence_devices,
     constraints_of,
@@ -19,10 +21,9 @@ from ha_report.diagnosis.advice import (
     show_resource,
     try_fence_device,
 )
-from ha_report.diagnosis.checks.cluster import allowed_nodes
-from ha_report.diagnosis.checks.fencing import HOST_LISTS
-from ha_report.incident.audit_result import Holds, Precondition
-from ha_report.incident.nodes.fence_devices import fences_by_watchdog
+from ha_report.diagnosis.checks.cluster import allowed_nodes, machines
+from ha_report.diagnosis.checks.fencing import HOST_LISTS, NO_SWITCHES, resets_itself, wrong_targets
+from ha_report.incident.audit_result import Answer, Holds, Precondition, Trial
 from ha_report.incident.nodes.node_lookups import agent_on
 from ha_report.incident.phrases import listed
 from ha_report.placement.cib.elements import children
@@ -40,6 +41,7 @@ if TYPE_CHECKING:
     from ha_report.incident.cib_tree import Element
     from ha_report.incident.incident import Incident
 
+_OF_SBD = ("external/sbd", "fence_sbd")
 _OF_PLUGINS = ("hostlist", "hostname")  # parameters from which the plugins of cluster-glue make their list
 
 
@@ -50,13 +52,14 @@ class Device(NamedTuple):
     covers: bool | None  # None: the cluster asks the device
     fault: Cause | None
     hosts: Cause | None = None  # of one that does not cover the node: the list that lacks it
+    has_answered: bool = False  # when it was asked for the node's power state
 
 
 class Fencing:
     """The fence devices of a cluster."""
 
-    def __init__(self, incident: Incident, stage: Stage, file: str) -> None:
-        self._incident, self._stage, self._file = incident, stage, file
+    def __init__(self, incident: Incident, stage: Stage, file: str, trials: Sequence[Trial] = ()) -> None:
+        self._incident, self._stage, self._file, self._trials = incident, stage, file, trials
         parts = (part for top in stage.moment.resources for part in top.walk())
         self._devices = {shown_name(part): part for part in parts if part.is_fence_device and not part.removed}
 
@@ -64,21 +67,49 @@ class Fencing:
         """Return whether a node can be fenced, and why not."""
         if not is_on(self._stage.moment.options, "fencing-enabled"):
             return Precondition(Holds.NOT_USED, Phrase("Fencing is turned off.")), []
-        if fences_by_watchdog(self._incident):
+        if resets_itself(self._incident, lost.name):
             return Precondition(Holds.YES, Phrase("The watchdog resets {node}.", node=lost.name)), []
         survivors = [node for node in self._stage.members if node is not lost]
         devices = {name: self._device(name, lost, survivors) for name in self._devices} if survivors else {}
         levels = self._levels(lost, devices) or [[device] for device in devices.values()]
-        levels = [level for level in levels if all(device.covers is not False for device in level)]
+        levels = [self._switching(level) for level in levels if all(device.covers is not False for device in level)]
         working = [level for level in levels if not any(device.fault for device in level)]
+        if working and any(lost.name in nodes for _, nodes in wrong_targets(self._incident)):  # a check reports that
+            return Precondition(Holds.NOT_KNOWN, Phrase("The fencing of {node} may fail.", node=lost.name)), []
         if working:
-            return _by(max(working, key=lambda level: all(device.covers for device in level)), lost), []
+            return self._by(max(working, key=_strength), lost), []
         causes = list(dict.fromkeys(device.fault for level in levels for device in level if device.fault))
         if any(all(device.fault is None or not device.fault.is_certain for device in level) for level in levels):
             doubts = [cause._replace(is_certain=False) for cause in causes]
             return Precondition(Holds.NOT_KNOWN, Phrase("The fencing of {node} may fail.", node=lost.name)), doubts
         sentence = Phrase("{node} cannot be fenced.", node=lost.name)
         return Precondition(Holds.NO, sentence), causes or [self._uncovered(lost, list(devices.values()))]
+
+    def _switching(self, level: list[Device]) -> list[Device]:
+        """Return the devices of a level; if none of them switches anything, with that as their fault."""
+        elements = [self._devices[device.name].element for device in level if device.name in self._devices]
+        if not elements or any(element.attrib.get("type") not in NO_SWITCHES for element in elements):
+            return level
+        words = {"device": level[0].name, "agent": elements[0].attrib["type"]}
+        sentence = Phrase("{device} uses {agent}, which cannot fence a node that hangs or has lost power.", **words)
+        fix = tuple(add_fence_devices(self._incident))
+        cause = Cause("no-switch", sentence, in_cib(self._file, elements[0].line), fix, resource=level[0].name)
+        return [device._replace(fault=cause) for device in level]
+
+    def _by(self, level: list[Device], lost: Node) -> Precondition:
+        """Return that a level is to fence a node, and what shows that it can."""
+        names = [device.name for device in level]
+        words = {"devices": listed(names), "node": lost.name}
+        if all(device.has_answered for device in level):
+            sentence = Phrase("{devices} has just reported the power state of {node}. Nothing was switched.", **words)
+            return Precondition(Holds.YES, sentence, is_tried=True)
+        proof = Phrase.joined(last_proof_of_device(self._incident, name) for name in names)
+        if all(device.covers for device in level):
+            return Precondition(Holds.YES, Phrase("{devices} is configured to fence {node}.", **words), proof=proof)
+        sentence = Phrase(
+            "{devices} has no list of hosts, so the files do not show whether it can fence {node}.", **words
+        )
+        return Precondition(Holds.NOT_KNOWN, sentence, proof=proof)
 
     def _levels(self, lost: Node, devices: dict[str, Device]) -> list[list[Device]]:
         """Return the devices of each fencing level of a node: all of one level have to succeed."""
@@ -106,7 +137,14 @@ class Fencing:
             return Device(name, covers=False, fault=None, hosts=self._hosts(name, parameters, lists, lost))
         named = (host for key in _OF_PLUGINS for host in parameters.get(key, "").lower().replace(",", " ").split())
         covers = True if check in ("static-list", "none") or lost.key in named else None
-        return Device(name, covers, next(self._faults(name, lost, survivors), None))
+        if device.element.attrib.get("type") in _OF_SBD and not lists:
+            covers = _has_slot(self._incident, lost) or covers
+        answers = [trial for trial in self._trials if (trial.device, trial.target) == (name, lost.name)]
+        fault = next(self._faults(name, lost, survivors), None) or refusal(
+            self._incident, answers, is_listed=bool(covers)
+        )
+        has_answered = bool(answers) and all(trial.answer is Answer.ON for trial in answers)
+        return Device(name, covers or has_answered or None, fault, has_answered=has_answered)
 
     def _hosts(self, name: str, parameters: dict[str, str], lists: list[str], lost: Node) -> Cause:
         lines = in_cib(self._file, *(line_of(parameters[parameter]) for parameter in lists))
@@ -178,12 +216,16 @@ class Fencing:
         )
 
 
-def _by(level: list[Device], lost: Node) -> Precondition:
-    words = {"devices": listed(device.name for device in level), "node": lost.name}
-    if all(device.covers for device in level):
-        return Precondition(Holds.YES, Phrase("{node} is fenced by {devices}.", **words))
-    sentence = Phrase("{devices} has no list of hosts, so the files do not show whether it can fence {node}.", **words)
-    return Precondition(Holds.NOT_KNOWN, sentence)
+def _strength(level: list[Device]) -> tuple[bool, bool]:
+    return all(device.has_answered for device in level), all(device.covers for device in level)
+
+
+def _has_slot(incident: Incident, node: Node) -> bool:
+    """Say whether a node has a slot on each disk of sbd whose slots are known."""
+    slots = [slot for _, facts in machines(incident) for slot in facts.sbd_slots]
+    return bool(slots) and {slot.disk for slot in slots} == {
+        slot.disk for slot in slots if slot.node.lower() == node.key
+    }
 
 
 def _is_for(level: Element, node: Node) -> bool:

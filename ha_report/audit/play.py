@@ -15,7 +15,7 @@ from ha_report.placement.cib.operations import OnFail, on_fail_of
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Kind, Resource
+from ha_report.placement.model import Kind, Node, Resource
 
 if TYPE_CHECKING:
     from ha_report.audit.cause import Cause
@@ -33,12 +33,14 @@ class Played(NamedTuple):
     running: dict[str, list[Instance]]  # by service, of those that ran before
     failed: dict[str, list[Cause]]  # by service: starts that are tried and fail
     barred: list[Cause]  # these, and the starts that would fail on other nodes
+    beside: dict[str, list[Cause]]  # by service: what else is wrong on a node where its start fails
 
 
 def play(stage: Stage, incident: Incident, root: Element, decide: Callable[[Element], Situation]) -> Played:
     """Return how the failure in a changed CIB ends."""
     failed: dict[str, list[Cause]] = {}
     barred: list[Cause] = []
+    beside: dict[str, list[Cause]] = {}
     for _ in range(_MOST_ROUNDS):
         after = decide(root)
         running = {top.id: instances_of(after, top) for top in after.moment.resources if stage.running.get(top.id)}
@@ -48,11 +50,20 @@ def play(stage: Stage, incident: Incident, root: Element, decide: Callable[[Elem
                 obstacle = _certain(obstacles(incident, instance, instance.node))
                 if obstacle is not None and obstacle not in barred:
                     failed.setdefault(service, []).append(obstacle)
+                    beside.setdefault(service, []).extend(_others(incident, instances, instance.node, obstacle))
                     root = _with_failed_starts(root, after.moment, incident, instance, barred)
                     break
         if len(barred) == known:
             break
-    return Played(after, running, failed, barred)
+    return Played(after, running, failed, barred, beside)
+
+
+def _others(incident: Incident, instances: list[Instance], node: Node, fatal: Cause) -> Iterator[Cause]:
+    """Yield the other obstacles of a service on a node.  They do not make its failure there any less certain."""
+    found = (
+        cause for instance in instances if instance.node is node for cause in obstacles(incident, instance, node) or ()
+    )
+    return (cause._replace(is_certain=True, rc=None) for cause in found if cause != fatal)
 
 
 def _certain(found: tuple[Cause, ...] | None) -> Cause | None:

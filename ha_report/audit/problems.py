@@ -19,10 +19,11 @@ if TYPE_CHECKING:
     from ha_report.audit.cause import Cause
     from ha_report.incident.incident import Incident
 
-_MOST_CAUSES, _MOST_LINES = 6, 8
+_MOST_CAUSES, _MOST_LINES = 10, 12
 _DOWN = (Ending.DOWN, Ending.PARTLY_DOWN, Ending.UNPROMOTED, Ending.WAITS)
 # Obstacles for which the source of the agent, or Pacemaker, gives the result.
 _WITH_KNOWN_RESULT = ("no-interface", "no-segment", "interface-down", "no-agent")
+_AFTER_START = ("no-carrier", "other-mtu", "firewall", "other-content", "other-setting", "expired", "no-route")
 _RESULTS = {OcfRc.UNKNOWN_ERROR: "unknown error", OcfRc.NOT_INSTALLED: "not installed", OcfRc.NOT_CONFIGURED: "not configured"}  # fmt: skip
 
 
@@ -46,6 +47,8 @@ class Trouble(NamedTuple):
     @property
     def level(self) -> Level:
         """It will fail if a service is down afterwards, for causes that are all certain."""
+        if self.causes and all(cause.is_intended for cause in self.causes):
+            return Level.ADVICE
         is_down = self.fate is not None and self.fate.ending in _DOWN
         is_certain = bool(self.causes) and all(cause.is_certain for cause in self.causes)
         return Level.WILL_FAIL if is_down and is_certain else Level.AT_RISK
@@ -85,6 +88,10 @@ def with_problems(
             key = _key(alike[0]), tuple(draft.services), scenario.resources
             if scenario.resources and pairs and all(pair in by_cause for pair in pairs):
                 draft = by_cause[pairs[0]]  # it only shows again what is reported already
+            elif alike[0].kind is Kind.FENCING:  # one device can serve many nodes
+                draft = drafts.setdefault((Kind.FENCING, _key(alike[0])[-1]), _Draft(scenario, []))
+                draft.troubles = sorted([*draft.troubles, *alike], key=lambda trouble: trouble.fate is None)
+                draft.nodes.append(scenario.node)
             elif alike[0].kind is Kind.NO_RECOVERY:  # one setting can hold many resources
                 draft = drafts.setdefault(key[0], _Draft(scenario, []))
                 draft.troubles += alike
@@ -117,9 +124,10 @@ def _with_levels(outcome: ScenarioOutcome) -> Scenario:
 
 def _problem(incident: Incident, draft: _Draft) -> Problem:
     first = draft.troubles[0]
-    causes = first.causes[:_MOST_CAUSES]
+    distinct = list({str(cause.sentence): cause for cause in reversed(first.causes)}.values())[::-1]
+    causes = distinct[:_MOST_CAUSES]
     why = [_told(cause) for cause in causes] or [Phrase("The CIB does not show why.")]
-    if more := len(first.causes) - len(causes):
+    if more := len(distinct) - len(causes):
         why.append(Phrase.counted("There is {count} more reason.", "There are {count} more reasons.", more))
     fixes = {tuple(map(str, cause.fix)): cause.fix for cause in causes}
     return Problem(
@@ -174,6 +182,8 @@ def _consequence(draft: _Draft) -> str:
         return Phrase("the cluster does not move it")
     if first.kind is Kind.QUORUM:
         return Phrase("the cluster loses quorum, and {consequence}", consequence=_down(fates))
+    if first.level is Level.ADVICE:
+        return Phrase("{consequence}, as configured", consequence=_down(fates))
     if fates[0].ending in _DOWN:
         return _down(fates)
     failing = listed(cause.node for cause in first.causes if cause.node and cause.rc is not None)
@@ -186,6 +196,8 @@ def _consequence(draft: _Draft) -> str:
             **words,
         )
     nodes = listed(cause.node for cause in first.causes if cause.node)
+    if any(cause.kind in _AFTER_START for cause in first.causes):
+        return Phrase("{services} may not work on {node}", services=names, node=nodes)
     return Phrase("{services} may fail to start on {node}", services=names, node=nodes)
 
 

@@ -63,7 +63,9 @@ def quorum_after(incident: Incident, stage: Stage, lost: Node) -> tuple[Precondi
         sentence = Phrase("Quorum depends on two_node or a quorum device. That needs corosync.conf and quorum.txt.")
         return Precondition(Holds.NOT_KNOWN, sentence), []
     absent = [node.name for node in nodes if node not in stage.members]
-    cause = Cause("no-quorum", count, votes.sources, tuple(_fix(incident, votes, absent, len(nodes))))
+    tie = Phrase("auto_tie_breaker favours {node}, and corosync ignores two_node with it.", node=lost.name)
+    sentence = Phrase.joined((count, tie)) if votes.tie_breaker and expected == _PAIR and not absent else count
+    cause = Cause("no-quorum", sentence, votes.sources, tuple(_fix(incident, votes, absent, len(nodes))))
     return Precondition(Holds.NO, count), [cause]
 
 
@@ -81,10 +83,11 @@ def _votes(incident: Incident) -> Votes:
     chosen = settings.get("quorum.auto_tie_breaker_node")
     sources = [counting.sources.get("expected_votes") if counting else None]
     sources += [running[0].sources.get("device_votes") if running else None, provider.source if provider else None]
+    sources += [row.source] if row and breaks_ties else []
     return Votes(
         is_known=bool(running) or (provider is not None and provider.value == "corosync_votequorum"),
         expected=counting.expected_votes if counting and (running or not node_list(incident)) else None,
-        two_node=bool(pair and pair.two_node) and model is None,
+        two_node=bool(pair and pair.two_node) and model is None and not breaks_ties,  # corosync then turns it off
         device=device if device is not None else None if model is not None and not running else 0,
         has_device=model is not None or device is not None,
         tie_breaker=(chosen.value if chosen else "lowest") if breaks_ties else None,
@@ -123,6 +126,12 @@ def _fix(incident: Incident, votes: Votes, absent: list[str], nodes: int) -> Ite
         yield from (start_cluster(incident).on(name) for name in absent)
     elif votes.has_device:
         yield Phrase("Repair the quorum device. This must then show its vote on each node:")
+        yield QUORUM
+    elif nodes == _PAIR and votes.tie_breaker:
+        yield Phrase(
+            "Replace auto_tie_breaker with two_node: 1 or a quorum device in /etc/corosync/corosync.conf on both nodes, and"
+            " restart corosync. This must then show the flag 2Node or Qdevice:"
+        )
         yield QUORUM
     elif nodes == _PAIR:
         yield Phrase(

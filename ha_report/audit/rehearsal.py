@@ -2,20 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.audit.cause import Cause, in_cib
 from ha_report.audit.explanation import Explanation, absent_nodes
 from ha_report.audit.fencing import Fencing
+from ha_report.audit.last_proof import with_last_proof
 from ha_report.audit.parts import Parts
 from ha_report.audit.play import Played, doubts_of, fate_of, play, stopped_members
 from ha_report.audit.problems import Kind, ScenarioOutcome, Trouble, with_problems
 from ha_report.audit.quorum import quorum_after
 from ha_report.audit.resource_failures import Reaction, failing_instances, monitor_interval_ms, reaction_to
 from ha_report.audit.stage import Instance, Stage
-from ha_report.incident.audit_result import Ending, Fate, Holds, Rehearsal, Scenario, Service
+from ha_report.incident.audit_result import Ending, Fate, Holds, Rehearsal, Scenario, Service, Trial
 from ha_report.incident.model import OcfRc
 from ha_report.incident.phrases import listed
 from ha_report.placement import what_if
@@ -32,7 +33,7 @@ _MOST_WORK = 300_000  # resources times nodes, over all failures of resources: s
 NO_CIB = Phrase("No failover was rehearsed: that needs the CIB as XML (cib.xml, or the output of `cibadmin --query`).")
 
 
-def rehearsal_of(incident: Incident, *, with_resources: bool = True) -> Rehearsal:
+def rehearsal_of(incident: Incident, trials: Sequence[Trial] = (), *, with_resources: bool = True) -> Rehearsal:
     """Return what the loss of each node does to the services, and `with_resources` the failure of each resource."""
     state: Evaluated | StateFile | None
     if state := latest(incident):
@@ -41,7 +42,7 @@ def rehearsal_of(incident: Incident, *, with_resources: bool = True) -> Rehearsa
         stage = Stage.of(state.root, time_of(incident, state))
     else:
         return Rehearsal(notes=(NO_CIB,))
-    director = _Director(incident, stage, state.file)
+    director = _Director(incident, stage, state.file, trials)
     outcomes = []
     if any(stage.running.values()):
         outcomes = [director.loss(node) for node in stage.moment.nodes if _can_be_lost(node)]
@@ -98,9 +99,9 @@ class _Failing(NamedTuple):
 class _Director:
     """Plays the failures of one cluster."""
 
-    def __init__(self, incident: Incident, stage: Stage, file: str) -> None:
+    def __init__(self, incident: Incident, stage: Stage, file: str, trials: Sequence[Trial]) -> None:
         self._incident, self._stage, self._file = incident, stage, file
-        self._fencing = Fencing(incident, stage, file)
+        self._fencing = Fencing(incident, stage, file, trials)
         self._parts, self.left_out = Parts(stage), 0
 
     def loss(self, node: Node) -> ScenarioOutcome:
@@ -158,11 +159,15 @@ class _Director:
         stage, incident = self._stage, self._incident
         explanation = Explanation(self._incident, self._file, played, scenario.node)
         fates = [*filter(None, (fate_of(stage, incident, played, service) for service in played.running))]
-        troubles = []
+        fates, troubles = [with_last_proof(incident, fate) for fate in fates], []
         for fate in fates:
             if fate.ending in _DOWN:
                 stopped = stopped_members(stage.running[fate.service], played.running[fate.service])
                 causes = explanation.causes(fate, stopped[0] if stopped else None)
+                if stage.is_assumed and all(cause.kind == "promoted-max" for cause in causes):
+                    fates[fates.index(fate)] = Fate(fate.service, Ending.NOT_KNOWN)  # the scores are only assumed
+                    continue
+                causes += [cause for cause in played.beside.get(fate.service, ()) if cause not in causes]
                 kind = Kind.START if any(cause.rc is not None for cause in causes) else Kind.NO_NODE
                 troubles.append(Trouble(kind, fate, tuple(causes)))
             elif causes := [*played.failed.get(fate.service, ()), *doubts_of(stage, incident, played, fate.service)]:

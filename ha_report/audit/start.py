@@ -5,7 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from ha_report.audit.cause import Cause
-from ha_report.diagnosis.investigation.faults.start import start_faults, start_proof
+from ha_report.diagnosis.investigation.faults.spare import spare_faults
+from ha_report.diagnosis.investigation.faults.start import start_proof
 from ha_report.incident.nodes.node_network import network_at
 from ha_report.incident.nodes.node_system import system_of
 
@@ -31,7 +32,7 @@ def obstacles(incident: Incident, instance: Instance, node: Node) -> tuple[Cause
             node.name,
             fault.rc,
         )
-        for fault in start_faults(incident, name, node.name)
+        for fault in spare_faults(incident, name, node.name)
     )
     has_facts = network_at(incident, node.name, None) if is_address else system_of(incident, node.name).agents
     return found if found or has_facts else None

@@ -13,18 +13,23 @@ import click
 from collectors.archives.limits import Limits
 from ha_report.audit.accepted import read_deviations
 from ha_report.audit.audit import audit_of, names_of_checks
+from ha_report.audit.trials import questions_of
 from ha_report.commands import options, screen
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.problems import exit_with_problems, print_problems
 from ha_report.errors import CHECK_FAILED, DestinationInTheWay, NotANode, UserError
 from ha_report.files.destination import refuse_links, temporary_folder, write_whole
-from ha_report.incident.audit_result import Audit
+from ha_report.incident.audit_result import Answer, Audit, Trial
 from ha_report.incident.check_result import Level
+from ha_report.incident.incident import Incident
+from ha_report.incident.phrases import shortened
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from reports.audit import json_audit, monitoring, terminal, words
 from reports.language import language_of
 
+# An audit looks at many more paths than a report, and nobody waits for it during an outage.
+_GATHERING = ("--service-config", "readable", "--item-timeout", "40")
 _NOT_REHEARSED = "no failover was rehearsed, as the files have no CIB with a service that runs"
 
 
@@ -39,6 +44,8 @@ _NOT_REHEARSED = "no failover was rehearsed, as the files have no CIB with a ser
 @click.option("--accept", type=click.Path(path_type=Path), metavar="FILE", envvar="HA_REPORT_ACCEPT", show_envvar=True,
               help="Accept the deviations that this TOML file lists.")  # fmt: skip
 @click.option("--check", is_flag=True, help="Exit with status 4 if a failover will fail.")
+@click.option("--try-fencing", is_flag=True,
+              help="Without SOURCE: ask each fence device for the power state of its nodes. Nothing is switched.")  # fmt: skip
 @click.option("-u", "--user", metavar="USER", help="Without SOURCE: log in to the other nodes as USER.")
 @click.option("-F", "--ssh-config", metavar="FILE", help="Without SOURCE: configuration file for ssh.")
 @click.option("--sudo", is_flag=True, help="Without SOURCE: become root on the nodes with sudo.")
@@ -57,6 +64,7 @@ def audit(
     everything: bool,
     accept: Path | None,
     check: bool,
+    try_fencing: bool,
     user: str | None,
     ssh_config: str | None,
     sudo: bool,
@@ -75,6 +83,7 @@ def audit(
 
     \b
     ha-report audit
+    ha-report audit --try-fencing
     ha-report audit cluster.tar.xz -o audit.html
     cibadmin --query | ha-report audit -
     ha-report audit --check --accept /etc/ha-report/accepted.toml
@@ -83,13 +92,16 @@ def audit(
     if sources and access:
         raise click.UsageError("--user, --ssh-config and --sudo are for gathering: leave them out, or give no SOURCE.")
     options.refuse_check(form, check=check)
+    if sources and try_fencing:
+        raise click.UsageError("--try-fencing needs the running cluster: run it on a node, and give no SOURCE.")
     page = _free_page(dest, force=force) if dest else None
     deviations = read_deviations(accept, names_of_checks()) if accept else []
     with (
         _given_or_gathered(sources, access) as (paths, missing),
         read_incident(paths, zone, lambda _line: None, limits=limits, cluster=cluster) as (incident, unread),
     ):
-        result = Mask(incident, secrets=redact)(audit_of(incident, deviations))
+        trials = _tried(incident, user, ssh_config, sudo=sudo) if try_fencing else []
+        result = Mask(incident, secrets=redact)(audit_of(incident, deviations, trials))
     if page:
         _write(page, result, language)
     if form == "json":
@@ -119,13 +131,29 @@ def _given_or_gathered(sources: Sequence[str], access: list[str]) -> Iterator[tu
 
     with temporary_folder() as folder:
         try:
-            manifest = gather_quickly(folder / "cluster", ["--service-config", "readable", *access])
+            manifest = gather_quickly(folder / "cluster", [*_GATHERING, *access])
         except NotANode as error:
             raise NotANode(
                 "This machine is not a node of a cluster.\n"
                 "Run the audit on a node, or give a SOURCE: a bundle of `ha-report collect`, a sosreport or a CIB."
             ) from error
         yield [str(folder / "cluster")], [*manifest.missing()]
+
+
+def _tried(incident: Incident, user: str | None, ssh_config: str | None, *, sudo: bool) -> list[Trial]:
+    """Ask the fence devices, one question at a time: many devices allow only one login."""
+    from collectors import fence_trial  # noqa: PLC0415 - only an audit on a node needs the collector
+    from collectors.collect import this_node  # noqa: PLC0415
+    from collectors.node.ssh import Access  # noqa: PLC0415
+
+    access, trials = Access(config=ssh_config, user=user, sudo=sudo), []
+    answers = {fence_trial.ON: Answer.ON, fence_trial.OFF: Answer.OFF, None: Answer.NOT_ASKED}
+    for device, agent, target, node, plug, parameters in questions_of(incident):
+        place = None if node == this_node() else node
+        status, said = fence_trial.ask(access, place, device, agent, target, plug=plug, parameters=parameters)
+        answer = answers.get(status, Answer.FAILED)
+        trials.append(Trial(device, target, node, answer, "" if answer in (Answer.ON, Answer.OFF) else shortened(said)))
+    return trials
 
 
 def _free_page(dest: Path, *, force: bool) -> Path:

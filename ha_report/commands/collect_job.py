@@ -41,6 +41,7 @@ class Job:
     item_timeout_s: int = ITEM_TIMEOUT_S
     login_s: int = 0
     is_open: bool = False  # the window ends "now"
+    for_audit: bool = False
 
     @property
     def window(self) -> Any:
@@ -59,6 +60,7 @@ class Job:
             item_timeout_s=self.item_timeout_s,
             login_s=self.login_s,
             is_open=self.is_open,
+            for_audit=self.for_audit,
         )
 
 

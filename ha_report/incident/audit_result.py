@@ -20,6 +20,7 @@ class Ending(Enum):
     WAITS = "waits for fencing"
     NOT_RECOVERED = "is not recovered"
     NOT_NOTICED = "fails unnoticed"
+    NOT_KNOWN = "not known"  # it depends on promotion scores, which a CIB without a status lacks
     MOVES = "moves"
     PROMOTED = "is promoted elsewhere"
     CONTINUES = "continues"  # a clone, on its other nodes
@@ -48,6 +49,27 @@ class Precondition(NamedTuple):
 
     holds: Holds
     sentence: str
+    is_tried: bool = False  # the fence device was asked for the power state of the node, and answered
+    proof: str = ""  # when the fence device last worked
+
+
+class Answer(Enum):
+    """What came of asking a fence device for the power state of a node."""
+
+    ON = "on"
+    OFF = "off"
+    FAILED = "failed"
+    NOT_ASKED = "not asked"
+
+
+class Trial(NamedTuple):
+    """A fence device, asked on one node for the power state of another."""
+
+    device: str
+    target: str
+    node: str
+    answer: Answer
+    detail: str = ""  # the agent's words; or why it was not asked
 
 
 class Fate(NamedTuple):
@@ -60,6 +82,8 @@ class Fate(NamedTuple):
     start: Start | None = None  # None: nothing of it is started
     level: Level | None = None  # of the worst problem behind it
     is_tie: bool = False  # other nodes have the same score, so the cluster may take one of these instead
+    last_ran: datetime | None = None  # on the node to which it moves; None: never, as far as the files show
+    proof: str = ""  # the same in words
 
 
 class Scenario(NamedTuple):
@@ -141,6 +165,7 @@ class Audit(NamedTuple):
     not_made: tuple[CheckResult, ...]
     margins: tuple[Margin, ...]
     notes: tuple[str, ...]
+    trials: tuple[Trial, ...] = ()
 
     def of_level(self, level: Level) -> list[Problem]:
         """Return the problems of a level that are not accepted."""

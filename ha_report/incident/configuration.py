@@ -357,4 +357,5 @@ class MachineFacts(NamedTuple):
     sbd_headers: tuple[SbdHeader, ...] = ()
     watchdogs: tuple[Setting, ...] = ()  # each device with the name of its driver
     drbd_resources: tuple[DrbdResource, ...] = ()
+    firewall_rules: tuple[Setting, ...] = ()  # each text with "accept", "block", or "policy": it blocks all the rest
     undecoded: tuple[Source, ...] = ()

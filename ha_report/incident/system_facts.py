@@ -34,6 +34,7 @@ class Account(NamedTuple):
     source: Source
     uid: int | None = None
     groups: tuple[str, ...] = ()
+    gid: int | None = None
 
 
 class HostEntry(NamedTuple):
@@ -155,6 +156,20 @@ class Agent(NamedTuple):
     actions: tuple[AgentAction, ...] = ()
 
 
+class Need(NamedTuple):
+    """Something that a resource uses on a node.
+
+    The kinds, with their things: "program" and "required" (a path without which it does not start), "file" (a path that it
+    names), "made" (a directory that systemd makes), "no-library", "user" and "group" (of its unit), "account" (in its
+    configuration), "host" (NAME[:PORT]), "dependency" (UNIT STATE), "process" (PID NAME), "certificate" (END_S PATH).
+    """
+
+    kind: str
+    resource: str
+    thing: str
+    source: Source
+
+
 class SystemFacts(NamedTuple):
     """What one file, or all files of a node, have on these."""
 
@@ -175,4 +190,5 @@ class SystemFacts(NamedTuple):
     unit_settings: tuple[Setting, ...] = ()  # "nginx.service Restart"
     security_modes: tuple[Setting, ...] = ()  # "SELinux", "AppArmor", "AppArmor /usr/sbin/named"
     denials: tuple[Denial, ...] = ()
+    needs: tuple[Need, ...] = ()
     undecoded: tuple[Source, ...] = ()

@@ -43,6 +43,7 @@ SYSTEM_READERS: dict[str, _Reader] = {
     "system-listing": _timeless(paths.read_listing),
     "system-passwd": _timeless(resource_needs.passwd_and_group),
     "system-accounts": _timeless(resource_needs.accounts),
+    "system-needs": _timeless(resource_needs.needs),
     "system-agents": _timeless(resource_needs.agents),
     "system-service-config": _timeless(service_files.configurations),
     "system-data-folders": _timeless(service_files.data_folders),

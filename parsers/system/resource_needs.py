@@ -11,11 +11,12 @@ from html import unescape
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import Source
-from ha_report.incident.system_facts import Account, Agent, AgentAction, AgentParameter, SystemFacts
+from ha_report.incident.system_facts import Account, Agent, AgentAction, AgentParameter, Need, SystemFacts
 from ha_report.placement.cib.values import milliseconds
 
 _LONGEST = 4000  # characters of a line
-_ID = when_used(r"([^\t]+)\t(?:missing|uid=(\d{1,10})\S* (.*))")
+_ID = when_used(r"([^\t]+)\t(?:missing|uid=(\d{1,10})\S* ((?:gid=(\d{1,10}))?.*))")
+_NEED = when_used(r"([a-z-]+)\t([^\t]+)\t(\S.*)")
 _GROUP = when_used(r"[=,]\d+\(([^()]+)\)")
 _ENTRY = when_used(r"\w[\w.@$-]*:[^:]*:\d{1,10}:")
 _OF_GROUP, _OF_PASSWD = 4, 7  # fields
@@ -32,8 +33,15 @@ def accounts(lines: Sequence[str], file: str) -> SystemFacts:
     for number, line in enumerate(lines, start=1):
         if row := _ID.fullmatch(line[:_LONGEST]):
             groups = tuple(dict.fromkeys(_GROUP.findall(row[3] or "")))
-            found.append(Account(row[1], bool(row[2]), Source(file, number), int(row[2]) if row[2] else None, groups))
+            uid, gid = (int(text) if text else None for text in (row[2], row[4]))
+            found.append(Account(row[1], bool(row[2]), Source(file, number), uid, groups, gid))
     return SystemFacts(accounts=tuple(found))
+
+
+def needs(lines: Sequence[str], file: str) -> SystemFacts:
+    """Return what each resource uses."""
+    rows = ((_NEED.fullmatch(line[:_LONGEST]), Source(file, number)) for number, line in enumerate(lines, start=1))
+    return SystemFacts(needs=tuple(Need(row[1], row[2], row[3], source) for row, source in rows if row))
 
 
 def passwd_and_group(lines: Sequence[str], file: str) -> SystemFacts:

@@ -27,6 +27,8 @@ def render(audit: Audit) -> str:
         "sources": audit.sources,
         "verdict": _value(words.verdict(audit)),
         "headline": words.headline(audit),
+        "not_tried": words.untried(audit) or None,
+        "fencing_trials": [{**trial._asdict(), "answer": trial.answer.value} for trial in audit.trials],
         "problems": [*map(_problem, audit.problems)],
         "accepted": [{**_problem(problem), "reason": problem.accepted} for problem in audit.accepted],
         "services": [service._asdict() for service in audit.services],
@@ -67,13 +69,18 @@ def _scenario(scenario: Scenario) -> dict[str, Any]:
         "resources": scenario.resources,
         "level": _value(scenario.level),
         "quorum": _precondition(scenario.quorum),
-        "fencing": _precondition(scenario.fencing),
+        "fencing": _fencing(scenario.fencing),
         "services": [*map(_fate, scenario.fates)],
     }
 
 
 def _precondition(precondition: Precondition | None) -> dict[str, str] | None:
     return None if precondition is None else {"holds": precondition.holds.value, "why": precondition.sentence}
+
+
+def _fencing(fencing: Precondition | None) -> dict[str, Any] | None:
+    common = _precondition(fencing)
+    return {**common, "tried": fencing.is_tried, "last_proof": fencing.proof or None} if fencing and common else None
 
 
 def _fate(fate: Fate) -> dict[str, Any]:
@@ -85,4 +92,5 @@ def _fate(fate: Fate) -> dict[str, Any]:
         "stopped": fate.stopped,
         "start": _value(fate.start),
         "level": _value(fate.level),
+        "last_ran": fate.last_ran.isoformat() if fate.last_ran else None,
     }

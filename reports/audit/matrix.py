@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from ha_report.incident.audit_result import Audit, Ending, Fate, Scenario, Service, Start
+from ha_report.incident.audit_result import Audit, Ending, Fate, Scenario, Service
 from ha_report.incident.check_result import Level
 from ha_report.translation import Phrase
 from reports.audit import words
@@ -19,6 +19,7 @@ class Cell(NamedTuple):
     text: str
     remark: str | None
     problem: int | None  # its number on the page
+    proof: str = ""  # when the service last ran there
 
     @property
     def sign(self) -> str:
@@ -75,8 +76,8 @@ def _rank(cell: Cell) -> int:
 def _cell(fate: Fate, problem: int | None, *, is_accepted: bool) -> Cell:
     if is_accepted:
         return Cell("soft", words.ending(fate), Phrase("accepted"), problem)
-    if fate.level is not None or fate.ending is Ending.NOT_NOTICED:
+    if fate.level in (Level.WILL_FAIL, Level.AT_RISK) or fate.ending is Ending.NOT_NOTICED:
         style = "bad" if fate.level is Level.WILL_FAIL else "warn"
-    else:
-        style = "soft" if fate.start is Start.NOT_KNOWN else "good"
-    return Cell(style, words.ending(fate), words.remark(fate), problem)
+    else:  # only what runs already gets a tick
+        style = "good" if fate.ending is Ending.CONTINUES and fate.start is None else "soft"
+    return Cell(style, words.ending(fate), words.remark(fate), problem, fate.proof)

@@ -25,6 +25,7 @@ def lines(audit: Audit, terminal: Terminal, *, everything: bool = False) -> list
     return [
         *terminal.wrapped(words.headline(audit), style=words.STYLES[level or Level.ADVICE] if audit.scenarios or level else "warning"),
         *terminal.wrapped(words.tally(audit), style="soft"),
+        *(terminal.wrapped(words.untried(audit)) if audit.scenarios else ()),
         *(line for level in Level for line in _level(audit, level, terminal, everything=everything)),
         *_accepted(audit, terminal),
         *_rehearsal(audit, terminal, everything=everything),
@@ -72,11 +73,15 @@ def _rehearsal(audit: Audit, terminal: Terminal, *, everything: bool) -> Iterato
         yield from terminal.heading(terminal.say("Rehearsal"))
     for scenario in audit.scenarios:
         if everything or not scenario.resources:
-            told = Phrase.joined(words.sentences(scenario, None if everything else MOST_FATES))
-            yield from terminal.wrapped(
-                Phrase("{label}: {text}", label=words.condition(scenario), text=told), "  ", "    "
-            )
-    for note in (*audit.notes, *[words.START_NOT_CHECKED] * words.has_unchecked_starts(audit)):
+            first, *others = words.sentences(scenario, None if everything else MOST_FATES)
+            told = Phrase("{label}: {text}", label=words.condition(scenario), text=first)
+            yield from terminal.wrapped(told, "  ", "      ")
+            yield from (line for sentence in others for line in terminal.wrapped(sentence, "    ", "      "))
+    for note in (
+        *words.of_fencing(audit),
+        *audit.notes,
+        *[words.START_NOT_CHECKED] * words.has_unchecked_starts(audit),
+    ):
         yield from terminal.wrapped(note, "  ", style="soft")
 
 

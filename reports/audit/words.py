@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.incident.audit_result import Audit, Ending, Fate, Holds, Scenario, Service, Start, worst
+from ha_report.incident.audit_result import Answer, Audit, Ending, Fate, Holds, Scenario, Service, Start, Trial, worst
 from ha_report.incident.check_result import CheckResult, Level
 from ha_report.incident.phrases import listed, some
 from ha_report.translation import Phrase
@@ -17,12 +17,14 @@ _ENDINGS = {
     Ending.UNPROMOTED: Phrase("is promoted nowhere"),
     Ending.WAITS: Phrase("waits for fencing"),
     Ending.NOT_RECOVERED: Phrase("is not moved"),
+    Ending.NOT_KNOWN: Phrase("goes where the promotion scores say, which the files lack"),
     Ending.NOT_NOTICED: Phrase("has no monitor to notice it"),
 }
 _STARTS = {
     Start.FAILS: Phrase("after a failed start"),
-    Start.MAY_FAIL: Phrase("the start may fail"),
+    Start.MAY_FAIL: Phrase("it may fail there"),
     Start.NOT_KNOWN: Phrase("start not checked"),
+    Start.NO_OBSTACLE: Phrase("nothing that was compared stands in the way"),
 }
 START_NOT_CHECKED = Phrase(
     "“Start not checked”: the files do not show what the new node has installed. A bundle of `ha-report collect` does."
@@ -45,6 +47,8 @@ def headline(audit: Audit) -> str:
         return Phrase("No failover could be rehearsed")
     if any(problem.level is not Level.ADVICE for problem in audit.accepted):
         return Phrase("Only accepted problems stand in the way of a failover")
+    if any(scenario.level is Level.ADVICE for scenario in audit.scenarios):
+        return Phrase("Only constraints that were written for it keep a service from failing over")
     return Phrase("Nothing was found that stands in the way of a failover")
 
 
@@ -63,6 +67,42 @@ def tally(audit: Audit) -> str:
     return Phrase.joined(parts)
 
 
+def untried(audit: Audit) -> str:
+    """Return what nobody has tried, so that no verdict is taken for a test; empty if nothing was rehearsed."""
+    fencings = [row.fencing for row in audit.scenarios if row.fencing and row.fencing.holds is not Holds.NOT_USED]
+    if not audit.scenarios:
+        return ""
+    if not fencings:
+        return Phrase("Not tried: the start of any service on another node.")
+    if not audit.trials:
+        return Phrase(
+            "Not tried: the fence devices (--try-fencing asks them), and the start of any service on another node."
+        )
+    if left := [trial.device for trial in audit.trials if trial.answer is Answer.NOT_ASKED]:
+        return Phrase(
+            "Not tried: {devices}, switching the power, and the start of any service on another node.",
+            devices=listed(left),
+        )
+    return Phrase("Not tried: switching the power, and the start of any service on another node.")
+
+
+def of_fencing(audit: Audit) -> list[str]:
+    """Return what came of asking each fence device, and when those that were not asked last worked."""
+    proofs = (scenario.fencing.proof for scenario in audit.scenarios if scenario.fencing)
+    return list(dict.fromkeys(filter(None, (*map(_trial, audit.trials), *proofs))))
+
+
+def _trial(trial: Trial) -> str:
+    words = {"device": trial.device, "target": trial.target, "node": trial.node, "detail": trial.detail}
+    if trial.answer is Answer.NOT_ASKED:
+        return Phrase("{device} was not asked: {detail}.", **words)
+    if trial.answer is Answer.FAILED:
+        return Phrase(
+            'Asked on {nodes} for the power state of {target}, {device} failed: "{detail}".', nodes=trial.node, **words
+        )
+    return Phrase("Asked on {node}, {device} reports that {target} is {state}.", state=trial.answer.name, **words)
+
+
 def condition(scenario: Scenario) -> str:
     """Return the failure of a scenario."""
     if not scenario.resources:
@@ -76,9 +116,9 @@ def ending(fate: Fate) -> str:
     """Return what becomes of a service, without its name."""
     nodes = some(fate.nodes)
     if fate.ending is Ending.MOVES:
-        return Phrase("moves to {nodes} or an equal node", nodes=nodes) if fate.is_tie else Phrase("moves to {nodes}", nodes=nodes)  # fmt: skip
+        return Phrase("will be tried on {nodes} or an equal node", nodes=nodes) if fate.is_tie else Phrase("will be tried on {nodes}", nodes=nodes)  # fmt: skip
     if fate.ending is Ending.PROMOTED:
-        return Phrase("is promoted on {nodes}", nodes=nodes)
+        return Phrase("is to be promoted on {nodes}", nodes=nodes)
     if fate.ending is Ending.PARTLY_DOWN:
         return Phrase("runs on {nodes} without {resources}", nodes=nodes, resources=some(fate.stopped))
     if fate.ending is Ending.CONTINUES:
@@ -88,6 +128,8 @@ def ending(fate: Fate) -> str:
 
 def remark(fate: Fate) -> str | None:
     """Return what is to be said of the start on the new node."""
+    if fate.level is Level.ADVICE:
+        return Phrase("as configured")
     return _STARTS.get(fate.start) if fate.start else None
 
 
@@ -104,7 +146,8 @@ def sentences(scenario: Scenario, most: int | None = None) -> Iterator[str]:
         if precondition is not None and precondition.holds in (Holds.NO, Holds.NOT_KNOWN):
             yield precondition.sentence
     fates = sorted(scenario.fates, key=lambda fate: ([*Level, None].index(fate.level), list(Ending).index(fate.ending)))
-    yield from map(fate_sentence, fates[:most])
+    for fate in fates[:most]:
+        yield Phrase.joined((fate_sentence(fate), "" if scenario.resources else fate.proof))
     if most is not None and len(fates) > most:
         yield Phrase.counted(
             "{count} more service is affected.", "{count} more services are affected.", len(fates) - most

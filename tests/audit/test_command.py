@@ -48,7 +48,7 @@ def test_the_terminal_has_the_worst_first_with_proof_and_fix_and_then_the_checks
 
 
 def test_all_adds_the_failure_of_each_resource(tmp_path):
-    source, told = bundle(tmp_path, cib()), "If app fails on node01: app moves to node02 (start not checked)."
+    source, told = bundle(tmp_path, cib()), "If app fails on node01: app will be tried on node02 (start not checked)."
     assert told in audit(source, "--all").stdout
     assert told not in audit(source).stdout
 
@@ -99,7 +99,7 @@ def test_an_entry_for_something_else_accepts_nothing(more, note, tmp_path):
 
 def test_a_problem_of_two_services_is_not_accepted_for_one(tmp_path):
     together = '<rsc_colocation id="with" rsc="web" with-rsc="app" score="INFINITY"/>'
-    text = cib(APP + service("web"), together + ban("node02"), [running("app", "web")])
+    text = cib(APP + service("web"), together + ban("node02", name="cli-ban-app"), [running("app", "web")])
     audit(*accepting(tmp_path, ENTRY + 'resource = "app"', text), status=4)
 
 

@@ -1,8 +1,13 @@
 """Healthy clusters of the field get no alarm, unless a spare node is really missing."""
 
+import re
+import shlex
+
 import pytest
+from click.testing import CliRunner
 
 from ha_report.audit.audit import audit_of
+from ha_report.commands.main import main
 from ha_report.incident.check_result import Level
 from ha_report.reading import read_incident
 
@@ -26,3 +31,21 @@ CONTROLS = {
 @pytest.mark.parametrize("name", CONTROLS)
 def test_a_control_gets_no_untrue_alarm(name, field):
     assert will_fail(field / name) == CONTROLS[name]
+
+
+def test_the_audit_of_each_hidden_fault_and_reference_says_what_it_must_and_nothing_that_it_must_not(field):
+    """An expect.txt has lines `run WORDS`, `must REGEX` and `never REGEX`; wrapping does not count."""
+    cases, wrong = sorted((field / "audit").glob("*/expect.txt")), []
+    for case in cases:
+        for key, value in (line.split(" ", 1) for line in case.read_text().splitlines() if line):
+            if key == "run":
+                printed = (
+                    CliRunner()
+                    .invoke(main, [*shlex.split(value), str(case.with_name("in"))], catch_exceptions=False)
+                    .stdout
+                )
+                text = "\n".join(" ".join(paragraph.split()) for paragraph in printed.split("\n\n"))
+            elif not text or bool(re.search(value, text)) != {"must": True, "never": False}[key]:
+                wrong.append((case.parent.name, key, value))
+    assert cases
+    assert wrong == []

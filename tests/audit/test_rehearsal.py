@@ -66,15 +66,27 @@ CASES = {
     ),
     "a ban of what another needs": (
         cib(constraints=WITH_APP + ban("node02"), **WEB_AND_APP),
-        ["will fail: If node01 is lost, app and web run nowhere. The constraint not-node02 bans app from node02."],
+        [
+            "advice: If node01 is lost, app runs nowhere, as configured. The constraint not-node02 bans app from node02.",
+            "at risk: If node01 is lost, web runs nowhere. The constraint not-node02 bans app from node02.",
+        ],
     ),
     "a ban of the last member": (
         cib(GROUP, ban("node02", "db"), [running("ip", "fs", "db")]),
-        ["will fail: If node01 is lost, db runs nowhere. The constraint not-node02 bans db from node02."],
+        ["advice: If node01 is lost, db runs nowhere, as configured. The constraint not-node02 bans db from node02."],
     ),
     "a clone that is meant for one node": (
         cib(f'<clone id="c">{APP}</clone>', ban("node02", "c")),
-        ["at risk: If node01 is lost, c runs nowhere. The constraint not-node02 bans c from node02."],
+        ["advice: If node01 is lost, c runs nowhere, as configured. The constraint not-node02 bans c from node02."],
+    ),
+    "a spare without connectivity": (
+        cib(
+            APP + f'<clone id="c">{service("net", "ping", host_list="192.0.2.1")}</clone>',
+            '<rsc_location id="reach" rsc="app"><rule id="r" score="-INFINITY">'
+            '<expression id="e" attribute="pingd" operation="lt" value="1"/></rule></rsc_location>',
+            [running("app", "net", pingd="1"), running("net", node="node02", pingd="0")],
+        ),
+        [NOWHERE + "node02 lacks connectivity: net has set pingd to 0, so reach keeps app away."],
     ),
     "a single node": (cib(count=1), [NOWHERE + "The cluster has no other node."]),
     "an instance that no node has room for": (
@@ -224,7 +236,7 @@ def test_a_service_leaves_a_lost_remote_node(tmp_path):
 
 def test_a_cib_without_a_status_is_rehearsed_as_if_all_nodes_were_online(tmp_path):
     found = rehearsed(tmp_path, cib(constraints=ban("node02"), states=None))
-    assert told(found) == [NOWHERE + "The constraint not-node02 bans app from node02."]
+    assert fates(found) == {"app": "runs nowhere"}
     assert "has no status" in found.notes[0]
 
 

@@ -39,12 +39,19 @@ UNIT = edit("cib.xml", 'class="ocf" type="apache" provider="heartbeat"', 'class=
 PROBE = """<lrm_resource id="web"><lrm_rsc_op id="web_last_0" operation="monitor" call-id="5" rc-code="5" op-status="0"
 interval="0" transition-key="1:1:7:x"/></lrm_resource>"""
 NO_AGENT = titled("node02/agents.txt", "agents", "ocf:heartbeat:apache missing")
+CLOCK = add("node01/syslog", "2026-03-02T10:00:00+00:00 node01 pacemaker-controld[7]: notice: State transition S_IDLE -> S_POLICY_ENGINE\n")
+CLIENT = [
+    cib("resources", primitive("cache", "systemd:memcached")),
+    cib("history1", '<lrm_resource id="cache"><lrm_rsc_op id="cache_last_0" operation="start" call-id="9" rc-code="0" op-status="0" interval="0" transition-key="1:1:0:x"/></lrm_resource>'),
+    add("node01/sockets.txt", 'Netid State Recv-Q Send-Q Local Address:Port Peer Address:Port Process\ntcp LISTEN 0 9 0.0.0.0:11211 0.0.0.0:* users:(("memcached",pid=7,fd=3))\n'),
+    titled("node01/needs.txt", "needs", "host\tweb\t10.0.1.5:11211"),
+]
 SPARES = [
     Case("address-network.missing", "will fail", "vip cannot start on node02: no interface there is up in the network of 10.0.1.5", [OTHER_NETWORK], edit("node02/ip_addr.txt", "/24", "/16")),
     Case("address-network.missing", "will fail", "node02", [edit("node02/ip_addr.txt", ",UP,LOWER_UP", "")], constraint("location", rsc="vip", node="node02", score="-INFINITY")),
     Case("address-network.missing", "at risk", "node02", [OTHER_NETWORK, *THREE], edit("cib.xml", '<nvpair name="ip"', '<nvpair name="nic" value="eth0"/><nvpair name="cidr_netmask" value="24"/><nvpair name="ip"')),
     Case("address-interface.missing", "will fail", "there is no interface eth0", [NIC, RENAMED], edit("ip_addr.txt", "ens3", "eth0")),
-    Case("interface-names.differ", "at risk", "eth0 on node01 and ens3 on node02", [RENAMED], edit("ip_addr.txt", "eth0", "ens3")),
+    Case("interface-names.differ", "advice", "eth0 on node01 and ens3 on node02", [RENAMED], edit("ip_addr.txt", "eth0", "ens3")),
     Case("agents-installed.missing", "will fail", "ocf:heartbeat:apache is not installed", [NO_AGENT], edit("agents.txt", "missing", "installed")),
     Case("agents-installed.missing", "will fail", "web cannot start on node02", [NO_AGENT, constraint("location", rsc="vip", node="node02", score="-INFINITY")],
          constraint("colocation", rsc="web", with_rsc="vip", score="INFINITY")),
@@ -52,9 +59,11 @@ SPARES = [
     Case("agents-installed.masked", "will fail", "masked", [UNIT, titled("node02/unit_files.txt", "unit-files", "shop.service masked enabled")], edit("unit_files.txt", "masked", "disabled")),
     Case("files-present.missing", "will fail", "web needs /etc/web.conf, which is missing on node02", [paths("a-1", "node01"), paths(None, "node02")], paths("a-1", "node02")),
     Case("files-present.missing", "at risk", "missing on node02", [paths("a-1", "node01"), paths(None, "node02"), FS, constraint("colocation", rsc="web", with_rsc="fs", score="INFINITY")], edit("cib.xml", '"/srv"', '"/etc"')),
-    Case("files-present.differs", "advice", "not the same", [paths("a-1", "node01"), paths("a-2", "node02")], paths("a-2", "node01")),
+    Case("files-present.differs", "at risk", "not the same", [paths("a-1", "node01"), paths("a-2", "node02")], paths("a-2", "node01")),
     Case("accounts-present.missing", "will fail", "runs as www", [USER, accounts(9, "node01"), accounts(None, "node02")], accounts(None, "node01")),
     Case("accounts-present.ids", "at risk", "9 on node01 and 8 on node02", [USER, FS, accounts(9, "node01"), accounts(8, "node02")], accounts(8, "node01")),
+    Case("certificates.ends", "at risk", "/etc/web.crt of web on node02", [CLOCK, titled("node02/needs.txt", "needs", "certificate\tweb\t1773000000 /etc/web.crt")], edit("needs.txt", "1773", "1783")),
+    Case("order-of-clients.none", "at risk", "web connects to port 11211 of cache", CLIENT, constraint("order", first="cache", then="web")),
 ]
 INODES = "Filesystem Inodes IUsed IFree IUse% Mounted on\n/dev/sda2 9 9 0 99% /var\n"
 MACHINES = [
@@ -79,6 +88,8 @@ ORDER, TOGETHER = constraint("order", first="fs", then="web"), constraint("coloc
 HANA = clone("hana", primitive("p_hana", "ocf:suse:SAPHana", SID="HA1"), promotable="true")
 RESOURCES = [
     Case("monitors.none", "at risk", "web has no recurring monitor", [edit("cib.xml", '"web-monitor"', '"web-monitor" enabled="false"')], edit("cib.xml", 'enabled="false"', 'enabled="true"')),
+    Case("monitors.ping", "at risk", "ping resource web", [edit("cib.xml", '"web-monitor"', '"web-monitor" enabled="false"'), edit("cib.xml", '"apache"', '"ping"')], edit("cib.xml", '"ping"', '"SAPStartSrv"')),
+    Case("on-fail-ignore.ignore", "at risk", "monitor of web", [edit("cib.xml", '"web-monitor"', '"web-monitor" on-fail="ignore"')], operation("monitor", 60, 60)),
     Case("monitor-intervals.same", "at risk", "interval 10 s", [operation("monitor", 10, 60)], edit("cib.xml", 'interval="10"', 'interval="11"')),
     Case("monitors-of-roles.promoted", "at risk", "promoted instance of p_db", [STATEFUL], cib("more", PROMOTED)),
     Case("monitors-of-roles.unpromoted", "at risk", "instances of p_db", [STATEFUL, edit("cib.xml", '"p_db-monitor"', '"p_db-monitor" role="Master"')], cib("more", PROMOTED.replace("Prom", "Unprom"))),
@@ -135,6 +146,7 @@ STORAGE = [
     Case("lock-manager.unbound", "at risk", "c_fs is not both", BOUND[:3], BOUND[3]),
     Case("lock-manager.no-fencing", "at risk", "without fencing", [*BOUND, FENCING_OFF], cib("properties", fencing_enabled="true")),
     Case("cloned-file-system.refused", "will fail", "xfs is no cluster file system", [GFS2, edit("cib.xml", "gfs2", "xfs")], edit("cib.xml", "xfs", "nfs")),
+    Case("cloned-file-system.refused", "will fail", "btrfs is no cluster", [GFS2, edit("cib.xml", "gfs2", "btrfs")], edit("cib.xml", '"btrfs"/>', '"btrfs"/><nvpair name="options" value="ro"/>')),
     Case("cloned-file-system.forced", "at risk", "force_clones", [clone("c", primitive("own", "ocf:heartbeat:Filesystem", fstype="ext4", force_clones="true"))], edit("cib.xml", "ext4", "tmpfs")),
     Case("hana-in-sync.failed", "will fail", "p_hana has failed", [HANA, hana_attribute("sync_state", "SFAIL")], edit("cib.xml", "SFAIL", "SOK")),
     Case("hana-in-sync.failed", "will fail", "SFAIL", [HANA, cib("properties", '<nvpair name="hana_ha1_site_srHook_B" value="SFAIL"/>')], edit("cib.xml", "hana_ha1", "hana_qa1")),

@@ -60,7 +60,8 @@ def needs_configuration(check: Callable[[Incident], Verdicts]) -> Callable[[Inci
 def is_whole(incident: Incident) -> bool:
     """Say whether the configuration proves that what it lacks is not configured."""
     configuration = configuration_of(incident)
-    return configuration.is_whole and bool(configuration.properties) and not is_cut_off(incident)
+    is_built = bool(configuration.nodes)  # a CIB that was built offline has no properties
+    return configuration.is_whole and bool(configuration.properties or is_built) and not is_cut_off(incident)
 
 
 def is_cut_off(incident: Incident) -> bool:

@@ -177,6 +177,9 @@ def _two_node(incident: Incident) -> Verdicts:
         yield Fault("with-device", sources, steps, verify=[QUORUM])
     elif is_set and count > TWO:
         yield Fault("more-nodes", sources, steps, verify=[QUORUM], nodes=count)
+    elif is_set and corosync_number(incident, "quorum.auto_tie_breaker"):
+        sources.append(corosync_source(incident, "quorum.auto_tie_breaker"))
+        yield Fault("with-tie-breaker", sources, steps, verify=[QUORUM])
     elif count == TWO and not is_set and not has_quorum_device(incident):
         if properties_of(incident).get("no-quorum-policy") == "ignore":
             return

@@ -29,8 +29,9 @@ from ha_report.diagnosis.checks.cluster import (
     needs_configuration,
     node_count,
     primitives,
+    using,
 )
-from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, failing_if
+from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, Words, failing_if
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import (
@@ -43,11 +44,13 @@ from ha_report.incident.configuration_lookups import (
 )
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.fence_devices import (
+    BOARD_AGENTS,
     STORAGE_AGENTS,
     failed_devices,
     fence_devices,
     fences_by_watchdog,
     fencing_is_off,
+    host_map,
 )
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
@@ -61,6 +64,13 @@ _NAME = re.compile(r"[^\s,;]+")
 HOST_LISTS = {"pcmk_host_list": _NAME, "pcmk_host_map": re.compile(r"(?:^|[\s;])([^\s;:=]+)[:=]")}
 _PLUGIN_LISTS = {"hostname": _NAME}  # the node of a management board, for the plugins of cluster-glue
 _RANDOM_DELAY = "15s"
+# Agents that switch nothing: one waits for a message of the crash kernel, the other decides whether its level goes on.
+NO_SWITCHES = ("fence_kdump", "fence_heuristics_ping")
+WATCHDOG = "fence_watchdog"
+_NEED_NO_DELAY = (*STORAGE_AGENTS, *NO_SWITCHES, WATCHDOG)
+_ADDRESSES, _PLUGS = ("ip", "ipaddr"), ("plug", "port")
+_OF_ADDRESS = ("ipport", "target", "switch", "systems_uri", "managed", "region", "zone", "resourceGroup")
+_READS = ("monitor", "status", "metadata", "list")
 
 
 def _fencing_enabled(incident: Incident) -> Verdicts:
@@ -112,21 +122,88 @@ def _host_lists(device: ConfiguredResource) -> dict[str, re.Pattern[str]]:
     return lists or (_PLUGIN_LISTS if is_board else {})
 
 
-def _devices_for(incident: Incident, node: str) -> list[ConfiguredResource]:
+def devices_for(incident: Incident, node: str) -> list[ConfiguredResource]:
     """Return the enabled devices that may be able to fence a node."""
     targets = _targets(incident)
     return [
         device
         for device in devices(incident)
-        if node.lower() in (targets[device.id] or {node.lower()}) and not is_disabled(incident, device.id)
+        if node.lower() in (targets[device.id] or {node.lower()})
+        and not is_disabled(incident, device.id)
+        and agent_type(device.agent) not in NO_SWITCHES
     ]
+
+
+def resets_itself(incident: Incident, node: str) -> bool:
+    """Say whether the cluster relies on a node's watchdog: `node_does_watchdog_fencing()` of Pacemaker's fencer."""
+    lists = [_targets(incident)[device.id] for device in using(incident, WATCHDOG)]
+    return fences_by_watchdog(incident) and all(hosts is None or node.lower() in hosts for hosts in lists)
+
+
+def plug_of(device: ConfiguredResource, node: str) -> str:
+    """Return the name under which the fencer passes a node to an agent, unless the device has a plug of its own."""
+    return next((plug for host, plug in host_map(device.parameters).items() if host.lower() == node.lower()), node)
+
+
+def _outlet(device: ConfiguredResource, node: str) -> tuple[str, ...] | None:
+    """Return the address and the plug that a device switches for a node; None if the configuration does not tell."""
+    values = device.parameters
+    address = next((values[name] for name in _ADDRESSES if name in values), "")
+    own = next((values[name] for name in _PLUGS if values.get(name, "dynamic") != "dynamic"), None)
+    if device.by_rule or "port_as_ip" in values or agent_type(device.agent) in (*STORAGE_AGENTS, WATCHDOG):
+        return None
+    if agent_type(device.agent) in BOARD_AGENTS:
+        return (address, "", *(values.get(name, "") for name in _OF_ADDRESS)) if address else None
+    return address, own or plug_of(device, node), *(values.get(name, "") for name in _OF_ADDRESS), address or device.id
+
+
+@per_incident
+def wrong_targets(incident: Incident) -> list[tuple[Fault, set[str]]]:
+    """Return where a device switches another machine than its target, or none; each with the nodes that this concerns."""
+    nodes, targets = full_nodes(incident), _targets(incident)
+    pairs = [(device, node) for node in nodes for device in devices_for(incident, node) if targets[device.id]]
+    outlets: dict[tuple[str, ...], dict[str, ConfiguredResource]] = {}
+    for device, node in pairs:
+        if outlet := _outlet(device, node):
+            outlets.setdefault(outlet, {})[node] = device
+    found = []
+    for (address, plug, *_), users in outlets.items():
+        names = list(dict.fromkeys(device.id for device in users.values()))
+        keys = (*_ADDRESSES, *_PLUGS, "pcmk_host_map")
+        sources = [device.parameter_sources.get(key) for device in users.values() for key in keys]
+        steps, (node, *others) = [show_resource(incident, name) for name in names], users
+        words: Words = {"devices": listed(names), "nodes": listed(users), "address": address, "plug": plug}
+        if others:
+            found.append((Fault("same-plug" if plug else "same-board", sources, steps, **words), set(users)))
+        elif plug != node and plug in nodes:
+            found.append((Fault("other-node", sources, steps, **words), {node}))
+    action = f"pcmk_{fencing_option(incident, 'action')[1] or 'reboot'}_action".replace("poweroff", "off")
+    for device in devices(incident):
+        if device.parameters.get(action) in _READS and _nodes_of(incident, device):
+            sources, steps = [device.parameter_sources.get(action)], [show_resource(incident, device.id)]
+            fault = Fault(
+                "no-action", sources, steps, resource=device.id, setting=f"{action}={device.parameters[action]}"
+            )
+            found.append((fault, _nodes_of(incident, device)))
+    return found
+
+
+def _nodes_of(incident: Incident, device: ConfiguredResource) -> set[str]:
+    return {node for node in full_nodes(incident) if device in devices_for(incident, node)}
+
+
+@needs_configuration
+def _device_targets(incident: Incident) -> Verdicts:
+    if not fencing_is_off(incident) and any(_targets(incident).values()):
+        yield PASSED if full_nodes(incident) else NO_CIB
+        yield from (fault for fault, _ in wrong_targets(incident))
 
 
 @needs_configuration
 def _device_for_each_node(incident: Incident) -> Verdicts:
     if fencing_is_off(incident):
         return
-    if fences_by_watchdog(incident):
+    if fences_by_watchdog(incident) and not using(incident, WATCHDOG):
         yield PASSED
     elif not is_whole(incident) or not full_nodes(incident):
         yield NO_CIB
@@ -138,7 +215,7 @@ def _device_for_each_node(incident: Incident) -> Verdicts:
     else:
         remote = [resource.id for resource in primitives(incident) if resource.agent == REMOTE]
         for node in (*full_nodes(incident), *remote):
-            yield PASSED if _devices_for(incident, node) else _uncovered(incident, node, is_remote=node in remote)
+            yield PASSED if devices_for(incident, node) else _uncovered(incident, node, is_remote=node in remote)
 
 
 def _uncovered(incident: Incident, node: str, *, is_remote: bool) -> Fault:
@@ -178,7 +255,7 @@ def _device_placement(incident: Incident) -> Verdicts:
         yield NO_CIB
         return
     for node in full_nodes(incident) if len(full_nodes(incident)) > 1 else ():
-        able = [instances[device.id][0] for device in _devices_for(incident, node)]
+        able = [instances[device.id][0] for device in devices_for(incident, node)]
         if any(other != node for device in able for other in allowed_nodes(incident, device)):
             yield PASSED
         elif able:
@@ -190,7 +267,7 @@ def _device_placement(incident: Incident) -> Verdicts:
 
 @needs_configuration
 def _fence_delay(incident: Incident) -> Verdicts:
-    switches = [device for device in devices(incident) if agent_type(device.agent) not in STORAGE_AGENTS]
+    switches = [device for device in devices(incident) if agent_type(device.agent) not in _NEED_NO_DELAY]
     is_decided = has_quorum_device(incident) or corosync_number(incident, "quorum.auto_tie_breaker")
     if fencing_is_off(incident) or not switches or is_decided or node_count(incident) not in (0, TWO):
         return
@@ -219,7 +296,7 @@ def _has_own_delays(device: ConfiguredResource) -> bool:
 
 
 def _fixed_delay_ms(incident: Incident, node: str) -> int:
-    parameters = (device.parameters for device in _devices_for(incident, node))
+    parameters = (device.parameters for device in devices_for(incident, node))
     return sum(milliseconds(values.get(name)) for values in parameters for name in ("pcmk_delay_base", "delay"))
 
 
@@ -228,6 +305,7 @@ CHECKS = {
     "device-for-each-node": _device_for_each_node,
     "device-state": _device_state,
     "device-placement": _device_placement,
+    "device-targets": _device_targets,
     "fence-delay": _fence_delay,
     "startup-fencing": _startup_fencing,
     "fencing-action": _fencing_action,

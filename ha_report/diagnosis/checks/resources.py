@@ -17,9 +17,11 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.checks.cluster import (
     REMOTE,
+    allowed_nodes,
     clone_of,
     configuration_of,
     full_nodes,
+    instances_of,
     is_cut_off,
     is_whole,
     meta_of,
@@ -58,8 +60,15 @@ if TYPE_CHECKING:
     from ha_report.incident.configuration import Constraint
     from ha_report.incident.incident import Incident
 
-_SHORT_MS = 20_000  # Pacemaker's own default; agents of resource-agents advise as much or more
-_NEVER_MONITORED = ("ping", "pingd", "SysInfo", "ClusterMon", "MailTo")
+_SHORT_MS = 20_000  # Pacemaker's own default; most agents of resource-agents advise as much or more
+# ocf_suse_SAPStartSrv(7) forbids a monitor, as its failure would restart the SAP instance.
+_NEVER_MONITORED = ("pingd", "SysInfo", "ClusterMon", "MailTo", "SAPStartSrv")
+# Agents of resource-agents and Pacemaker whose meta-data advise less for some operation.
+_ADVISE_LESS = frozenset(
+    "AoEtarget AudibleAlarm EvmsSCC HealthCPU HealthIOWait HealthSMART MailTo ManageRAID ManageVE Stateful WinPopup Xinetd"
+    " docker-compose gcp-ilb gcp-pd-move gcp-vpc-move-vip iSCSILogicalUnit iSCSITarget ldirectord lxc nvmet-namespace"
+    " nvmet-port nvmet-subsystem pgagent portblock sfex storage-mon symlink".split()
+)
 _TIMED = ("start", "stop", "monitor", "promote", "demote")
 _NEVER_REACHED = 1000  # a migration-threshold from here on only says that the resource is not to move
 _STORAGE = ("Filesystem", "LVM", "LVM-activate", "drbd", "Raid1", "mdraid", "ZFS", "crypt", "iscsi")
@@ -81,12 +90,14 @@ def _complete(incident: Incident) -> list[ConfiguredResource]:
 @needs_configuration
 def _monitors(incident: Incident) -> Verdicts:
     watched = [resource for resource in _complete(incident) if agent_type(resource.agent) not in _NEVER_MONITORED]
-    if bare := [resource for resource in watched if not _monitors_of(resource)]:
+    yield from [PASSED] if watched else []
+    bare = [resource for resource in watched if not _monitors_of(resource)]
+    for ping in (resource for resource in bare if agent_type(resource.agent) == "ping"):
+        yield Fault("ping", [ping.source], add_monitor(incident, ping.id), resource=ping.id)
+    if bare := [resource for resource in bare if agent_type(resource.agent) != "ping"]:
         names, sources = listed(resource.id for resource in bare), [resource.source for resource in bare[:3]]
-        steps = add_monitor(incident, bare[0].id)
+        steps = [step for resource in bare for step in add_monitor(incident, resource.id)]
         yield Fault("none", sources, steps, resource=bare[0].id, resources=names, count=len(bare))
-    elif watched:
-        yield PASSED
 
 
 @needs_configuration
@@ -149,7 +160,9 @@ def _is_short(incident: Incident, resource: ConfiguredResource, operation: Confi
     # Other makers advise less, such as SUSE for SAPHanaFilesystem.
     provider = (resource.agent or "").split(":")[1:-1]
     advised = _advised_ms(incident, resource, operation.name)
-    return (operation.timeout_ms or 0) < advised if advised else provider in ([], ["heartbeat"], ["pacemaker"])
+    if advised:
+        return (operation.timeout_ms or 0) < advised
+    return provider in ([], ["heartbeat"], ["pacemaker"]) and agent_type(resource.agent) not in _ADVISE_LESS
 
 
 def _of_ocf(incident: Incident) -> list[ConfiguredResource]:
@@ -193,7 +206,9 @@ def _parameters(incident: Incident) -> Verdicts:
             sources = [resource.parameter_sources.get(name), described[0].source]
             words: Words = {"parameter": name, "agent": resource.agent, "similar": similar}
             yield Fault("misspelt" if similar else "unknown", sources, steps, resource=resource.id, **words)
-        for name in (name for name, row in known.items() if row.required and not row.default and name not in given):
+        merged = resource_of(incident, resource.id) or resource  # pcs shows only one of several sets of parameters
+        unset = known.keys() - {*given, *merged.parameters, *merged.by_rule}
+        for name in (name for name, row in known.items() if row.required and not row.default and name in unset):
             words = {"parameter": name, "agent": resource.agent}
             yield Fault("required", [resource.source, described[0].source], steps, resource=resource.id, **words)
 
@@ -231,7 +246,7 @@ def _order_and_colocation(incident: Incident) -> Verdicts:
         steps = add_colocation(incident, then, first)
         fault = Fault("no-colocation", [order.source], steps, at_most=level, resource=then, first=first)
         is_placed = any(is_tied(incident, kind, then, first) for kind in ("colocation", "anti-colocation"))
-        yield PASSED if is_placed else fault
+        yield PASSED if is_placed or _share_their_only_node(incident, first, then) else fault
     for storage, user, colocation in _mandatory_pairs(incident, "colocation"):
         if _is_only(incident, storage, _STORAGE) and not _is_only(incident, user, _ADDRESSES):
             fault = Fault(
@@ -239,6 +254,13 @@ def _order_and_colocation(incident: Incident) -> Verdicts:
             )
             is_ordered = is_tied(incident, "order", user, storage) or is_tied(incident, "order", storage, user)
             yield PASSED if is_ordered else fault
+
+
+def _share_their_only_node(incident: Incident, *names: str) -> bool:
+    """Say whether location constraints leave resources one node, the same for all."""
+    instances = [instances_of(incident).get(inner) for name in names for inner in primitives_in(incident, name)]
+    nodes = {node for found in instances if found for node in allowed_nodes(incident, found[0])}
+    return all(instances) and len(nodes) == 1
 
 
 @needs_configuration
@@ -302,8 +324,9 @@ def _failures_expire(incident: Incident) -> Verdicts:
     own = list({level.id: level for level in levels if "migration-threshold" in level.meta}.values())
     value, source = meta_of(incident, (own or lasting)[0], "migration-threshold")
     first = own[0].id if own else None
-    names = listed(resource.id for resource in own[:_MOST_NAMED])
-    steps = forget_failures(incident, first)
+    names = listed(resource.id for resource in own)
+    owners: list[str | None] = [row.id for row in own]
+    steps = [step for name in owners or [None] for step in forget_failures(incident, name)]
     yield Fault("own" if own else "default", [source], steps, resource=first, value=value, resources=names)
 
 
@@ -321,6 +344,17 @@ def _on_fail_block(incident: Incident) -> Verdicts:
         yield PASSED
 
 
+@needs_configuration
+def _on_fail_ignore(incident: Incident) -> Verdicts:
+    for resource in primitives(incident):
+        monitors = _monitors_of(resource)
+        if monitors and all(monitor.on_fail == "ignore" for monitor in monitors):
+            steps = [show_resource(incident, resource.id)]
+            yield Fault("ignore", [monitor.source for monitor in monitors], steps, resource=resource.id)
+        elif monitors:
+            yield PASSED
+
+
 CHECKS = {
     "monitors": _monitors,
     "monitor-intervals": _monitor_intervals,
@@ -332,4 +366,5 @@ CHECKS = {
     "stickiness": _stickiness,
     "failures-expire": _failures_expire,
     "on-fail-block": _on_fail_block,
+    "on-fail-ignore": _on_fail_ignore,
 }

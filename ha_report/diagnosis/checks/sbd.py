@@ -231,7 +231,8 @@ def _diskless_timeout(incident: Incident) -> Verdicts:
     if is_derived or milliseconds(value) >= 2 * watchdog_s * 1000:
         yield PASSED
         return
-    kind = "unset" if not milliseconds(value) else "short" if milliseconds(value) <= watchdog_s * 1000 else "tight"
+    margin_ms = milliseconds(value) - watchdog_s * 1000
+    kind = "unset" if not milliseconds(value) else "short" if margin_ms < 0 else "tight" if margin_ms else "equal"
     yield Fault(
         kind,
         [property_source(incident, name, "have-watchdog"), setting.source if setting else None],

@@ -3,25 +3,32 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from itertools import pairwise
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import cluster_daemons, look_again, networking, set_parameter, system
+from ha_report.diagnosis.advice import add_order, cluster_daemons, look_again, networking, system
 from ha_report.diagnosis.checks.cluster import Service, needs_configuration, on_each, services, using
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, Words, failing_if
 from ha_report.diagnosis.investigation.faults.start import start_faults, start_proof
 from ha_report.incident.addresses import addresses, interfaces_in_segment, needs_route
+from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import agent_type
+from ha_report.incident.constraints import is_tied
 from ha_report.incident.model import OcfRc
-from ha_report.incident.nodes.node_lookups import account_of, agent_on, unit_of
+from ha_report.incident.nodes.node_lookups import account_of, agent_on, host_entry, unit_of
 from ha_report.incident.nodes.node_network import last_networks, network_at
 from ha_report.incident.nodes.node_paths import cluster_mounts, has_fixed_content, is_below, status_of
-from ha_report.incident.phrases import listed
+from ha_report.incident.nodes.service_needs import certificates_of, has_same_settings, hosts_named, ports_of
+from ha_report.incident.phrases import date_and_clock, listed
 from ha_report.placement.moments import scheduled
+from ha_report.times import SECOND
 
 if TYPE_CHECKING:
     from ha_report.diagnosis.investigation.faults import inquiry
+    from ha_report.incident.configuration import ListeningPort
     from ha_report.incident.incident import Incident
 
+_SOON_US = 30 * 86400 * SECOND
 _ACCOUNTS = ("user", "pgdba")
 
 
@@ -101,7 +108,7 @@ def _interface_names(incident: Incident) -> Verdicts:
         yield Fault(
             "differ",
             [resource.parameter_sources["ip"], *(source for _, source in found.values())],
-            set_parameter(incident, resource.id, "nic", min(names)),
+            [networking.CONNECTED_ROUTE.given(ip=address)],
             verify=[networking.CONNECTED_ROUTE.given(ip=address)],
             resource=resource.id,
             address=address,
@@ -139,7 +146,8 @@ def _files_present(incident: Incident, service: Service) -> Verdicts:
             rows = {node: status_of(incident, node, path) for node in (*service.runs_on, *service.spares)}
             yield from _made(service, "paths.txt", rows.get)
             sums = {node: row for node, row in rows.items() if row and row.checksum}
-            if len({row.checksum for row in sums.values()}) > 1:
+            is_alike = all(has_same_settings(incident, path, *pair) for pair in pairwise(sums))
+            if len({row.checksum for row in sums.values()}) > 1 and not is_alike:
                 steps = [cluster_daemons.FILE_SUM.given(file=path)]
                 sources = [resource.parameter_sources.get(parameter), *(row.source for row in sums.values())]
                 yield Fault("differs", sources, steps, resource=resource.id, path=path, nodes=listed(sums))
@@ -161,6 +169,45 @@ def _accounts_present(incident: Incident, service: Service) -> Verdicts:
             )
 
 
+@_of_each_service
+def _certificates(incident: Incident, service: Service) -> Verdicts:
+    name = service.configured.id
+    for node in (*service.runs_on, *service.spares):
+        for path, end_us, source in certificates_of(incident, node, name):
+            is_near = end_us < (incident.window_us[1] or 0) + _SOON_US
+            yield (
+                Fault("ends", [source], resource=name, node=node, path=path, time=date_and_clock(end_us))
+                if is_near
+                else PASSED
+            )
+
+
+@per_incident
+def _servers(incident: Incident) -> dict[int, dict[str, ListeningPort]]:
+    """Return the resources that listen on each port; no clones, as those run on the other node already."""
+    found: dict[int, dict[str, ListeningPort]] = {}
+    for service in services(incident):
+        for port in ports_of(incident, service.runs_on[0], service.configured.id) if len(service.runs_on) == 1 else ():
+            found.setdefault(port.port, {})[service.configured.id] = port
+    return found
+
+
+@_of_each_service
+def _order_of_clients(incident: Incident, service: Service) -> Verdicts:
+    name, node = service.configured.id, next(iter(service.runs_on), "")
+    wanted = [(host, port, source) for host, port, source in hosts_named(incident, node, name) if port]
+    local = {"localhost", "127.0.0.1", *(address for _, address in addresses(incident))} if wanted else set()
+    for host, port, source in {row[1]: row for row in wanted}.values():
+        servers, entry = _servers(incident).get(port, {}), host_entry(incident, node, host)
+        if name in servers or local.isdisjoint((host, entry.address if entry else host)):
+            continue
+        for server, listener in servers.items():
+            is_ordered = is_tied(incident, "order", name, server) or is_tied(incident, "order", server, name)
+            steps = add_order(incident, server, name)
+            fault = Fault("none", [source, listener.source], steps, resource=name, first=server, port=str(port))
+            yield PASSED if is_ordered else fault
+
+
 CHECKS = {
     "address-network": _address_network,
     "address-interface": _address_interface,
@@ -168,4 +215,6 @@ CHECKS = {
     "agents-installed": _agents_installed,
     "files-present": _files_present,
     "accounts-present": _accounts_present,
+    "certificates": _certificates,
+    "order-of-clients": _order_of_clients,
 }

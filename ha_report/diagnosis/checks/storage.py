@@ -157,7 +157,7 @@ def _freeze_without_quorum(incident: Incident) -> Verdicts:
 
 @needs_configuration
 def _lock_manager(incident: Incident) -> Verdicts:
-    managers = using(incident, "controld")
+    managers = using(incident, "controld", "dlm", "dlm.service")  # the agent, or the unit
     for resource in _shared(incident):
         if not is_whole(incident):
             yield NO_CIB
@@ -185,13 +185,18 @@ def _cloned_file_system(incident: Incident) -> Verdicts:
         clone, kind = clone_of(incident, resource.id), resource.parameters.get("fstype")
         if clone is None:
             continue
-        is_local = kind in check_texts("storage")["cloned-file-system"].values["local"]
-        if not is_local or clone.kind == "bundle":
+        types = check_texts("storage")["cloned-file-system"].values
+        is_read_only = "ro" in resource.parameters.get("options", "").split(",") and kind not in types["local"]
+        if not kind or kind in types["shared"] or is_read_only or clone.kind == "bundle":
             yield PASSED
             continue
         is_forced = is_true(resource.parameters.get("force_clones"))
+        is_refused = kind in (*types["local"], *types["writable"])  # newer agents know more shared types
         sources, steps = [resource.parameter_sources.get("fstype"), clone.source], [show_resource(incident, clone.id)]
-        yield Fault("forced" if is_forced else "refused", sources, steps, resource=resource.id, type=kind)
+        level = failing_if(is_refused)
+        yield Fault(
+            "forced" if is_forced else "refused", sources, steps, at_most=level, resource=resource.id, type=kind
+        )
 
 
 @needs_configuration

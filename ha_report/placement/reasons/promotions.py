@@ -71,7 +71,17 @@ def _by_score(resource: Resource, node: Node) -> Iterator[Reason]:
         instance for instance in same if instance.next_role == Role.PROMOTED and instance.assigned_to is not None
     ]
     score = promotion_score(resource, node)
-    if score is None or score < 0:
+    if score is not None and score < 0:
+        text = Phrase(
+            "The agent of {resource} has set the promotion score of {node} to {score}, and the cluster promotes no instance"
+            " with a negative one",
+            resource=name,
+            node=node.name,
+            score=str(score),
+        )
+        line = line_of(node.attributes.get(f"master-{name}")) or clone.element.line
+        yield Reason("no-promotion-score", text, line, resource=name, node=node.name)
+    elif score is None:
         text = Phrase(
             "The agent of {resource} has not set a promotion score for {node} (attribute master-{resource}), so the cluster"
             " does not promote it there",

@@ -45,20 +45,42 @@ def start_faults(incident: Incident, resource: str, node: str, time_us: int | No
 
     A fault has an `rc` if the start is certain to fail.  Without its agent, nothing else matters.
     """
+    if (inquiry := inquiry_into(incident, resource, node, time_us)) is None:
+        return ()
+    if fault := agent_fault(inquiry):
+        return (fault,)
+    found = interface_fault(inquiry), *_of_parameters(inquiry, is_running=runs_elsewhere(inquiry))
+    return with_doubts(inquiry, [fault for fault in found if fault])
+
+
+def inquiry_into(incident: Incident, resource: str, node: str, time_us: int | None = None) -> Inquiry | None:
+    """Return the question whether a primitive can start on a node; None if its parameters there are not known."""
     configured = resource_of(incident, resource)
     parameters = _parameters(incident, configured, node) if configured else None
     if configured is None or parameters is None:
-        return ()
+        return None
     trouble = Trouble(TroubleKind.OPERATION, resource, node, time_us, agent=configured.agent, named=parameters)
     homes = tuple(other for other in whereabouts(incident, resource).running if other != node)
     peers = homes or tuple(other for other in cluster_nodes(incident) if other != node)
-    inquiry = Inquiry(incident, trouble, node, peers, (), ())
-    if fault := agent_fault(inquiry):
-        return (fault,)
-    faults = [fault for fault in (interface_fault(inquiry), *_of_parameters(inquiry, is_running=bool(homes))) if fault]
-    if faults and not _agents_of(inquiry, "order") <= _BRING_NOTHING:  # what starts first may bring what is missing
+    return Inquiry(incident, trouble, node, peers, (), ())
+
+
+def runs_elsewhere(inquiry: Inquiry) -> bool:
+    """Say whether the resource runs on the first peer."""
+    return any(peer in whereabouts(inquiry.incident, inquiry.resource).running for peer in inquiry.peers[:1])
+
+
+def with_doubts(inquiry: Inquiry, faults: list[Fault]) -> tuple[Fault, ...]:
+    """Return faults, none of them certain if a resource that starts first may bring what is missing."""
+    if faults and not _agents_of(inquiry, "order") <= _BRING_NOTHING:
         return tuple(fault._replace(rc=None) for fault in faults)
     return tuple(faults)
+
+
+def may_come_with_storage(inquiry: Inquiry, path: str) -> bool:
+    """Say whether a path may be a link into a file system that moves with the resource."""
+    agents = _agents_of(inquiry, "order") | _agents_of(inquiry, "colocation")
+    return "Filesystem" in agents and not is_below(path, "/usr", "/bin", "/sbin")
 
 
 def start_proof(incident: Incident, resource: str, fault: Fault) -> tuple[Source, ...]:
@@ -121,9 +143,7 @@ def _of_path(inquiry: Inquiry, name: str, path: str, *, is_needed: bool, is_runn
     if is_provided or (is_running and not (good.exists if good else is_needed)):
         return
     if fault := missing_path(inquiry, path, Bearing.NAMED):
-        # It may be a link into a file system that moves with the resource.
-        may_come = "Filesystem" in _agents_of(inquiry, "order") | _agents_of(inquiry, "colocation")
-        yield _failing(fault, is_certain=is_needed and (not may_come or is_below(path, "/usr", "/bin", "/sbin")))
+        yield _failing(fault, is_certain=is_needed and not may_come_with_storage(inquiry, path))
     elif not is_disk:
         yield closed_only_here(inquiry, path, is_run=bool(_RUN.search(name)) and not _READ.search(name))
     if is_log(path) or (good and good.kind == "directory"):

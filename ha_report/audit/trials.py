@@ -1,0 +1,70 @@
+"""Which node asks which fence device for the power state of which other node, and what the answers mean."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.audit.cause import Cause
+from ha_report.diagnosis.advice import list_fence_plugs, try_fence_device
+from ha_report.diagnosis.checks.cluster import allowed_nodes, instances_of
+from ha_report.diagnosis.checks.fencing import devices_for, plug_of
+from ha_report.incident.audit_result import Answer, Trial
+from ha_report.incident.configuration_lookups import agent_type, resource_of
+from ha_report.incident.phrases import listed
+from ha_report.placement.cib.resources import parameters_on
+from ha_report.placement.moments import scheduled
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+
+class Question(NamedTuple):
+    """What a node is to ask a fence device.  The node looks up the values of the parameters, so no secret travels."""
+
+    device: str
+    agent: str
+    target: str
+    node: str
+    plug: str
+    parameters: tuple[str, ...]
+
+
+def questions_of(incident: Incident) -> Iterator[Question]:
+    """Yield a question for each device, each of its targets that is up, and the nodes that would have to fence it."""
+    if (cib := scheduled(incident)) is None:
+        return
+    online = [node for node in cib.moment.nodes if node.online and not node.unclean and not node.is_guest]
+    for target in online:
+        for device in devices_for(incident, target.name):
+            for instance in instances_of(incident).get(device.id, [])[:1]:
+                allowed = allowed_nodes(incident, instance)
+                able = [node for node in online if node is not target and node.name in allowed]
+                # The fencer prefers the node that monitors the device; each other one is asked for some target.
+                following = sorted(able, key=lambda node: (node.name < target.name, node.name))[:1]
+                for node in dict.fromkeys([*(node for node in able if node in instance.active_on), *following]):
+                    names = tuple(parameters_on(cib.moment, instance, node))
+                    agent, plug = agent_type(device.agent) or "", plug_of(device, target.name)
+                    yield Question(device.id, agent, target.name, node.name, plug, names)
+
+
+def refusal(incident: Incident, trials: Sequence[Trial], *, is_listed: bool) -> Cause | None:
+    """Return what is wrong by the answers of one device on one node; `is_listed` says that it is meant for that node."""
+    wrong = [trial for trial in trials if trial.answer in (Answer.OFF, Answer.FAILED)]
+    if not wrong:
+        return None
+    first, resource = wrong[0], resource_of(incident, wrong[0].device)
+    words = {"device": first.device, "target": first.target, "nodes": listed(trial.node for trial in wrong)}
+    sources = (resource.source if resource else None,)
+    if first.answer is Answer.OFF:
+        sentence = Phrase(
+            "{device} reports that {target} is off, although it runs: it asks for another machine.", **words
+        )
+        fix = tuple(list_fence_plugs(incident, first.device))
+        return Cause("device-refused", sentence, sources, fix, is_certain=False, resource=first.device)
+    sentence = Phrase(
+        'Asked on {nodes} for the power state of {target}, {device} failed: "{detail}".', detail=first.detail, **words
+    )
+    fix = tuple(try_fence_device(incident, first.device, first.target))
+    return Cause("device-refused", sentence, sources, fix, is_listed and len(wrong) == len(trials), first.device)

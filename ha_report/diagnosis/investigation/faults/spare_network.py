@@ -1,0 +1,161 @@
+"""What has gone stale in the network of a spare node: links, ports, the firewall, names and routes."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import networking, system
+from ha_report.diagnosis.investigation.faults.addresses import address_faults
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.incident.addresses import ADDRESS_AGENTS
+from ha_report.incident.configuration_lookups import machine_facts
+from ha_report.incident.lines.named_things import Message
+from ha_report.incident.model import OcfRc
+from ha_report.incident.nodes.node_lookups import host_entry
+from ha_report.incident.nodes.node_network import bare_name, ip_of, network_at
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.nodes.service_needs import hosts_named, listeners, ports_of
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.configuration import Interface, ListeningPort
+    from ha_report.incident.system_facts import Setting
+
+_ANY_ADDRESS = ("0.0.0.0", "[::]", "*", "::")  # noqa: S104 - as ss prints them
+
+
+def stale_network(inquiry: Inquiry) -> Iterator[Fault | None]:
+    """Yield what keeps the service from listening on the node, its clients from reaching it, or it from its servers."""
+    if inquiry.trouble.agent_type in ADDRESS_AGENTS:
+        yield _link(inquiry)
+        yield _firewall(inquiry, inquiry.trouble.named.get("ip", "").partition("/")[0])
+        return
+    for port in ports_of(inquiry.incident, inquiry.peers[0], inquiry.resource):
+        yield _taken(inquiry, port)
+        yield _firewall(inquiry, str(port.port))
+    hosts = [host for host, _, _ in hosts_named(inquiry.incident, inquiry.peers[0], inquiry.resource)]
+    hosts = [host for host in dict.fromkeys(hosts) if host.partition(".")[0] not in (inquiry.node, *inquiry.peers)]
+    named = address_faults(inquiry._replace(context=tuple(map(Message, hosts))))
+    yield from (fault._replace(kind=fault.kind or "no-route") for fault in named if fault)
+    yield from (_other_address(inquiry, host) for host in hosts)
+
+
+def _interface(inquiry: Inquiry, node: str) -> Interface | None:
+    """Return the interface that an address takes on a node."""
+    network, parameters = network_at(inquiry.incident, node, None), inquiry.trouble.named
+    if network is None:
+        return None
+    names = (
+        [parameters["nic"]]
+        if parameters.get("nic")
+        else [name for name, _ in network.in_segment(parameters.get("ip", ""))]
+    )
+    found = [row for row in network.interfaces if bare_name(row.name) in map(bare_name, names)]
+    return max(found, key=lambda row: bool(row.carrier), default=None)
+
+
+def _link(inquiry: Inquiry) -> Fault | None:
+    own, good = _interface(inquiry, inquiry.node), _interface(inquiry, inquiry.peers[0])
+    if own is None:
+        return None
+    nic = bare_name(own.name)
+    words = {"nic": nic, "node": inquiry.node, "peer": inquiry.peers[0]}
+    if own.up and own.carrier is False:
+        fact = Phrase(
+            "{nic} of {node} has no carrier: the address would start there, and nobody would reach it.", **words
+        )
+        step = Phrase("Check the cable and the switch port of {nic}. This must then show LOWER_UP:", **words)
+        fix = inquiry.here(step, networking.INTERFACE.given(nic=nic))
+        return Fault(Bearing.NEARBY, nic, "", (inquiry.fact(fact, own.source),), fix, kind="no-carrier")
+    if good and own.mtu and good.mtu and own.mtu != good.mtu:
+        differs = Phrase(
+            "The MTU of {nic} is {own} on {node}, and {good} on {peer}.", own=str(own.mtu), good=str(good.mtu), **words
+        )
+        fix = inquiry.here(Phrase("Set the same MTU on all nodes. Then check:"), networking.INTERFACE.given(nic=nic))
+        return Fault(
+            Bearing.NEARBY, nic, "", (inquiry.difference(differs, own.source, good.source),), fix, kind="other-mtu"
+        )
+    return None
+
+
+def _taken(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
+    """Return the process that has a port on the node on which the service listens elsewhere."""
+    holders = (
+        row
+        for row in listeners(inquiry.incident, inquiry.node)
+        if (row.port, row.protocol) == (wanted.port, wanted.protocol)
+        and (row.address == wanted.address or row.address in _ANY_ADDRESS or wanted.address in _ANY_ADDRESS)
+    )
+    if (holder := next(holders, None)) is None:
+        return None
+    process = f"{holder.process} (pid {holder.pid})" if holder.process and holder.pid else Phrase("another process")
+    words = {"process": process, "node": inquiry.node, "port": str(wanted.port), "resource": inquiry.resource}
+    fact = Phrase("On {node}, {process} is using port {port}, on which {resource} listens.", **words)
+    fix = inquiry.here(
+        Phrase("Stop {process} on {node}, or give it another port. To identify it:", **words),
+        system.PROCESS.filled({"pid": str(holder.pid or "")}) or networking.LISTENERS,
+    )
+    # The cluster may stop a resource of its own first, and the same program may be the service itself.
+    processes = (
+        need.thing.split()[0] for need in system_of(inquiry.incident, inquiry.node).needs if need.kind == "process"
+    )
+    is_known = any(need.kind == "process" for need in system_of(inquiry.incident, inquiry.peers[0]).needs)
+    is_foreign = (
+        is_known and holder.process not in (None, wanted.process, "systemd") and str(holder.pid) not in processes
+    )
+    rc = OcfRc.UNKNOWN_ERROR if is_foreign and holder.address == wanted.address and wanted.protocol == "tcp" else None
+    part = inquiry.fact(fact, holder.source, wanted.source)
+    return Fault(Bearing.NEARBY, f"port {wanted.port}", "", (part,), fix, kind="port-taken", rc=rc)
+
+
+def _rules(inquiry: Inquiry, node: str) -> dict[str, Setting]:
+    files = (facts for owner, facts in machine_facts(inquiry.incident) if owner == node)
+    return {rule.name: rule for facts in files for rule in facts.firewall_rules}
+
+
+def _firewall(inquiry: Inquiry, word: str) -> Fault | None:
+    """Return a rule that only this node has against a port or an address, or that it lacks in favour of one."""
+    own, good = _rules(inquiry, inquiry.node), _rules(inquiry, inquiry.peers[0])
+    names = re.compile(rf"(?<![\w.]){re.escape(word)}(?![\w.])").search if word else lambda _: None
+    words = {"node": inquiry.node, "peer": inquiry.peers[0]}
+    blocks = [rule for text, rule in own.items() if rule.value != "accept"]
+    accepts = [rule for text, rule in good.items() if rule.value == "accept" and names(text)]
+    is_accepted = any(rule.value == "accept" and names(text) for text, rule in own.items())
+    closes = [rule for rule in blocks if rule.value == "policy"]
+    if rule := next((rule for rule in blocks if names(rule.name) and rule.name not in good), None):
+        sentence = Phrase(
+            'The firewall of {node} has the rule "{rule}"; that of {peer} does not.', rule=rule.name, **words
+        )
+    elif closes and not is_accepted and (accepts or (word.isdecimal() and closes[0].name not in good)):
+        rule = closes[0]
+        sentence = Phrase(
+            "The firewall of {node} drops what no rule accepts, and unlike on {peer}, no rule accepts {port}.",
+            port=word,
+            **words,
+        )
+    else:
+        return None
+    fix = inquiry.here(
+        Phrase("Give {node} the firewall rules of {peer}. List them:", **words), networking.NFTABLES_RULES
+    )
+    differs = inquiry.difference(sentence, rule.source, *(row.source for row in accepts[:1]))
+    return Fault(Bearing.NEARBY, rule.name, "", (differs,), fix, kind="firewall")
+
+
+def _other_address(inquiry: Inquiry, name: str) -> Fault | None:
+    own, good = (host_entry(inquiry.incident, node, name) for node in (inquiry.node, inquiry.peers[0]))
+    if own is None or good is None or own.address == good.address or name == "localhost":
+        return None
+    network = network_at(inquiry.incident, inquiry.node, None)
+    if ip_of(own.address) is None or (network and network.holds(own.address) and not own.address.startswith("127.")):
+        return None  # a name for each node's own address
+    words = {"name": name, "own": own.address, "good": good.address, "node": inquiry.node, "peer": inquiry.peers[0]}
+    differs = Phrase("/etc/hosts gives {name} the address {own} on {node}, and {good} on {peer}.", **words)
+    fix = inquiry.here(
+        Phrase("Correct /etc/hosts on {node}. Then check:", **words), networking.ADDRESSES_OF_NAME.given(name=name)
+    )
+    return Fault(
+        Bearing.NEARBY, name, "", (inquiry.difference(differs, own.source, good.source),), fix, kind="other-setting"
+    )

@@ -1,0 +1,106 @@
+"""What a service uses on a node: files, accounts, ports, other hosts and certificates."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.incident.cache import per_incident
+from ha_report.incident.config_differences import config_files, differing_lines
+from ha_report.incident.configuration_lookups import agent_type, machine_facts, resource_of
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.knowledge.stock_agents import stock_parameters
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.configuration import ListeningPort
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.model import Source
+    from ha_report.incident.system_facts import Need
+    from ha_report.incident.trouble import Trouble
+
+_OF_ACCOUNT = re.compile(r"(?!(?:test|monitor|replication|check|db)_)(?:\w+_)?(?:user|pgdba|owner|run_?as)")
+_OF_SECRET = re.compile(r"(?i)pass|pwd|secret|token|key")
+_HOST = re.compile(r"(?<![\w.-])(\d{1,3}(?:\.\d{1,3}){3}|[A-Za-z][\w.-]{0,200})(?::(\d{1,5}))?(?![\w.-])")
+_INTERPRETERS = ("python", "java", "perl", "ruby", "node", "sh", "bash", "socat", "nc")
+_PROGRAMS = {"pgsql": ("postgres", "postmaster"), "mysql": ("mysqld", "mariadbd"), "apache": ("apache2", "httpd"), "redis": ("redis-server",)}  # fmt: skip
+
+
+def needs_of(incident: Incident, node: str, resource: str, *kinds: str) -> list[Need]:
+    """Return what of these kinds a node has noted for a resource; only a live audit gathers that."""
+    return [need for need in _by_resource(incident, node).get(resource, ()) if need.kind in kinds]
+
+
+@per_incident
+def _by_resource(incident: Incident, node: str) -> dict[str, list[Need]]:
+    found = defaultdict(list)
+    for need in system_of(incident, node).needs:
+        found[need.resource].append(need)
+    return dict(found)
+
+
+def account_names(incident: Incident, trouble: Trouble, node: str) -> list[str]:
+    """Return the accounts of a resource, by its parameters, its agent's defaults, its unit and its configuration."""
+    facts = system_of(incident, node)
+    described = (row for agent in facts.agents if agent.name == trouble.agent for row in agent.parameters or ())
+    settings = {
+        **stock_parameters(trouble.agent),
+        **{row.name: row.default or "" for row in described},
+        **trouble.named,
+    }
+    names = [value for name, value in settings.items() if _OF_ACCOUNT.fullmatch(name)]
+    unit = f"{(trouble.agent_type or '').removesuffix('.service')}.service User"
+    names += [row.value for row in facts.unit_settings if row.name == unit]
+    names += [need.thing for need in needs_of(incident, node, trouble.resource or "", "user", "account")]
+    return [name for name in dict.fromkeys(names) if name not in ("", "-", "root")]
+
+
+@per_incident
+def listeners(incident: Incident, node: str) -> list[ListeningPort]:
+    """Return all ports on which a node listens."""
+    return [port for owner, facts in machine_facts(incident) if owner == node for port in facts.ports]
+
+
+def ports_of(incident: Incident, node: str, resource: str) -> list[ListeningPort]:
+    """Return the ports of a resource on a node where it runs: those of its processes, or else of its program."""
+    configured = resource_of(incident, resource)
+    processes = dict(need.thing.partition(" ")[::2] for need in needs_of(incident, node, resource, "process"))
+    if own := [row for row in listeners(incident, node) if str(row.pid) in processes]:
+        return own
+    kind = (agent_type(configured.agent if configured else None) or "").removesuffix(".service")
+    programs = {
+        kind,
+        *_PROGRAMS.get(kind, ()),
+        *(name for name in processes.values() if not name.startswith(_INTERPRETERS)),
+    }
+    numbers = {
+        value for name, value in (configured.parameters if configured else {}).items() if name in ("port", "pgport")
+    }
+    return [row for row in listeners(incident, node) if row.process in programs or str(row.port) in numbers]
+
+
+def hosts_named(incident: Incident, node: str, resource: str) -> Iterator[tuple[str, int | None, Source]]:
+    """Yield the words in the parameters and the configuration of a resource that may be hosts, each with its port."""
+    configured = resource_of(incident, resource)
+    texts = [(need.thing, need.source) for need in needs_of(incident, node, resource, "host")]
+    for name, value in configured.parameters.items() if configured else ():
+        if configured and not _OF_SECRET.search(name) and not value.startswith("/"):
+            texts.append((value, configured.parameter_sources.get(name, configured.source)))
+    for text, source in texts:
+        yield from ((host, int(port) if port else None, source) for host, port in _HOST.findall(text))
+
+
+def certificates_of(incident: Incident, node: str, resource: str) -> Iterator[tuple[str, int, Source]]:
+    """Yield the path of each certificate of a resource, and when it ends."""
+    for need in needs_of(incident, node, resource, "certificate"):
+        if found := re.fullmatch(r"(\d{1,11}) (/.*)", need.thing):
+            yield found[2], int(found[1]) * SECOND, need.source
+
+
+def has_same_settings(incident: Incident, path: str, node: str, peer: str) -> bool:
+    """Say whether the text of a file shows that two nodes differ only as they should; a masked secret may differ unseen."""
+    files = [config_files(incident, name).get(path) for name in (node, peer)]
+    is_known = all(file and file.is_whole and not any("******" in line.text for line in file.lines) for file in files)
+    return is_known and all(row.path != path for row in differing_lines(incident, node, peer))
