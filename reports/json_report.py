@@ -147,6 +147,7 @@ def state_entry(state: ServiceState) -> dict[str, Any]:
             for service in state.flapping
         ],
         "disabled": list(state.disabled),
+        "fence_devices_down": list(state.fence_devices_down),
         "partitions": [list(side) for side in state.members.sides],
     }
 

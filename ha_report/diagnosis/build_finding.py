@@ -188,7 +188,8 @@ def _still_needed(incident: Incident, failures: list[Failure], steps: tuple[str,
         return (
             Phrase("There is nothing to do, unless you want to add {resource} again.", resource=failures[0].resource),
         )
-    return steps if cleanups(incident, failures) else tuple(step for step in steps if step != CLEAN_UP)
+    needless = () if cleanups(incident, failures) else (CLEAN_UP, cleanup(incident, failures[0].resource, None))
+    return tuple(step for step in steps if step not in needless)
 
 
 def _and_fenced(nodes: list[str]) -> str:

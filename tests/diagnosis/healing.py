@@ -9,6 +9,7 @@ from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.last_state import cluster_nodes, is_node_up
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.model import PROMOTED, UNPROMOTED
+from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.resource_names import base_name
 
@@ -23,7 +24,7 @@ JOIN = (
 def recovery_of(incident):
     """Return the files of the recovery by their names; none if the case has no time or no node to which they can refer."""
     times_us = [incident.window_us[1] or 0, *(failure.time_us or 0 for failure in failures(incident))]
-    nodes = cluster_nodes(incident)
+    nodes = list(dict.fromkeys((*cluster_nodes(incident), *(fencing.node for fencing in fencings(incident)))))
     if not max(times_us) or not nodes or any(None in (each.time_us, each.node) for each in failures(incident)):
         return {}
     begin = datetime.fromtimestamp(max(times_us) // 1_000_000, incident.zone) + PAUSE

@@ -38,9 +38,10 @@ LASTING = re.compile(
 )
 DRASTIC = ("destroys", "powers off")
 STOPS_OR_CLEANS_UP = re.compile(
-    r"--cleanup|crm_resource -C|(?:resource|cluster|systemctl) (?:stop|disable|restart|cleanup)|--parameter-value Stopped"
+    r"--cleanup|crm_resource -C|(?:resource|cluster) (?:stop|disable|restart|cleanup)|--parameter-value Stopped"
+    r"|systemctl (?:stop|restart|disable --now)"
 )
-SUPPOSITION = re.compile(r"\b(?:If no|While) [^.]*\.")
+SUPPOSITION = re.compile(r"\b(?:If no|While|[Nn]othing is waiting|a node that is down)\b[^.]*")
 OF_CONSTRAINTS = "because of constraints"  # which a recovery does not remove
 NAME = r"(?<![\w.-])([\w.-]*\w)"
 

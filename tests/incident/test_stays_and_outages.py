@@ -11,6 +11,7 @@ from ha_report.incident.incident import Readings
 from ha_report.incident.model import NodeState, ResourceState, Snapshot
 from ha_report.incident.operations.old_records import may_all_be_recovered
 from ha_report.times import SECOND
+from reports.json_report import state_entry
 from tests.incident.excerpts import (
     cib,
     controller,
@@ -207,6 +208,7 @@ def test_stopped_fence_devices_and_disabled_resources_are_listed_apart_by_name(r
     state = service_state(read(files={"status.txt": status(*rows), "crm.txt": configuration}))
     assert (state.fence_devices_down, state.disabled) == (tuple(devices), tuple(disabled))
     assert [outage.name for outage in state.outages] == ["web"]
+    assert state_entry(state)["fence_devices_down"] == list(devices)
 
 
 @pytest.mark.parametrize(("state", "found"), [("Started red", []), ("Started [ blue red ]", [("web", "runs twice")])])

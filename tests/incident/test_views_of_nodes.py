@@ -8,7 +8,7 @@ from ha_report.incident.model import Source
 from ha_report.incident.nodes.membership_views import MembershipView, is_of_node, separate_memberships
 from ha_report.incident.nodes.node_network import NodeNetwork, canonical_form, last_networks
 from ha_report.incident.nodes.node_views import last_views
-from tests.incident.excerpts import start, status
+from tests.incident.excerpts import row, start, status
 
 SOURCE = Source("ip.txt", 1)
 RED_ALONE = status(nodes="Online: [ red ]\nOFFLINE: [ blue ]")
@@ -102,3 +102,13 @@ def test_each_node_with_a_known_network_has_a_last_one(read):
     }
     [last] = last_networks(read(files=files))
     assert (last.node, [route.destination for route in last.routes]) == ("red", ["192.0.2.0/24"])
+
+
+def test_the_quiet_output_of_crm_simulate_is_of_the_side_of_its_node(read):
+    lost = "Node red: UNCLEAN (offline)\n"
+    files = {
+        "red/crm_mon.txt": status(row("web", "Started red"), nodes="Online: [ red ]\nOFFLINE: [ blue ]"),
+        "blue/crm_mon.txt": status(row("web", "Stopped"), nodes=f"{lost}Online: [ blue ]", dc="blue"),
+        "blue/crm_simulate.txt": f"{lost}[ blue ]\n\n{row('web', 'Stopped')}",
+    }
+    assert service_state(read(files=files)).outages == ()

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from ha_report.diagnosis.rules.fencing.fencing_failed import is_up
+from ha_report.diagnosis.advice.fencing import is_online
 from ha_report.diagnosis.rules.setup.known_issue_symptoms import SYMPTOMS
 from ha_report.knowledge.affected_versions import best_release, issues_of
 from ha_report.knowledge.base import daemon_symptoms
@@ -38,7 +38,7 @@ def test_the_sign_of_a_repeated_exit_reason_is_the_later_failure(tmp_path):
 def test_a_node_that_is_pending_or_unclean_is_not_up(tmp_path):
     (tmp_path / "status.txt").write_text(NODES)
     with incident_of(tmp_path) as incident:
-        assert [name for name in ("red", "blue", "green") if is_up(incident, name)] == ["red"]
+        assert [name for name in ("red", "blue", "green") if is_online(incident, name)] == ["red"]
 
 
 @pytest.mark.parametrize(

@@ -221,7 +221,7 @@ def confirm_off(incident: Incident, node: str) -> Iterator[str]:
 
 
 def is_online(incident: Incident, name: str) -> bool:
-    """Say whether a node is in the cluster in the last known state."""
+    """Say whether a node is in the cluster in the last known state; crm_mon lists a failed fencing until a clean-up."""
     states = (node.state or "" for node in incident.nodes if node.name == name)
     return any(state and not re.search("offline|UNCLEAN|pending", state, re.IGNORECASE) for state in states)
 

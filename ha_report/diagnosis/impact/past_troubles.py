@@ -17,7 +17,8 @@ from ha_report.translation import Phrase
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-_STOPS = when_used(r" (?:stop|disable|Stopped|(?:--)?restart)\b")  # other commands that interrupt change a setting
+_STOPS = when_used(r" (?:stop|disable|Stopped)\b")  # other commands that interrupt change a setting
+_RESTARTS = when_used(r" (?:--)?restart\b")
 
 
 def as_of_now(incident: Incident, finding: Finding) -> Finding:
@@ -47,6 +48,5 @@ def _harmless(steps: tuple[str, ...]) -> tuple[str, ...]:
 
 
 def _is_drastic(command: Command) -> bool:
-    return command.effect in ("destroys", "powers off") or (
-        command.effect == "interrupts" and bool(_STOPS.search(command))
-    )
+    stops = command.effect == "interrupts" and _STOPS.search(command)
+    return command.effect in ("destroys", "powers off") or bool(stops or _RESTARTS.search(command))

@@ -103,16 +103,23 @@ def _flapping(incident: Incident) -> frozenset[str]:
 def membership_after(incident: Incident, node: str | None, time_us: int | None) -> NodePeriod | None:
     """Return the membership in which a node ends, if it began after a time or a later status shows it.
 
-    It counts only in a whole cluster: a node that cannot reach the others is a member of its own.
+    It counts only in a whole cluster: a node that cannot reach the others is a member of its own, without quorum.
     """
-    members = members_of(incident)
-    if members.is_split or members.down or members.online <= 1:
+    members, status = members_of(incident), last_status(incident)
+    has_quorum = status is not None and status.snapshot.cluster.quorum is True
+    if members.is_split or members.down or (members.online <= 1 and not has_quorum):
         return None
-    periods, status = history_of(incident).nodes.get(node or ""), last_status(incident)
+    periods = history_of(incident).nodes.get(node or "")
     if time_us is None or not periods or periods[-1].state != Membership.ONLINE:
         return None
     is_shown = status is not None and node in status.node_states and (status.time_us or 0) > time_us + _LAG
     return periods[-1] if is_shown or (periods[-1].begin_us or 0) > time_us else None
+
+
+def has_returned(incident: Incident, node: str, time_us: int | None) -> bool:
+    """Say whether a node has joined the cluster anew since a time, so that nothing waits for it any longer."""
+    member = membership_after(incident, node, time_us)
+    return member is not None and (member.begin_us or 0) > (time_us or 0)
 
 
 def later_success(incident: Incident, node: str | None, begin_us: int) -> Fencing | None:

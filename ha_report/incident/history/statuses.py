@@ -123,9 +123,13 @@ def _status(snapshot: Snapshot, time_us: int | None, views: tuple[View, ...], *,
 
 
 def _view_of(snapshot: Snapshot, views: tuple[View, ...]) -> View | None:
-    """Return the last view that shows the same members as a status: a node's folder has its status in several forms."""
-    members = View("", snapshot).members
-    same = [view for view in views if set(view.members) == set(members)]
+    """Return the last view that shows the same members as a status: a node's folder has its status in several forms.
+
+    The quiet output of crm_simulate does not label its list of members, so it is the view of the status beside it.
+    """
+    members, folder = set(View("", snapshot).members), snapshot.file.rpartition("/")[0]
+    beside = [view for view in views if folder and view.snapshot.file.rpartition("/")[0] == folder]
+    same = [view for view in views if set(view.members) == members] if members else beside
     return next((view for view in same if view.snapshot is snapshot), next(iter(same), None))
 
 

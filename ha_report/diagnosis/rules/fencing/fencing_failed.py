@@ -16,6 +16,7 @@ from ha_report.diagnosis.advice import (
     fencing_history,
     watch,
 )
+from ha_report.diagnosis.advice.fencing import is_online
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.investigation.row_search import row_for
@@ -43,6 +44,7 @@ from ha_report.incident.claim import Topic
 from ha_report.incident.configuration_lookups import fencing_option
 from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.history.present import has_returned
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fence_devices import (
     device_for,
@@ -121,7 +123,7 @@ def _still_off(incident: Incident) -> Iterator[Finding]:
     """
     for fencing in fencings(incident):
         lines = [event for event in fencing.agent_lines if "waiting to power ON" in event.text]
-        if fencing.done and lines and not is_up(incident, fencing.node):
+        if fencing.done and lines and not is_online(incident, fencing.node):
             yield Finding(
                 rule="fencing-failed",
                 severity="warning",
@@ -258,8 +260,8 @@ def _not_fenced(incident: Incident, attempt: _Attempt) -> Finding:
 def _severity(incident: Incident, fencing: Fencing) -> str:
     """Return the severity; it is lower if a later attempt succeeded."""
     if fencing.done:
-        return "notice" if fencing.only_listed and is_up(incident, fencing.node) else "warning"
-    may_be_up = is_up(incident, fencing.node) or not _is_state_known(incident, fencing.node)
+        return "notice" if fencing.only_listed and is_online(incident, fencing.node) else "warning"
+    may_be_up = is_online(incident, fencing.node) or not _is_state_known(incident, fencing.node)
     return "warning" if fencing.only_listed and may_be_up else "error"
 
 
@@ -286,12 +288,6 @@ def _title(attempt: _Attempt, why: str | None) -> Phrase:
     return Phrase("{title}: {why}", title=title, why=why) if why else title
 
 
-def is_up(incident: Incident, name: str) -> bool:
-    """Say whether a node is in the cluster in the last known state; crm_mon lists failed fencing until a clean-up."""
-    states = (node.state or "" for node in incident.nodes if node.name == name)
-    return any(state and not any(word in state for word in ("offline", "UNCLEAN", "pending")) for state in states)
-
-
 def _circumstances(incident: Incident, attempt: _Attempt) -> Iterator[str]:
     """Yield what else is known of the device, and why the node was to be fenced."""
     fencing, departure, before = attempt.fencing, attempt.departure, attempt.failed_before
@@ -312,7 +308,7 @@ def _course(incident: Incident, attempt: _Attempt) -> Iterator[str]:
     fencing = attempt.fencing
     if fencing.done:
         yield Phrase("It succeeded at {time}. Until then, nothing was recovered.", time=clock(fencing.end_us))
-        if is_up(incident, fencing.node):
+        if is_online(incident, fencing.node):
             yield Phrase("{node} has rejoined the cluster, so there is nothing left to do.", node=fencing.node)
         return
     yield Phrase.counted(
@@ -332,7 +328,7 @@ def _state_after(incident: Incident, attempt: _Attempt) -> Iterator[str]:
         yield Phrase("Until it succeeds, everything that needs DLM locks hangs, such as GFS2 and clvmd.")
     if _is_open(fencing):
         yield from map(why_broken, broken_handlers(incident))
-    if is_up(incident, fencing.node):
+    if is_online(incident, fencing.node):
         yield Phrase("{node} is a member of the cluster.", node=fencing.node)
     elif fencing.only_listed and departure is None and not _is_state_known(incident, fencing.node):
         yield Phrase(
@@ -354,7 +350,7 @@ def _after_repair(incident: Incident, attempt: _Attempt) -> Iterator[str]:
         yield from allow_more_time(incident, device, "pcmk_reboot_timeout", "120s", waited)
     if _is_open(fencing) and broken_handlers(incident):
         yield from repair_handler()
-    if not fencing.done:
+    if not fencing.done and not has_returned(incident, fencing.node, fencing.end_us):
         yield from fence_again(incident, fencing.node)
         yield from confirm_off(incident, fencing.node)
 

@@ -39,6 +39,7 @@ from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.intentions import DISABLED
 from ha_report.incident.history.last_state import is_left_alone, stopped_everywhere
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.present import has_returned
 from ha_report.incident.model import Event, Evidence
 from ha_report.incident.nodes.fence_devices import (
     fence_devices,
@@ -115,7 +116,8 @@ def _cannot_fence(
     incident: Incident, node: str, refused: Fencing | None, proof: tuple[Evidence, ...] | None
 ) -> Finding:
     none_at_all = proof is not None
-    blocked = waiting_resources(incident, node)
+    is_back = refused is not None and has_returned(incident, node, refused.end_us)
+    blocked = [] if is_back else waiting_resources(incident, node)
     silent = [event for event in distinct_events(events_of(incident, "fence-ineligible")) if event.node == node]
     departure = next((departure for departure in departures(incident) if departure.node == node), None)
     is_unclean = any(shown.name == node for shown in unclean_nodes(incident))
@@ -131,7 +133,10 @@ def _cannot_fence(
         title=_title(node, blocked, none_at_all=none_at_all),
         claim=Claim(resources=tuple(blocked)),
         cause=Phrase.joined(_cause(refused, silent, unusable)),
-        parts=tuple(_parts(node, blocked, tested_with, is_open=not (none_at_all or unusable))),
+        parts=(
+            *(() if none_at_all or unusable else [_possible_causes(node)]),
+            _impact(node, blocked, tested_with, is_back=is_back),
+        ),
         node=node,
         time=utc(refused.begin_us if refused else departure.time_us if departure else shown_us),
         evidence=joined(
@@ -143,7 +148,7 @@ def _cannot_fence(
         ),
         remedy=(
             *(corrections or _remedy(incident, none_at_all=none_at_all)),
-            *(() if tested_with else confirm_off(incident, node)),
+            *(() if tested_with or is_back else confirm_off(incident, node)),
         ),
         verify=(Phrase("The last fencing must be listed as successful:"), fencing_history(incident)),
         references=("Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",),
@@ -169,23 +174,27 @@ def _cause(refused: Fencing | None, silent: list[Event], unusable: list[Unusable
         yield Phrase("{device} was not used for it: {why}.", device=event.value, why=event.reason)
 
 
-def _parts(node: str, blocked: list[str], tested_with: str | None, *, is_open: bool) -> Iterator[Part]:
-    if is_open:
-        reasons = Phrase(
-            "There are three possible causes: no fence device is configured; no device lists {node} in pcmk_host_list or pcmk_host_map; or the device responsible for that node does not answer.",
-            node=node,
-        )
-        yield Part(Aspect.OPEN, reasons)
-    if tested_with and not blocked:
+def _possible_causes(node: str) -> Part:
+    reasons = Phrase(
+        "There are three possible causes: no fence device is configured; no device lists {node} in pcmk_host_list or pcmk_host_map; or the device responsible for that node does not answer.",
+        node=node,
+    )
+    return Part(Aspect.OPEN, reasons)
+
+
+def _impact(node: str, blocked: list[str], tested_with: str | None, *, is_back: bool) -> Part:
+    if is_back:
+        sentence = Phrase("{node} has rejoined the cluster, so nothing waits for this fencing.", node=node)
+    elif tested_with and not blocked:
         sentence = Phrase(
             "An administrator requested it with {program}, and these files do not show that {node} was lost, in which"
             " case nothing is waiting for it. But if the cluster ever loses {node}, it cannot recover what runs there.",
             node=node,
             program=tested_with,
         )
-        yield Part(Aspect.IMPACT, sentence)
     else:
-        yield until_fenced(node, blocked)
+        return until_fenced(node, blocked)
+    return Part(Aspect.IMPACT, sentence)
 
 
 def _remedy(incident: Incident, *, none_at_all: bool) -> Iterator[str]:
