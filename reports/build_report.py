@@ -35,10 +35,16 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import InputFile
     from ha_report.incident.node_answers import ClusterAnswers
+    from reports.postmortem.factors import Checker
 
 
 def build_report(
-    incident: Incident, findings: Sequence[Finding], *, version: str, answers: ClusterAnswers | None = None
+    incident: Incident,
+    findings: Sequence[Finding],
+    *,
+    version: str,
+    answers: ClusterAnswers | None = None,
+    checker: Checker = lambda _incident, _topic: (),
 ) -> Report:
     """Return the report; `findings` are in their order, the root cause first, and `answers` say where each resource may run."""
     summary = summary_as_read(incident, findings, version)
@@ -81,7 +87,8 @@ def build_report(
         answers=answers,
         older=older_failures(incident, findings, verdict),
     )
-    return in_original_lines(replace(report, postmortem=postmortem_of(incident, report, told)), incident.line_maps)
+    postmortem = postmortem_of(incident, report, told, checker)
+    return in_original_lines(replace(report, postmortem=postmortem), incident.line_maps)
 
 
 def failure_times(

@@ -272,7 +272,7 @@ class Timeline(NamedTuple):
 class Block(NamedTuple):
     """A paragraph, a quotation, a list or a table of the postmortem."""
 
-    kind: str  # "paragraph", "quotation", "list", "table"
+    kind: str  # "paragraph", "quotation", "list", "table"; "gap": what the author has to add
     rows: tuple[tuple[str, ...], ...]  # each has one text, except in a table, whose first row is its head
 
 

@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from ha_report.incident.finding import Finding
     from ha_report.incident.incident import Incident
     from ha_report.incident.node_answers import ClusterAnswers
+    from reports.postmortem.factors import Checker
     from reports.report_data import Report
 
     Diagnose = Callable[[Incident], Sequence[Finding]]
@@ -44,6 +45,7 @@ def write_report(
     mask: Mask,
     language: str = "en",
     explain: Explain = lambda _: None,
+    checker: Checker = lambda _incident, _topic: (),
     before_writing: Callable[[Report], None] = lambda _: None,
 ) -> Path:
     """Return the path of the page, once the whole report is in `dest`, a folder that is new, empty, or a report.
@@ -52,7 +54,7 @@ def write_report(
     Raises DestinationInTheWay before anything is written, and UserError when the system refuses to write.
     """
     check_destination(dest, force=force)
-    report = build_report(incident, diagnose(incident), version=version, answers=explain(incident))
+    report = build_report(incident, diagnose(incident), version=version, answers=explain(incident), checker=checker)
     contents = mask(contents_of(incident, report))
     before_writing(contents.report)
     fill_folder(dest, partial(write_files, contents, language=language))

@@ -14,6 +14,7 @@ from selenium import webdriver
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from ha_report import __version__, demo
+from ha_report.diagnosis.checks.run import faults_in
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.node_answers import answers_of
 from ha_report.masking.mask import Mask
@@ -57,6 +58,7 @@ def page_in(language: str, folder: Path) -> str:
             force=False,
             language=language,
             explain=answers_of,
+            checker=faults_in,
         )
         return page.as_uri()
 

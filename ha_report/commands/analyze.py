@@ -15,6 +15,7 @@ from ha_report.commands import options
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.problems import exit_with_problems
 from ha_report.commands.progress import progress_bar
+from ha_report.diagnosis.checks.run import faults_in
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.node_answers import answers_of
 from ha_report.errors import DestinationInTheWay
@@ -120,6 +121,7 @@ def write_report(
             mask=Mask(incident, secrets=redact, pseudonyms=pseudonyms),
             language=language,
             explain=answers_of,
+            checker=faults_in,
             before_writing=before_writing,
         )
     if not quiet:

@@ -10,6 +10,7 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from ha_report.diagnosis.checks.run import faults_in
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.node_answers import answers_of
 from ha_report.errors import DestinationInTheWay, UserError
@@ -106,6 +107,7 @@ def with_report(
                 force=False,
                 mask=Mask(incident),
                 explain=answers_of,
+                checker=faults_in,
             )
     except _BundleGone:
         return cluster._replace(missing="its bundle is not there any more")

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from reports.language import Language, language_of
 from reports.local_times import in_local_time
 from reports.markdown_finding import prose
-from reports.markdown_text import header, row
+from reports.markdown_text import code, header, row
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -34,6 +34,9 @@ def _lines(block: Block, say: Language) -> Iterator[str]:
     rows = [[prose(cell, say) for cell in cells] for cells in block.rows]
     if block.kind == "table":
         yield from (*header(rows[0]), *map(row, rows[1:]))
+    elif block.kind == "gap":
+        yield f"**{rows[0][0]}**"
+    elif block.kind == "quotation":
+        yield "\n>\n".join(f"> {code(text)}" for (text,) in block.rows)
     else:
-        sign = {"list": "- ", "quotation": "> "}.get(block.kind, "")
-        yield from (f"{sign}{text}" for (text,) in rows)
+        yield from (f"- {text}" if block.kind == "list" else text for (text,) in rows)

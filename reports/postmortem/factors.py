@@ -1,49 +1,46 @@
 """What made an incident worse than its cause alone, each with what prevents that.
 
-Sources: Pacemaker Explained (start-failure-is-fatal, migration-threshold, failure-timeout, on-fail, resource-stickiness,
-groups), and corosync.conf(5) for the token.
+Settings are judged by the checks of `ha-report audit`.  A check counts here only if the history shows its situation.
 """
 
 from __future__ import annotations
 
-from itertools import islice, pairwise
+from collections.abc import Callable, Iterable, Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.claim import Depth, Topic
-from ha_report.incident.configuration import StackFacts
-from ha_report.incident.configuration_lookups import (
-    configurations,
-    failure_timeout_of,
-    group_of,
-    is_disabled,
-    parents_of,
-    properties_of,
-    resource_of,
-    serves,
-)
+from ha_report.incident.check_result import CheckResult, Level
+from ha_report.incident.claim import Topic
+from ha_report.incident.configuration_lookups import group_of, is_disabled, primitives_in
 from ha_report.incident.finding import Aspect
 from ha_report.incident.history.model import Cause
-from ha_report.incident.history.stays import moves
-from ha_report.incident.model import OcfRc
-from ha_report.incident.nodes.fence_devices import fencing_is_off
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.operations.failures import failures
-from ha_report.incident.phrases import listed
 from ha_report.times import TimeWord, microseconds
 from ha_report.translation import Phrase
-from reports.finding_parts import without_clue
-from reports.formatting import interval_text, list_text
+from reports.formatting import list_text
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.operations.failure import Failure
     from reports.postmortem.subject import Subject
 
-MOST_WARNINGS = 2
-_WATCH_STANDBY = Phrase("Raise an alert when a node stays in standby.")
-_FALSE = ("false", "off", "no", "n", "0")
+Checker = Callable[[Incident, str], Iterable[CheckResult]]  # returns the faults that the checks of a topic find
+
+# By situation, the checks that bear on it: topic, id, and what prevents a repeat.
+_FENCING = Phrase("Set up fencing for each node, test it, and turn it on.")
+_TIE_BREAKER = Phrase("Add a quorum device or another node, so that one side keeps quorum.")
+_CHECKS = {
+    "needed fencing": (("fencing", "fencing-enabled", _FENCING), ("fencing", "device-for-each-node", _FENCING)),
+    "lost quorum": (("corosync", "two-node", _TIE_BREAKER), ("corosync", "even-nodes", _TIE_BREAKER)),
+    "fenced each other": (("fencing", "fence-delay", Phrase("Set a fencing delay that favours one node.")),),
+    "ran twice": (("storage", "drbd-fencing", Phrase("Configure fencing or quorum in DRBD.")),),
+    "blocked": (("resources", "on-fail-block", Phrase("Raise an alert when a service is blocked.")),),
+    "worn out": (("resources", "failures-expire", Phrase("Set `failure-timeout`, so that old failures expire.")),),
+    "timed out": (("resources", "advised-timeouts", Phrase("Use the timeouts that the agent recommends.")),),
+    "moved back": (("resources", "stickiness", Phrase("Raise `resource-stickiness`, so that services stay put.")),),
+    "found no node": (
+        ("failover", "leftover-constraints", Phrase("Clear the constraint of a move or ban when the work is done.")),
+    ),
+}
 
 
 class Factor(NamedTuple):
@@ -53,162 +50,90 @@ class Factor(NamedTuple):
     prevention: str | None = None
 
 
-def factors_of(subject: Subject) -> list[Factor]:
-    """Return the settings that decided, the nodes that could not take over, earlier warnings, and needless moves."""
-    finders = (
-        _bans,
-        _token,
-        _timeout,
-        _failed_stop,
-        _no_fencing,
-        _absent_nodes,
-        _group,
-        _earlier_failures,
-        _warnings,
-        _moves_back,
-    )
-    return [factor for find in finders for factor in find(subject)]
+def factors_of(subject: Subject, checker: Checker) -> list[Factor]:
+    """Return what a check would have found, the settings that decided, and what else the history shows."""
+    finders = (_standby, _group, _earlier_failures, _drift)
+    return [
+        *_foreseeable(subject, checker),
+        *_settings(subject, checker),
+        *(factor for find in finders for factor in find(subject)),
+    ]
 
 
-def _meta(incident: Incident, resource: str, name: str) -> str | None:
-    """Return a meta attribute of a resource, of what holds it, or of the defaults."""
-    holders = filter(None, (resource_of(incident, resource), *parents_of(incident, resource)))
-    tables = [*(holder.meta for holder in holders), *(found.rsc_defaults for found in configurations(incident))]
-    return next((table[name] for table in tables if name in table), None)
-
-
-def _bans(subject: Subject) -> Iterator[Factor]:
-    """Yield the setting by which the cluster gave up on the nodes where the resource of the headline failed."""
-    incident, name = subject.incident, subject.finding.resource if subject.finding else None
-    barred = {step.node for step in subject.steps if step.sentence_key.startswith("barred") and step.resource == name}
-    found = [failure for failure in subject.failures if failure.resource == name and failure.node in barred]
-    if name is None or not found or not serves(incident, name):
-        return
-    starts = [failure for failure in found if failure.operation == "start"]
-    words = {"resource": name, "nodes": listed(failure.node or "" for failure in starts or found)}
-    threshold = _meta(incident, name, "migration-threshold") or ""
-    is_fatal = properties_of(incident).get("start-failure-is-fatal", "true").lower() not in _FALSE
-    if starts and is_fatal:
-        yield Factor(
-            Phrase(
-                "The cluster does not retry a failed start on the same node (`start-failure-is-fatal`), so it gave up running"
-                " {resource} on {nodes}.",
-                **words,
-            )
-        )
-    elif all(map(_counts_once, found)) and threshold.isdecimal() and not failure_timeout_of(incident, name):
-        yield Factor(
-            Phrase(
-                "{resource} reached its limit of failures on {nodes} (`migration-threshold={threshold}`), and its failures"
-                " never expire.",
-                threshold=threshold,
-                **words,
-            ),
-            Phrase("Set `failure-timeout` for {resource}, so that old failures expire.", **words),
-        )
-
-
-def _counts_once(failure: Failure) -> bool:
-    """Say whether a failure only adds one to the fail count, and bans nothing by itself."""
-    is_soft = failure.timed_out or failure.rc in (OcfRc.UNKNOWN_ERROR, OcfRc.NOT_RUNNING)
-    return failure.operation == "monitor" and not failure.is_probe and is_soft
-
-
-def _token(subject: Subject) -> Iterator[Factor]:
-    """Yield the timeout that a pause of a node exceeded."""
-    is_paused = any("was not scheduled" in line.text for line in subject.report.verdict.evidence)
-    stacks = (file.facts for file in subject.incident.facts if isinstance(file.facts, StackFacts))
-    if is_paused and (token_ms := next((stack.token_ms for stack in stacks if stack.token_ms), None)):
-        fact = Phrase(
-            "The cluster treats a node as lost after about {length} of silence (`token` in corosync.conf).",
-            length=interval_text(token_ms),
-        )
-        yield Factor(
-            fact,
-            Phrase("If such pauses cannot be avoided, set `token` in corosync.conf to more than their length."),
-        )
-
-
-def _timeout(subject: Subject) -> Iterator[Factor]:
-    """Yield the timeout that ended an operation for which no other cause is known."""
+def _situations(subject: Subject) -> dict[str, object]:
+    """Return for each key of `_CHECKS` whether it happened."""
     finding = subject.finding
-    if finding and finding.symptom is None and not any(part.aspect is Aspect.SAID for part in finding.parts):
-        late = (failure for failure in subject.failures if failure.timed_out and failure.resource == finding.resource)
-        for failure in islice(late, 1):
-            words = {"operation": failure.operation, "resource": failure.resource}
-            yield Factor(
-                "", Phrase("If the {operation} of {resource} only needs more time, raise its timeout.", **words)
-            )
+    fenced = {step.node for step in subject.steps if step.sentence_key in ("fenced", "fenced-alive")}
+    is_lost = subject.has_step("lost", "cut-off", "split")
+    is_barred = subject.has_step("barred") and not (subject.failed("start") or subject.failed("stop"))
+    return {
+        "needed fencing": (is_lost or subject.failed("stop")) and not fenced,
+        "lost quorum": is_lost and finding and finding.claim.includes_quorum,
+        "fenced each other": len(fenced) > 1,
+        "ran twice": subject.has_step("double"),
+        "blocked": subject.failed("stop") and not fenced,
+        "worn out": is_barred and subject.failed("monitor"),
+        "timed out": any(failure.timed_out and failure.resource == subject.resource for failure in subject.failures),
+        "moved back": subject.has_step("back") and any(gap.cause is Cause.PLACEMENT for gap in subject.gaps),
+        "found no node": subject.down,
+    }
 
 
-def _failed_stop(subject: Subject) -> Iterator[Factor]:
-    """Yield the setting by which the cluster left a resource alone after it failed to stop."""
-    for name in dict.fromkeys(failure.resource for failure in subject.failures if failure.operation == "stop"):
-        resource = resource_of(subject.incident, name)
-        stops = [operation for operation in (resource.operations if resource else ()) if operation.name == "stop"]
-        if any(stop.on_fail == "block" for stop in stops):
-            yield Factor(
-                Phrase(
-                    "{resource} is configured to be left alone after a failed stop (`on-fail=block`), so no other node"
-                    " took it over.",
-                    resource=name,
-                ),
-                Phrase("Decide whether a failed stop of {resource} should lead to a takeover instead.", resource=name),
-            )
+def _settings(subject: Subject, checker: Checker) -> Iterator[Factor]:
+    rows = (row for situation, happened in _situations(subject).items() if happened for row in _CHECKS[situation])
+    for topic, check, prevention in rows:
+        faults = (fault for fault in checker(subject.incident, topic) if fault.id == check)
+        if fault := next((fault for fault in faults if _is_affected(subject, fault)), None):
+            yield Factor(Phrase.joined([Phrase("{sentence}.", sentence=fault.sentence), fault.why]), prevention)
 
 
-def _no_fencing(subject: Subject) -> Iterator[Factor]:
-    needs_fencing = any(step.sentence_key in ("lost", "cut-off", "split") for step in subject.steps) or any(
-        failure.operation == "stop" for failure in subject.failures
-    )
-    if needs_fencing and fencing_is_off(subject.incident):
-        yield Factor(
-            Phrase(
-                "Fencing, by which the cluster forces a failed node out, was turned off. The cluster could not make sure"
-                " that the node had stopped its services."
-            ),
-            Phrase("Set up fencing for each node, test it, and turn it on."),
-        )
+def _is_affected(subject: Subject, fault: CheckResult) -> bool:
+    """Say whether a fault is of the whole cluster, or of a service that failed or was down."""
+    affected = {subject.resource, *subject.down, *(gap.resource for gap in subject.gaps)}
+    return not fault.resource or bool(affected & {fault.resource, *primitives_in(subject.incident, fault.resource)})
 
 
-def _absent_nodes(subject: Subject) -> Iterator[Factor]:
-    """Yield the nodes in standby, which could not take over after a failure on another one."""
+def _foreseeable(subject: Subject, checker: Checker) -> Iterator[Factor]:
+    """Yield that the audit sees, without a failure, why the resource cannot start on a node."""
+    nodes = {failure.node for failure in subject.failed("start")}
+    for fault in checker(subject.incident, "spares") if nodes and subject.is_cause_known else ():
+        if fault.level is Level.WILL_FAIL and fault.resource == subject.resource and fault.node in nodes:
+            text = Phrase("Run `ha-report audit` after each change. It finds this fault before a service fails.")
+            yield Factor("", text)
+
+
+def _standby(subject: Subject) -> Iterator[Factor]:
+    """Yield the nodes in standby, which could not take over from another one."""
+    finding = subject.finding
     failed = {failure.node for failure in subject.failures}
     nodes = [node.name for node in subject.report.nodes if node.state == "standby" and node.name not in failed]
-    since = {step.node: step.time_us or 0 for step in subject.story if step.sentence_key == "standby"}
-    first_us = min((failure.time_us or 0 for failure in subject.failures), default=0)
-    nodes = [node for node in nodes if since.get(node, 0) < first_us]
-    if subject.down and subject.finding and subject.finding.claim.topic is Topic.HELD_BACK:
-        yield from [Factor("", _WATCH_STANDBY)] if _lacks_node_in_standby(subject, subject.finding) else []
-    elif nodes and subject.down:
-        is_recent = any(subject.covers(since.get(node)) for node in nodes)
-        yield Factor(
-            Phrase.counted(
-                "{nodes} was in standby, so it could not take over.",
-                "{nodes} were in standby, so they could not take over.",
-                len(nodes),
-                nodes=list_text(nodes),
-            ),
-            None if is_recent else _WATCH_STANDBY,
+    if not (nodes and subject.down and finding):
+        return
+    spans = (span for node in nodes for span in history_of(subject.incident).modes.get(node, ()) if span.lasts)
+    is_recent = any(span.what == "standby" and span.is_exact and subject.covers(span.begin_us) for span in spans)
+    alert = None if is_recent else Phrase("Raise an alert when a node stays in standby.")
+    if finding.claim.topic is Topic.HELD_BACK:
+        is_cause = finding.node in nodes or not (finding.node or finding.claim.includes_quorum)
+        is_wanted = not (finding.resource and is_disabled(subject.incident, finding.resource))
+        yield from [Factor("", alert)] if is_cause and is_wanted and subject.is_cause_known else []
+    elif subject.failures or subject.has_step("lost"):
+        fact = Phrase.counted(
+            "{nodes} was in standby, so it could not take over.",
+            "{nodes} were in standby, so they could not take over.",
+            len(nodes),
+            nodes=list_text(nodes),
         )
-
-
-def _lacks_node_in_standby(subject: Subject, finding: Finding) -> bool:
-    """Say whether a node is in standby while a resource that is meant to run finds no node."""
-    standby = [node.name for node in subject.report.nodes if (node.state or "").startswith("standby")]
-    if finding.node is not None or finding.resource is None:
-        return finding.node in standby
-    is_wanted = not is_disabled(subject.incident, finding.resource)
-    return bool(standby) and is_wanted and finding.claim.depth is Depth.CAUSE and not finding.claim.includes_quorum
+        yield Factor(fact, alert)
 
 
 def _group(subject: Subject) -> Iterator[Factor]:
     """Yield why services were interrupted that did not fail."""
-    name = subject.finding.resource if subject.finding else None
+    name = subject.resource
     failed = {failure.resource for failure in subject.failures}
     if name in failed and name and (group := group_of(subject.incident, name)):
         first_us = min(failure.time_us or 0 for failure in subject.failures if failure.resource == name)
-        interrupted = dict.fromkeys(gap.resource for gap in subject.gaps if gap.begin_us >= first_us)
+        gaps = (gap for gap in subject.gaps if gap.begin_us >= first_us and gap.cause is not Cause.REQUEST)
+        interrupted = dict.fromkeys(gap.resource for gap in gaps)
         if others := [other for other in interrupted if other in group.children and other not in failed]:
             yield Factor(
                 Phrase(
@@ -221,7 +146,7 @@ def _group(subject: Subject) -> Iterator[Factor]:
 
 
 def _earlier_failures(subject: Subject) -> Iterator[Factor]:
-    name = subject.finding.resource if subject.finding else None
+    name = subject.resource
     times = [
         microseconds(operation.time)
         for failure in failures(subject.incident)
@@ -242,59 +167,13 @@ def _earlier_failures(subject: Subject) -> Iterator[Factor]:
         )
 
 
-def _warnings(subject: Subject) -> Iterator[Factor]:
-    """Yield what was found wrong with the same node or resource, or with the network, before the incident."""
-    lead = subject.finding
-    if lead is None:
+def _drift(subject: Subject) -> Iterator[Factor]:
+    """Yield what would have shown a proven fault of one node, or of a change, before it mattered."""
+    if not (subject.is_cause_known and subject.failed("start")):
         return
-    is_of_network = lead.claim.topic in (Topic.NETWORK, Topic.SPLIT, Topic.LOST_NODE)
-    earlier = [
-        (microseconds(finding.time), finding)
-        for finding in subject.report.other_findings
-        if finding.severity == "warning" and finding.time and finding.claim.depth is Depth.CAUSE
-        if (finding.resource and finding.resource == lead.resource)
-        or (is_of_network and finding.claim.topic is Topic.NETWORK)
-    ]
-    for time_us, finding in [entry for entry in earlier if entry[0] < (subject.onset_us or 0)][:MOST_WARNINGS]:
-        words = {"time": subject.clock(time_us), "warning": without_clue(finding.title)}
-        yield Factor(Phrase("There was an earlier warning at {time}: {warning}.", **words))
-
-
-def _moves_back(subject: Subject) -> Iterator[Factor]:
-    """Yield the services that were interrupted a second time only to return to the node that they had left."""
-    names = dict.fromkeys(gap.resource for gap in subject.gaps if serves(subject.incident, gap.resource))
-    returned = {name: node for name in names if (node := _returned_to(subject, name))}
-    if returned:
-        words = {"services": list_text(list(returned)), "nodes": listed(returned.values())}
-        yield Factor(
-            Phrase(
-                "The cluster moved {services} back to {nodes} as soon as it could, which caused a second interruption."
-                " Nothing is configured to keep a running service where it is (`resource-stickiness`).",
-                **words,
-            ),
-            Phrase("Set `resource-stickiness` for {services}, to avoid the move back after a failover.", **words),
-        )
-
-
-def _returned_to(subject: Subject, name: str) -> str | None:
-    """Return the node to which a resource went back though nothing failed, if stickiness would have kept it."""
-    incident, configuration = subject.incident, next(configurations(subject.incident), None)
-    stickiness = _meta(incident, name, "resource-stickiness") or properties_of(incident).get(
-        "default-resource-stickiness"
+    if any(part.proof for part in subject.parts(Aspect.DIFFERS)):
+        yield Factor("", Phrase("Apply each change to all nodes, so that they do not drift apart again."))
+    yield Factor(
+        "",
+        Phrase("After a change that affects {resource}, test that it starts on each node.", resource=subject.resource),
     )
-    if configuration is None or not configuration.is_whole or stickiness not in (None, "0"):
-        return None
-    holders = {name, *(parent.id for parent in parents_of(incident, name))}
-    scores = (
-        rule.score or ""
-        for rule in configuration.constraints
-        if rule.kind == "location" and holders & {*rule.resources}
-    )
-    if any("INF" in score.upper() for score in scores):
-        return None
-    for (home, away), (left, back) in pairwise(moves(incident, name)):
-        is_free = left.after is not None and left.after.cause is Cause.PLACEMENT
-        is_calm = not any(away.begin_us <= (failure.time_us or 0) <= back.begin_us for failure in subject.failures)
-        if back.node == home.node and subject.covers(away.begin_us) and is_free and is_calm:
-            return back.node
-    return None

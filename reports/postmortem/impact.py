@@ -8,9 +8,11 @@ from typing import TYPE_CHECKING
 
 from ha_report.incident.configuration_lookups import primitives_in
 from ha_report.incident.history.downtime import DOWN
+from ha_report.incident.history.stays import stays_of
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 from reports.formatting import duration_text, list_text
+from reports.no_failure import has_logs
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -50,7 +52,15 @@ def _cells(subject: Subject, gaps: Sequence[Gap]) -> tuple[str, ...]:
     length = _length(total_us) if last.end_us else _at_least(total_us)
     if len(gaps) > 1:
         length = Phrase("{length} in {count} interruptions", length=length, count=str(len(gaps)))
-    return begin, subject.clock(last.end_us) if last.end_us else STILL_DOWN, length
+    if last.end_us is None:
+        return begin, STILL_DOWN, length
+    end = subject.clock(last.end_us)
+    return begin, end if _ran_again(subject, last) else Phrase("disabled or removed at {time}", time=end), length
+
+
+def _ran_again(subject: Subject, gap: Gap) -> bool:
+    """Say whether a start ended a gap; it also ends when the service is no longer meant to run."""
+    return any(stay.begin_us == gap.end_us for stay in stays_of(subject.incident, gap.resource))
 
 
 def _length(length_us: int) -> str:
@@ -63,7 +73,8 @@ def _at_least(length_us: int) -> str:
 
 def longest_interruption(subject: Subject) -> Iterator[str]:
     """Yield the sentence on the services that were down and run again."""
-    lasting = {gap.resource for gap in subject.gaps if gap.end_us is None}
+    last = {gap.resource: gap for gap in subject.gaps}
+    lasting = {name for name, gap in last.items() if not _ran_again(subject, gap)}
     totals: dict[str, int] = defaultdict(int)
     for gap in subject.gaps:
         if gap.end_us is not None and gap.resource not in lasting:
@@ -76,6 +87,27 @@ def longest_interruption(subject: Subject) -> Iterator[str]:
             services=list_text(list(totals), MOST_NAMED),
             length=_length(max(totals.values())),
         )
+
+
+def earlier_signs(subject: Subject) -> Iterator[str]:
+    """Yield that a service was failing before its downtime, which counts from when it stopped."""
+    begin_us = next((gap.begin_us for gap in subject.gaps if gap.resource == subject.resource), 0)
+    for failure in subject.failed("monitor")[:1]:
+        if failure.time_us and begin_us - failure.time_us > SECOND:
+            yield Phrase(
+                "{resource} had already failed a health check at {time}, so users may have been affected for longer.",
+                resource=failure.resource,
+                time=subject.clock(failure.time_us),
+            )
+
+
+def is_uninterrupted(subject: Subject) -> bool:
+    """Say whether logs and status together show that the services ran throughout."""
+    state, finding = subject.report.state, subject.finding
+    is_seen = state.has_status and state.resources > 0 and not state.resources_unknown and has_logs(subject.incident)
+    lacks_quorum = subject.report.cluster.quorum is False or bool(finding and finding.claim.includes_quorum)
+    is_disturbed = subject.failures or subject.has_step("split") or any(step.resource for step in subject.steps)
+    return is_seen and not (state.outages or state.degraded or state.hidden or lacks_quorum or is_disturbed)
 
 
 def final_state(subject: Subject) -> Iterator[str]:
@@ -119,6 +151,7 @@ def _troubles(subject: Subject) -> Iterator[str]:
                 "{names} was out of the cluster", "{names} were out of the cluster", len(nodes), **of(nodes)
             ),
         ),
-        (state.members.sides, Phrase("the nodes had no contact with each other")),
+        (state.members.sides, Phrase("the cluster was still split")),
+        (subject.report.cluster.quorum is False, Phrase("the cluster had no quorum")),
     )
     return (clause for found, clause in clauses if found)

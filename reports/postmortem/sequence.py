@@ -1,13 +1,15 @@
-"""The sequence of an incident in a dozen lines, without the cluster's jargon."""
+"""The sequence of an incident in a few lines, in plain words."""
 
 from __future__ import annotations
 
 from itertools import groupby
 from typing import TYPE_CHECKING
 
-from ha_report.incident.changes.change import CONSTRAINT
+from ha_report.incident.changes.change import OF_CONFIGURATION
 from ha_report.incident.configuration_lookups import serves
-from ha_report.incident.finding import Aspect
+from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.history.model import Membership
+from ha_report.incident.history.periods import history_of
 from ha_report.incident.story.order import FAILURES, PLANS
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -19,10 +21,10 @@ if TYPE_CHECKING:
     from ha_report.incident.story.step import Step
     from reports.postmortem.subject import Subject
 
-MOST_LINES = 12
+MOST_LINES = 16
+MOST_CHANGES = 2  # of those that the explanation names
 LAST_LINES = 3  # of a longer sequence, which show how it ended
 TOGETHER_US = 5 * SECOND  # services to which the same happens within this time share a line
-JUST_BEFORE_US = 10 * SECOND
 _ROUTINE = frozenset({"start-up", "dc", "down", *PLANS})
 _BEFORE_ONSET = frozenset({"standby", "shutdown", "lost", "cut-off", "left", "split", "stopped"})
 
@@ -42,41 +44,24 @@ def sequence_rows(subject: Subject) -> list[tuple[str, str]]:
 
 
 def _relevant(subject: Subject) -> Iterator[Step]:
-    """Yield the steps of the incident; of the changes the requests just before it, and those that its finding names."""
-    parts = subject.finding.parts if subject.finding else ()
-    named = {(line.file, line.line) for part in parts if part.aspect is Aspect.CHANGED for line in part.proof}
+    """Yield the steps of the incident, with the changes that its finding names and those of the cluster's configuration."""
+    named = {(line.file, line.line) for part in subject.changes[-MOST_CHANGES:] for line in part.proof}
+    configured = [
+        change
+        for change in subject.report.changes
+        if change.kind in OF_CONFIGURATION and subject.covers(change.time_us)
+    ]
+    named |= {source for change in configured for source in change.sources}
+    told = {("standby", change.subject) for change in configured if change.name == "attributes standby"}
     stopped = set[str | None]()
     for step in subject.story:
         key = step.sentence_key
         is_in_time = subject.covers(step.time_us, SECOND) or (key in _BEFORE_ONSET and subject.covers(step.time_us))
         if key == "changed":
-            is_just_before = 0 <= (subject.onset_us or 0) - (step.time_us or 0) <= JUST_BEFORE_US
-            if step.source in named or (is_just_before and _moves_services(subject, step)):
-                yield from _as_request(subject, step)
-        elif is_in_time and _adds_something(subject, step, stopped):
+            yield from [step] if step.source in named else []
+        elif is_in_time and (key, step.node) not in told and _adds_something(subject, step, stopped):
             stopped = stopped | {step.resource} if key == "stopped" else stopped - {step.resource}
             yield step
-
-
-def _moves_services(subject: Subject, step: Step) -> bool:
-    """Say whether a change tells the cluster to start, stop or move something."""
-    changes = (change for change in subject.report.changes if step.source in change.sources)
-    return any(change.kind == CONSTRAINT or (change.name or "").endswith("target-role") for change in changes)
-
-
-def _as_request(subject: Subject, step: Step) -> Iterator[Step]:
-    """Yield a change of target-role as the request that it is; none of standby, which has a step of its own."""
-    changes = [change for change in subject.report.changes if step.source in change.sources]
-    setting = (changes[0].name or "").rpartition(" ")[2] if len(changes) == 1 else ""
-    if setting == "target-role" and changes[0].after in ("Started", "Stopped"):
-        words = {"resource": changes[0].subject}
-        requests = {
-            "Started": Phrase("The cluster was told to start {resource}", **words),
-            "Stopped": Phrase("The cluster was told to stop {resource}", **words),
-        }
-        yield step._replace(values={"change": requests[changes[0].after]})
-    elif setting != "standby" or changes[0].after not in ("on", "true"):
-        yield step
 
 
 def _adds_something(subject: Subject, step: Step, stopped: Collection[str | None]) -> bool:
@@ -87,7 +72,11 @@ def _adds_something(subject: Subject, step: Step, stopped: Collection[str | None
         return {failure.operation for failure in subject.failures if (failure.resource, failure.node) == place} == {
             "monitor"
         }
-    if key in _ROUTINE or (key == "down-for-good" and resource in stopped):
+    if key == "back":  # corosync can join while Pacemaker fails to start
+        periods = history_of(subject.incident).nodes.get(step.node or "", ())
+        online = (period for period in periods if period.state is Membership.ONLINE)
+        return any((period.end_us or END_OF_TIME) > (step.time_us or 0) for period in online)
+    if key in _ROUTINE or (key in ("down-for-good", "stopped") and resource in stopped):
         return False
     return resource is None or key in FAILURES or serves(subject.incident, resource)
 
@@ -137,8 +126,8 @@ def _in_plain_words(step: Step) -> str | None:
     """Return the sentence of a step whose words in the story only an administrator knows."""
     words = step.values
     barred = Phrase("The cluster stopped using {node} for {resource}", **words)
-    fenced = Phrase("The cluster fenced {node}: it forced the node out to protect the data", **words)
-    not_fenced = Phrase("The cluster tried to fence {node} (force it out to protect the data), but failed", **words)
+    fenced = Phrase("The cluster fenced {node}", **words)
+    not_fenced = Phrase("The cluster tried to fence {node}, but failed", **words)
     return {
         "barred": barred,
         "barred-for-a-time": barred,
@@ -157,6 +146,6 @@ def _in_plain_words(step: Step) -> str | None:
         "back": Phrase("{node} rejoined the cluster", **words),
         "split": Phrase("The nodes lost contact with each other ({sides})", **words),
         "whole": Phrase("Contact between the nodes was restored"),
-        "standby": Phrase("{node} was put in standby, which moves all services off it", **words),
+        "shutdown": Phrase("The cluster software on {node} was shut down", **words),
         "cleaned": Phrase("The recorded failures of {resource} on {node} were cleared", **words),
     }.get(step.sentence_key)

@@ -8,6 +8,7 @@ from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.finding import Aspect
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.story.chapters import QUIET
@@ -17,7 +18,7 @@ from reports.answer import Clock
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from ha_report.incident.finding import Finding
+    from ha_report.incident.finding import Finding, Part
     from ha_report.incident.history.downtime import Gap
     from ha_report.incident.incident import Incident
     from ha_report.incident.operations.failure import Failure
@@ -40,14 +41,39 @@ class Subject:
         """The finding of the headline."""
         return self.report.verdict.finding
 
+    @property
+    def resource(self) -> str | None:
+        """The resource of the headline."""
+        return self.finding.resource if self.finding else None
+
+    @property
+    def is_cause_known(self) -> bool:
+        """Whether the files prove the cause."""
+        return self.report.verdict.confidence == "certain"
+
+    def parts(self, aspect: Aspect) -> list[Part]:
+        """Return the parts of the explanation that have an aspect."""
+        return [part for part in (self.finding.parts if self.finding else ()) if part.aspect is aspect]
+
     @cached_property
-    def _errors(self) -> tuple[Finding, ...]:
-        """The other errors that the report shows with its headline."""
+    def changes(self) -> list[Part]:
+        """The changes that the explanation names; that nothing changed is none."""
+        sources = {source for change in self.report.changes for source in change.sources}
+        named = self.parts(Aspect.CHANGED)
+        return [part for part in named if any((line.file, line.line) in sources for line in part.proof)]
+
+    @cached_property
+    def _errors(self) -> list[Finding]:
+        """The other errors that the report shows with its headline, unless they were over before its failure."""
         report = self.report
-        if report.chapters:
-            return report.chapters[0].others
         older = set(map(id, report.older))
-        return tuple(entry for entry in report.other_findings if entry.severity == "error" and id(entry) not in older)
+        errors = report.chapters[0].others if report.chapters else report.other_findings
+        lead_us = microseconds(self.finding.time) if self.finding and self.finding.time else 0
+        return [
+            error
+            for error in errors
+            if error.severity == "error" and id(error) not in older and (error.claim.over_us or END_OF_TIME) >= lead_us
+        ]
 
     @property
     def other_errors(self) -> list[Finding]:
@@ -91,6 +117,10 @@ class Subject:
         """The steps of the story in its time."""
         return [step for step in self.story if self.covers(step.time_us)]
 
+    def has_step(self, *keys: str) -> bool:
+        """Say whether one of its steps has one of the sentences."""
+        return any(step.sentence_key in keys for step in self.steps)
+
     @cached_property
     def gaps(self) -> list[Gap]:
         """The times in which a service ran nowhere."""
@@ -103,9 +133,13 @@ class Subject:
         """The operations that failed in its time."""
         return [failure for failure in failures(self.incident) if self.covers(failure.time_us)]
 
+    def failed(self, operation: str) -> list[Failure]:
+        """Return the failures of an operation of the headline's resource."""
+        return [each for each in self.failures if (each.resource, each.operation) == (self.resource, operation)]
+
     @cached_property
     def down(self) -> list[str]:
-        """The services that are known not to run when the files end."""
+        """The services, or their groups, that are known not to run when the files end."""
         return [outage.name for outage in self.report.state.outages if outage.trouble == "down"]
 
     def clock(self, time_us: int) -> str:

@@ -1,23 +1,19 @@
 """The postmortem, from the files of small incidents."""
 
 import re
-from dataclasses import replace
-from pathlib import Path
+from collections import defaultdict
 
 import pytest
 
 from ha_report import demo
+from ha_report.diagnosis.checks.run import faults_in
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.changes.change import CHANGED, SETTING, Change
-from ha_report.incident.model import Source
-from ha_report.incident.story.step import Step
 from ha_report.reading import read_incident
-from ha_report.times import microseconds
 from reports.build_report import build_report
 from reports.postmortem.as_markdown import render
-from reports.postmortem.sequence import MOST_LINES, sequence_rows
-from reports.postmortem.subject import Subject
-from tests.reports.incidents import BEGIN_US, NO_ROUTE, VERSION, nic_none, quiet
+from reports.postmortem.sequence import MOST_LINES
+from reports.postmortem.terms import terms_in
+from tests.reports.incidents import VERSION, quiet
 from tests.rules.small_cases import folder_of
 
 CONFIGURATION = """\
@@ -60,7 +56,7 @@ EXPIRED = (
 
 def report_of(source):
     with read_incident((str(source),), None, lambda *_: None) as (incident, _):
-        return build_report(incident, findings_of(incident), version=VERSION)
+        return build_report(incident, findings_of(incident), version=VERSION, checker=faults_in)
 
 
 @pytest.fixture
@@ -70,81 +66,98 @@ def sections(tmp_path):
     def read(lines, configuration=CONFIGURATION):
         (tmp_path / "messages").write_text("".join(lines))
         (tmp_path / "crm_configure.txt").write_text(configuration)
-        _, *pieces = re.split(r"^## (.*)\n", render(report_of(tmp_path)), flags=re.MULTILINE)
-        return dict(zip(pieces[::2], pieces[1::2], strict=True))
+        title, *pieces = re.split(r"^## (.*)\n", render(report_of(tmp_path)), flags=re.MULTILINE)
+        return defaultdict(str, zip(pieces[::2], pieces[1::2], strict=True), title=title)
 
     return read
+
+
+def postmortem_on(case):
+    with folder_of(case) as folder:
+        return render(report_of(folder))
 
 
 def test_a_failover_has_its_downtime_its_sequence_and_no_invented_cause(sections):
     found = sections(FAILOVER)
     assert "| web | 02:10:00 | 02:11:05 | 6 s in 2 interruptions |" in found["Impact"]
     assert re.findall(r"\| (\d\S+) \|", found["Sequence of events"]) == ["02:10:00", "02:10:04", "02:11:00", "02:11:05"]
-    assert found["Root cause"].strip().startswith("The cause has not been identified.")
-    assert "no status output was collected" in found["What the records do not show"]
-    assert "Set up fencing" in found["Actions to prevent a repeat"]
+    assert found["Root cause"].strip().startswith("**To be completed: find the cause.")
+    assert found["title"].startswith("# Draft: ")
+    assert "No status" in found["Limits of the records"]
+
+
+@pytest.mark.parametrize(("lines", "is_factor"), [(FAILOVER, True), (EXPIRED, False)])
+def test_a_failed_check_of_the_audit_counts_only_where_the_history_shows_its_situation(sections, lines, is_factor):
+    found = sections(lines)
+    assert ("stonith-enabled=false" in found["Contributing factors"]) is is_factor
+    assert ("Set up fencing" in found["Actions to prevent a repeat"]) is is_factor
 
 
 @pytest.mark.parametrize(
-    ("more", "is_factor"),
-    [
-        ("", True),
-        ("rsc_defaults rsc-options: resource-stickiness=100\n", False),
-        ("location cli-prefer-web web inf: node01\n", False),
-    ],
+    ("more", "is_factor"), [("", True), ("rsc_defaults options: resource-stickiness=100\n", False)]
 )
 def test_a_second_move_is_put_down_to_stickiness_only_if_that_would_have_prevented_it(sections, more, is_factor):
-    found = sections(FAILOVER, CONFIGURATION + more)
-    assert ("moved web back to node01" in found["Contributing factors"]) is is_factor
-    assert ("Set `resource-stickiness` for web" in found["Actions to prevent a repeat"]) is is_factor
+    found = sections(FAILOVER, f"{CONFIGURATION}location home web 50: node01\n{more}")
+    assert ("web prefers node01" in found["Contributing factors"]) is is_factor
+    assert ("`resource-stickiness`" in found["Actions to prevent a repeat"]) is is_factor
 
 
-def test_a_failure_has_the_deciding_words_the_setting_and_the_earlier_warning(sections):
+def test_a_failure_has_the_whole_message_and_the_earlier_failure(sections):
     found = sections(EXPIRED)
     assert "web could not start on node01: the TLS certificate of the server has expired" in found["Summary"]
-    assert "\n> verify error:num=10:certificate has expired\n" in found["Root cause"]
-    assert "`start-failure-is-fatal`" in found["Contributing factors"]
+    assert "verify error:num=10:certificate has expired`\n" in found["Root cause"]
     assert "web had already failed once, at 2026-11-23 02:01:00." in found["Contributing factors"]
     assert "02:01:00" not in found["Sequence of events"]
     assert "clear the failures" in found["Actions now"]
 
 
+def test_a_service_that_was_disabled_while_it_was_down_did_not_run_again(sections):
+    disabled = line("31:00", "node01", "Set 'web' option: id=web-meta set=web-meta name=target-role value=Stopped")
+    found = sections((*EXPIRED, disabled), CONFIGURATION.replace("Dummy", "Dummy meta target-role=Stopped"))
+    assert not re.search(r"\| 02:3\d:\d\d \| 02:3\d:\d\d \|", found["Impact"])
+    assert "was interrupted" not in found["Summary"]
+
+
+def test_a_split_is_not_said_to_have_left_the_services_alone(sections):
+    found = sections([line("10:00", "node02", "Node node01 state is now lost"), line("10:00", "node02", "Quorum lost")])
+    assert "no interruption" not in found["Impact"]
+    assert "To be completed" in found["Impact"]
+
+
 @pytest.mark.parametrize(
     ("case", "is_advised"),
     [
-        ("rules/start-refused/positive-ban", True),
-        ("rules/start-refused/positive-clone-min", True),
         ("various: standby is an error once no other node is left", True),
         ("rules/start-refused/positive-rule", False),
         ("standby: with one node in standby and one in maintenance not all nodes are in standby", False),
     ],
 )
 def test_an_alert_on_standby_is_advised_where_it_leaves_a_service_without_a_node(case, is_advised):
-    with folder_of(case) as folder:
-        assert ("Raise an alert when a node stays in standby" in render(report_of(folder))) is is_advised
+    assert ("Raise an alert when a node stays in standby" in postmortem_on(case)) is is_advised
 
 
-def test_a_resource_with_standby_in_its_name_is_no_node_in_standby():
-    with folder_of("rules/start-refused/positive-rule") as folder:
-        for path in filter(Path.is_file, folder.rglob("*")):
-            path.write_text(path.read_text().replace("r_app", "r_standby"))
-        postmortem = render(report_of(folder))
-    assert "r_standby" in postmortem
-    assert "Raise an alert when a node stays in standby" not in postmortem
-
-
-def test_a_change_of_target_role_is_told_as_a_request():
-    source = Source("log", 1)
-    change = Change(BEGIN_US, SETTING, CHANGED, "web", "meta target-role", "Started", "Stopped", sources=(source,))
-    report = replace(build_report(nic_none(), [NO_ROUTE], version=VERSION), changes=(change,))
-    step = Step(microseconds(NO_ROUTE.time), None, "changed", {"change": change.sentence}, source)
-    [(_, sentence)] = sequence_rows(Subject(nic_none(), report, [step]))
-    assert sentence == "The cluster was told to stop web."
+@pytest.mark.parametrize(
+    ("text", "terms"),
+    [
+        ("The cluster fenced node01, and lost quorum.", ["Fencing", "Quorum"]),
+        ("r_standby ran `crm node standby` from /etc/agent/x on fence-node01.", []),
+    ],
+)
+def test_a_term_is_explained_where_it_is_used_as_a_word(text, terms):
+    assert [explanation.partition(":")[0] for explanation in terms_in(text)] == terms
 
 
 @pytest.fixture(scope="module")
 def nic():
     return report_of(demo.path("nic"))
+
+
+def test_a_proven_cause_with_its_fix_is_no_draft(nic):
+    text = render(nic)
+    assert text.startswith("# Incident report")
+    assert "To be completed" not in text
+    assert "- Give node02 an interface" in text
+    assert "Run `ha-report audit`" in text
 
 
 def test_the_japanese_postmortem_has_the_same_lines_and_no_english_sentence(nic):
@@ -153,7 +166,7 @@ def test_the_japanese_postmortem_has_the_same_lines_and_no_english_sentence(nic)
     assert [text for text in japanese.splitlines() if re.search(r"\b(?:the|was|not)\b", text) and text[0] != ">"] == []
 
 
-def test_a_long_sequence_keeps_a_dozen_lines_and_says_what_it_omits(sections):
+def test_a_long_sequence_is_shortened_and_says_what_it_omits(sections):
     steps = ((0, "monitor", "not running"), (1, "stop", "ok"), (2, "start", "ok"))
     lines = [
         result(f"{minute}:0{second}", operation, "node01", outcome)

@@ -41,6 +41,13 @@ def checks_of(incident: Incident) -> tuple[CheckResult, ...]:
     return tuple(sorted(results, key=lambda result: (outcomes.index(result.outcome), levels.index(result.level))))
 
 
+@per_incident
+def faults_in(incident: Incident, subject: str) -> list[CheckResult]:
+    """Return the faults that the checks of one subject find."""
+    results = (result for check in checks_in(subject) for result in results_of(incident, subject, check))
+    return [result for result in results if result.outcome is CheckOutcome.FAILED]
+
+
 def results_of(incident: Incident, subject: str, check: str) -> Iterator[CheckResult]:
     """Yield the results of one check."""
     verdicts = list(checks_in(subject)[check](incident))
