@@ -103,7 +103,7 @@ def test_a_later_success_leaves_no_error(first):
 
 def test_fencing_by_hand_proves_nothing_about_the_node(first):
     finding = first(FAILED.format("stonith_admin.16216", "complete"))
-    assert finding.title == "alpha could not be fenced by hand"
+    assert finding.title == "A manual attempt to fence alpha failed"
     assert "UNCLEAN" not in finding.cause
 
 
@@ -211,5 +211,5 @@ def test_a_name_that_no_node_has_cannot_be_fenced_and_no_device_is_to_blame(firs
         "  * reboot of st_apc failed: delegate=, client=stonith_admin.40341, origin=beta, last-failed='2026-11-23 02:05:00Z'\n"
     )
     finding = first(status=shown)
-    assert finding.title == "st_apc could not be fenced by hand: the cluster has no node with that name"
+    assert finding.title == "A manual attempt to fence st_apc failed: the cluster has no node with that name"
     assert finding.severity == "warning"

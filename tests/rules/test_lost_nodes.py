@@ -93,7 +93,7 @@ NOT_FENCED = (49, FENCED[1].replace("OK (complete)", "Error occurred (complete)"
     ("lines", "said", "may_run"),
     [
         ((LOST,), "These files do not show whether it was fenced.", True),
-        ((LOST, NOT_FENCED), "Fencing it failed at 10:00:49.", True),
+        ((LOST, NOT_FENCED), "The attempt to fence it failed at 10:00:49.", True),
         ((LOST, FENCED), "red fenced it at 10:00:49.", False),
     ],
 )

@@ -137,7 +137,7 @@ def test_after_a_primary_failed_it_is_clear_whether_a_replica_took_over(tmp_path
     assert "No other instance of db is promoted: node02 is running it unpromoted" in lost.cause
     assert any(step.startswith("Keep the data of the crashed server") for step in lost.remedy)
     [replaced, *_] = findings(tmp_path, *PRIMARY.format("Slave", "Masters").splitlines())
-    assert "db is promoted on node02 and is serving from there" in replaced.cause
+    assert "db is promoted on node02" in replaced.cause
     assert any(step.startswith("Leave node02 promoted") for step in replaced.remedy)
 
 

@@ -126,7 +126,7 @@ def add_fence_devices(incident: Incident) -> Iterator[str]:
     """Yield how to add a fence device for each node."""
     yield Phrase("Configure a fence device for each node, and test it. These agents are installed:")
     yield installed_fence_agents(incident)
-    yield Phrase("The devices that the cluster can use must be listed here:")
+    yield Phrase("Check that the cluster lists each device:")
     yield fence_devices_now(incident)
 
 
@@ -148,7 +148,7 @@ def _ask_device(incident: Incident, device: str, action: str, target: str | None
         yield Command(f"{program} -o list")
     elif program.startswith("fence_") and parameters:
         yield (
-            Phrase("Ask the device for the power state. This powers nothing off, and must report ON or OFF:")
+            Phrase("Ask the device for the power state. This powers nothing off; expect ON or OFF:")
             if action == "status"
             else Phrase("Ask the device which machines it knows. This powers nothing off:")
         )
@@ -158,7 +158,7 @@ def _ask_device(incident: Incident, device: str, action: str, target: str | None
         if any(name in parameters for name in _PASSWORDS):
             yield Phrase("SCRIPT stands for your own script that prints the password.")
     else:
-        yield Phrase("Compare the device's configuration in the cluster with the device itself:")
+        yield Phrase("Check that the cluster's settings for the device match the device:")
         yield show_resource(incident, device)
 
 

@@ -155,7 +155,7 @@ def _join_again(incident: Incident, node: str) -> Iterator[str]:
 
 def _end_second_run(incident: Incident, node: str) -> Iterator[str]:
     """Yield what to do with a node that answers and was perhaps never down: it may run what others run, too."""
-    yield Phrase("If it responds, it was cut off or has rebooted. Check what it is running:")
+    yield Phrase("If it responds, it was cut off or has rebooted. Check which resources it runs:")
     yield watch(incident).on(node)
     yield Phrase(
         "If it is running resources that also run on other nodes, stop the cluster there immediately. This interrupts"
@@ -191,10 +191,10 @@ def require_quorum(incident: Incident) -> Iterator[str]:
     elif _has_votequorum(incident):
         yield Phrase(
             "Set two_node: 1 in the quorum section of /etc/corosync/corosync.conf on both nodes, or add a quorum device, and"
-            " restart corosync. This must then show the flag 2Node or Qdevice:"
+            " restart corosync. Then check for the flag 2Node or Qdevice:"
         )
         yield QUORUM
-        yield Phrase("Only then make a partition without quorum stop its resources:")
+        yield Phrase("After that, have the cluster stop resources when it loses quorum:")
         yield from set_property(incident, "no-quorum-policy", "stop")
 
 

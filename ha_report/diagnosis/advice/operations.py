@@ -43,7 +43,7 @@ def set_timeout(
         yield Phrase("pcs replaces the whole operation, so check which other options it has, and specify them again:")
         yield show_resource(incident, resource)
     yield Phrase(
-        "If the {operation} of {resource} is merely slow, give it a timeout of at least {seconds} s:",
+        "If the {operation} of {resource} only needs more time, raise its timeout to at least {seconds} s:",
         operation=operation,
         resource=resource,
         seconds=seconds,

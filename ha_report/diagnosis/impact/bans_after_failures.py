@@ -41,7 +41,7 @@ def add_bans(incident: Incident, failures: list[Failure], aftermath: Aftermath) 
     names = {failures[0].resource, *(parent.id for parent in parents_of(incident, failures[0].resource))}
     fatal = first_about(incident, names, ("restart-prevented",), failures[0].time_us, "anywhere")
     if fatal is not None or any(failure.rc == OcfRc.NOT_CONFIGURED for failure in failures):
-        aftermath.sentences.append(Phrase("This error applies to the whole cluster: no other node is tried."))
+        aftermath.sentences.append(Phrase("The cluster treats this error as fatal, and tries no other node."))
         aftermath.sources.append(fatal)
         return
     _add_bans_from_nodes(incident, failures, names, aftermath)

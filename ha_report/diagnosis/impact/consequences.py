@@ -211,7 +211,7 @@ def who_is_promoted(incident: Incident, failure: Failure) -> str | None:
     replicas = [instance.node or "" for instance in shown if instance.role in UNPROMOTED and not instance.failed]
     if healthy:
         return Phrase(
-            "{resource} is promoted on {nodes} and is serving from there.",
+            "{resource} is promoted on {nodes}.",
             resource=failure.resource,
             nodes=listed(healthy),
         )

@@ -38,7 +38,7 @@ def how_it_was_fenced(incident: Incident, departure: Departure, fence: Fencing |
         yield Phrase("{by} fenced it at {time}.", by=fence.fenced_by or Phrase("The cluster"), time=clock(fence.end_us))
         return
     if fence is not None:
-        yield Phrase("Fencing it failed at {time}.", time=clock(fence.end_us))
+        yield Phrase("The attempt to fence it failed at {time}.", time=clock(fence.end_us))
     elif fencing_is_off(incident):
         yield Phrase(
             "Fencing is off, so nothing confirmed that it was down before its resources were started elsewhere."
@@ -63,7 +63,7 @@ def moves_from(incident: Incident, departure: Departure) -> tuple[list[str], lis
         longest = max((gap.end_us or 0) - gap.begin_us for gap in back) / SECOND
         sentences.append(
             Phrase.counted(
-                "{resources} had {longest} s of downtime, then started on another node.",
+                "{resources} started on another node after {longest} s of downtime.",
                 "{resources} had up to {longest} s of downtime, then started on another node.",
                 len(back),
                 resources=listed(gap.resource for gap in back),

@@ -52,7 +52,7 @@ def without_spare(incident: Incident, failure: Failure) -> Iterator[str]:
         return
     failed = {other.node for other in failures(incident) if (other.resource, other.operation) == (name, "start")}
     if len(incident.nodes) > 1 and failure.node not in running and not {*active_nodes(incident)} - failed - {*running}:
-        yield Phrase("This is not urgent, but no other node can take it over until the failure is fixed.")
+        yield Phrase("No other node can take it over until the failure is fixed.")
 
 
 def end_of_standby(incident: Incident, failure: Failure, standby: list[str]) -> Iterator[str]:

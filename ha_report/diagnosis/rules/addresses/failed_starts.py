@@ -88,7 +88,7 @@ def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
         restore = Phrase("Restore {nic} on {node}, and check the log for what removed it:", nic=nic, node=first.node)
         fix = restore, networking.INTERFACES, journal(incident, lost[0].time_us, words=(nic,))
     lack = Phrase.counted(
-        "{nodes} has no interface {nic}, which is set as nic",
+        "{nodes} has no interface {nic}, which the parameter nic names",
         "{nodes} have no interface {nic}, which is set as nic",
         len(failures),
         nodes=listed(attempt.node for attempt in attempts),
@@ -103,7 +103,7 @@ def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
         parts=parts,
         sources=sources,
         remedy=(*fix, CLEAN_UP, *cleanups(incident, failures)),
-        verify=(Phrase("On each node, this must show the interface as UP:"), networking.INTERFACE.given(nic=nic)),
+        verify=(Phrase("Check on each node that the interface is UP:"), networking.INTERFACE.given(nic=nic)),
         references=("findif.sh of resource-agents: an interface that does not exist is OCF_ERR_CONFIGURED (6)",),
     )
     return finding_from(incident, [*lost, *failures], why)
@@ -174,7 +174,7 @@ def _without_route(incident: Incident, failures: list[Failure]) -> Conclusion:
             name = next(
                 (name for name, _ in interfaces_in_segment(incident, first.address or "").values()), "INTERFACE"
             )
-            step = Phrase("Or, where the interface has the same name on every node, set nic:")
+            step = Phrase("Alternatively, if the interface has the same name on every node, set nic:")
             remedy += (step, *set_parameter(incident, resource, "nic", name))
     parts, sources = _evidence(incident, attempts, "ip")
     return Conclusion(
@@ -220,7 +220,9 @@ def _no_route_cause(attempts: list[Attempt]) -> Iterator[str]:
 
 
 def _no_route_verify(node: str, address: str | None) -> tuple[str, ...]:
-    step = Phrase("On {node}, this must show an interface. If it prints nothing, the start will fail:", node=node)
+    step = Phrase(
+        "Check that {node} has an interface in this network. No output means that the start will fail:", node=node
+    )
     return step, connected_route(address)
 
 

@@ -139,14 +139,14 @@ def _give_another(incident: Incident, several: list[ConfiguredResource]) -> tupl
     """Return how to give them different addresses; which one is wrong is not known."""
     last = several[-1].id
     return (
-        Phrase("Give one of them a different address, or delete one that was added by mistake:"),
+        Phrase("Change the address of one of them, or delete one that was added by mistake:"),
         *set_parameter(incident, last, "ip", "ADDRESS"),
     )
 
 
 def _verify(address: str) -> tuple[str, ...]:
     return (
-        Phrase("Run this on each node. Only one node may show the address:"),
+        Phrase("Check on each node; only one of them should have the address:"),
         networking.ADDRESS_HELD.given(ip=address),
     )
 

@@ -64,9 +64,13 @@ def repair(incident: Incident, device: str | None, target: str | None = None) ->
     if device == PASSES_ON:
         return steps_in_pacemaker(incident)
     if device is None:
-        first = Phrase("Repair the fence device: its address, credentials or network. List the devices:")
+        first = Phrase(
+            "Check the address and credentials of the fence device, and the network to it. List the devices:"
+        )
         return first, fence_devices_now(incident)
-    first = Phrase("Repair the fence device {device}: its address, credentials or network.", device=device)
+    first = Phrase(
+        "Check the address and credentials of the fence device {device}, and the network to it.", device=device
+    )
     return first, *try_fence_device(incident, device, target)
 
 

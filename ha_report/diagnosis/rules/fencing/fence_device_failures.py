@@ -61,10 +61,7 @@ def _broken(incident: Incident, failures: list[Failure]) -> Conclusion:
     )
     words = first.reason or answer_of(trouble)
     slow_disk = first.timed_out and "sbd" in (first.agent or first.resource).lower()
-    risk = Phrase(
-        "If the monitor or start of a fence device fails, the device will most likely be unable to fence a"
-        " node when needed."
-    )
+    risk = Phrase("The cluster probably cannot fence with this device until it is repaired.")
     return Conclusion(
         rule="fencing-failed",
         confidence=OPEN_CAUSE if words else "likely",
@@ -183,7 +180,7 @@ def _reporter(incident: Incident, device: str | None, program: str | None) -> st
 
 def _without_result(request: Event | None) -> str:
     if request is None:
-        return Phrase("These files do not show which operation it was, or whether a later one worked.")
+        return Phrase("These files do not show which operation failed, or whether the device has worked since.")
     return Phrase(
         "Fencing of {node} was requested at {time}, and these files do not show its result. Until it"
         " succeeds, the resources from {node} are not started elsewhere.",

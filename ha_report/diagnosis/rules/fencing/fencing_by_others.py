@@ -101,7 +101,9 @@ def no_such_node(incident: Incident, fencing: Fencing) -> Finding:
         rule="fencing-failed",
         severity="warning",
         confidence="certain",
-        title=Phrase("{name} could not be fenced by hand: the cluster has no node with that name", name=fencing.node),
+        title=Phrase(
+            "A manual attempt to fence {name} failed: the cluster has no node with that name", name=fencing.node
+        ),
         cause=Phrase(
             "An administrator requested it with {program}. The nodes are {nodes}. The name may belong to a fence"
             " device, a virtual machine or a removed node.",

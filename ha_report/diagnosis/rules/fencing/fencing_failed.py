@@ -244,7 +244,7 @@ def _not_fenced(incident: Incident, attempt: _Attempt) -> Finding:
         time=utc(fencing.begin_us),
         evidence=joined(quotes(incident, sources), lines),
         remedy=(*(add_fence_devices(incident) if is_for_tests else repair(incident, device, fencing.node)), *after),
-        verify=(Phrase("The last fencing must be listed as successful:"), fencing_history(incident)),
+        verify=(Phrase("Check that the last fencing succeeded:"), fencing_history(incident)),
         references=("Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",),
     )
     if device == PASSES_ON:
@@ -282,7 +282,7 @@ def _title(attempt: _Attempt, why: str | None) -> Phrase:
     elif attempt.departure is not None:
         title = Phrase("{node} was lost and could not be fenced", node=fencing.node)
     elif fencing.client:
-        title = Phrase("{node} could not be fenced by hand", node=fencing.node)
+        title = Phrase("A manual attempt to fence {node} failed", node=fencing.node)
     else:
         title = Phrase("{node} could not be fenced", node=fencing.node)
     return Phrase("{title}: {why}", title=title, why=why) if why else title

@@ -150,7 +150,7 @@ def _cannot_fence(
             *(corrections or _remedy(incident, none_at_all=none_at_all)),
             *(() if tested_with or is_back else confirm_off(incident, node)),
         ),
-        verify=(Phrase("The last fencing must be listed as successful:"), fencing_history(incident)),
+        verify=(Phrase("Check that the last fencing succeeded:"), fencing_history(incident)),
         references=("Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",),
     )
 

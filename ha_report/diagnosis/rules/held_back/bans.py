@@ -65,7 +65,9 @@ def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Fi
             resource=name,
             evidence=quotes(incident, [row.source for row in rows]),
             remedy=(
-                Phrase("Remove what the move of {name} left behind, unless it is intended:", name=name),
+                Phrase(
+                    "Remove the constraint that the move of {name} left behind, unless you still need it:", name=name
+                ),
                 clear_bans(incident, name),
             ),
             verify=(show_scores(incident),),

@@ -188,7 +188,7 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
             cause=cause,
             evidence=lines,
             remedy=remedy,
-            verify=(Phrase("It must show: Quorate: Yes"), QUORUM),
+            verify=(Phrase("Check that the cluster is quorate:"), QUORUM),
             claim=Claim(includes_quorum=True),
         )
 

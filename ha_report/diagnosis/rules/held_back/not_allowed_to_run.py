@@ -120,7 +120,8 @@ def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[Tie]) ->
                     Phrase("{name} was stopped by hand: {why}.", name=name, why=setting.why),
                     *(
                         Phrase(
-                            "The constraint {constraint} holds it back.", constraint=constraint.id or constraint.text
+                            "The constraint {constraint} keeps it from starting.",
+                            constraint=constraint.id or constraint.text,
                         )
                         for constraint in constraints
                     ),
@@ -145,7 +146,7 @@ def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[Tie]) ->
             names=some(names),
             why=setting.why,
         ),
-        cause=Phrase("An administrator stopped it. This is not a failure."),
+        cause=Phrase("An administrator stopped it; nothing failed."),
         resource=name,
         evidence=evidence,
         claim=Claim(resources=tuple(names)),

@@ -53,14 +53,14 @@ def nodes_in_standby(incident: Incident) -> Iterator[Finding]:
             rule=RULE,
             severity="notice",
             confidence="certain",
-            title=Phrase("{name} is in standby{at}: no resources can run there", name=node.name, at=_at(since)),
+            title=_standby_title(node.name, since),
             cause=Phrase(
                 "The cluster put it in standby when an operation with on-fail=standby failed there.{went}", went=went
             )
             if by_failure
             else Phrase("It joins in standby whenever Pacemaker starts there: PCMK_node_start_state says so.") + went
             if any(event.reason == "environment" for event in events)
-            else Phrase("An administrator put it in standby. This is not a failure.{went}", went=went),
+            else Phrase("An administrator requested this; nothing failed.{went}", went=went),
             node=node.name,
             time=utc(since.time_us) if since else None,
             evidence=(
@@ -91,8 +91,12 @@ def nodes_in_standby(incident: Incident) -> Iterator[Finding]:
         )
 
 
-def _at(event: Event | None) -> str:
-    return Phrase(" since {time}", time=clock(event.time_us)) if event is not None and event.time_us is not None else ""
+def _standby_title(node: str, since: Event | None) -> str:
+    if since is None or since.time_us is None:
+        return Phrase("{name} is in standby: no resources can run there", name=node)
+    return Phrase(
+        "{name} has been in standby since {time}: no resources can run there", name=node, time=clock(since.time_us)
+    )
 
 
 def _attribute(incident: Incident, node: str) -> tuple[Evidence, ...]:

@@ -86,7 +86,7 @@ def _disabled(incident: Incident, holder: str, evidence: tuple[Evidence, ...]) -
         is_disabled=True,
         why=Phrase("target-role of {resource} is Stopped", resource=holder),
         evidence=evidence,
-        remedy=(Phrase("If it is no longer meant to be stopped, start it again:"), *start(incident, holder)),
+        remedy=(Phrase("If it should run, start it again:"), *start(incident, holder)),
     )
 
 

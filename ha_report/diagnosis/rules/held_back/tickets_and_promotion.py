@@ -74,7 +74,7 @@ def _forbidden_promotions(incident: Incident, stopped: list[str]) -> Iterator[Fi
             claim=Claim(resources=(name, *following)),
             evidence=quotes(incident, found.sources(found.roots)),
             remedy=found.remedy(incident),
-            verify=(Phrase("One instance must be promoted:"), watch_attributes(incident)),
+            verify=(Phrase("Check that one instance is promoted:"), watch_attributes(incident)),
         )
 
 
@@ -140,7 +140,7 @@ def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
                 show_scores(incident),
                 watch_attributes(incident),
             ),
-            verify=(Phrase("One instance must be promoted:"), watch_attributes(incident)),
+            verify=(Phrase("Check that one instance is promoted:"), watch_attributes(incident)),
         )
 
 

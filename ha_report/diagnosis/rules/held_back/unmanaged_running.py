@@ -83,7 +83,7 @@ def unmanaged_running(incident: Incident) -> Iterator[Finding]:
                 "To stop the cluster but leave the services running, put the whole cluster in maintenance mode first."
             ),
         ),
-        verify=(Phrase("No resource should be shown as unmanaged:"), watch(incident)),
+        verify=(Phrase("Check that no resource is unmanaged:"), watch(incident)),
     )
 
 

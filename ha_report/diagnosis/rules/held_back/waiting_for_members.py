@@ -88,6 +88,6 @@ def nodes_that_wait(incident: Incident) -> Iterator[Finding]:
             time=utc(event.time_us),
             evidence=quotes(incident, [event]),
             remedy=start_others(incident, ()),
-            verify=(Phrase("It must show: Quorate: Yes"), QUORUM),
+            verify=(Phrase("Check that the cluster is quorate:"), QUORUM),
             references=("votequorum(5): wait_for_all",),
         )

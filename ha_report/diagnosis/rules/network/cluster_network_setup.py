@@ -62,7 +62,7 @@ def _finding(incident: Incident, node: str | None, title: str, proof: list[Sourc
         node=node,
         evidence=quotes(incident, proof),
         remedy=remedy,
-        verify=(Phrase("On each node, all links must be connected:"), LINKS),
+        verify=(Phrase("Check on each node that all links are connected:"), LINKS),
     )
 
 
@@ -87,7 +87,7 @@ def _differences(incident: Incident, files: Mapping[str, StackFacts]) -> Iterato
             each = listed(Phrase("{value} on {node}", value=value, node=node) for node, (value, _) in values.items())
             title = Phrase("corosync.conf differs between the nodes: {name} is {values}", name=name, values=each)
             remedy = Phrase(
-                "Give all nodes the same file. Then restart the cluster where it changed. This interrupts what runs there."
+                "Copy the correct file to all nodes. Then restart the cluster where it changed. This interrupts what runs there."
             )
             yield _finding(incident, None, title, [source for _, source in values.values()], (remedy,))
             return

@@ -72,7 +72,7 @@ def separate_clusters(incident: Incident, separated: SeparatedNodes, rule: str) 
         time=utc(separated.refused[0].time_us if separated.refused else separated.time_us),
         evidence=(*separated.lines, *quotes(incident, separated.refused)),
         remedy=tuple(_remedy(incident, separated)),
-        verify=(Phrase("On each node, the output must list all nodes:"), watch(incident), LINKS),
+        verify=(Phrase("Check that each node sees all the others:"), watch(incident), LINKS),
         references=("corosync.conf(5): crypto_cipher, crypto_hash, keyfile",),
     )
 

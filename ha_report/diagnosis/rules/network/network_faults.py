@@ -70,7 +70,8 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
     nodes = partition.cut_off or tuple(dict.fromkeys(fencing.node for fencing in fenced)) or _nodes(partition)
     sides = len(nodes) < len(_nodes(partition))
     quorum = set(nodes) & set(partition.without_quorum)
-    until = Phrase(" until {time}", time=clock(partition.end_us)) if partition.end_us is not None else ""
+    times = {"time": clock(partition.begin_us), "end": clock(partition.end_us)}
+    when = Phrase("at {time}", **times) if partition.end_us is None else Phrase("from {time} to {end}", **times)
     frozen = {event.writer: event for event in paused(incident, partition) if event.writer}
     still = next(iter(frozen)) if len(frozen) == 1 else None
     card = card_fault(incident, nodes[0], partition.begin_us) if len(nodes) == 1 else None
@@ -101,7 +102,7 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
         rule="network-link-lost",
         severity="error",
         confidence="certain" if partition.cut_off else "likely",
-        title=Phrase("{what} from {time}{until}", what=what, time=clock(partition.begin_us), until=until)
+        title=Phrase("{what} {when}", what=what, when=when)
         + (Phrase(", and lost quorum") if quorum else "")
         + and_fenced(fenced)
         + (Phrase(": {fault}", fault=card.fault) if card else ""),
@@ -119,7 +120,7 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
             *(card.remedy if card else ()),
             *(() if still and not card else _look_at_network(nodes if sides else ())),
         ),
-        verify=(Phrase("All links must be connected, and all nodes must be members:"), QUORUM),
+        verify=(Phrase("Check that all links are connected and all nodes are members:"), QUORUM),
         references=("corosync.conf(5): interface, link_mode, token",),
     )
 
@@ -230,7 +231,7 @@ def _shown_without_ping(incident: Incident, name: str, nodes: list[str], others:
             Phrase("Check the network on {nodes}, and the ping targets.", nodes=listed(nodes)),
             networking.INTERFACES,
         ),
-        verify=(Phrase("The attribute must be above 0 on every node:"), watch_attributes(incident)),
+        verify=(Phrase("Check that the attribute is above 0 on every node:"), watch_attributes(incident)),
     )
 
 
@@ -282,7 +283,7 @@ def _lost_ping(incident: Incident, lost_ping: Event) -> Finding:
             networking.INTERFACES,
             watch_attributes(incident),
         ),
-        verify=(Phrase("The attribute must be above 0 on every node:"), watch_attributes(incident)),
+        verify=(Phrase("Check that the attribute is above 0 on every node:"), watch_attributes(incident)),
         references=("ocf:pacemaker:ping; Pacemaker Explained: moving resources due to connectivity changes",),
     )
 

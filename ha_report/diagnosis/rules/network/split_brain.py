@@ -120,7 +120,7 @@ def _split(incident: Incident, partition: Partition) -> Finding:
             else Phrase("Check the data for writes on both sides."),
         ),
         verify=(
-            Phrase("On each node, all links must be connected:"),
+            Phrase("Check on each node that all links are connected:"),
             show_links(incident),
         ),
         references=("Clusters from Scratch: fencing; corosync votequorum(5): two_node",),
@@ -131,7 +131,7 @@ def _split_cause(incident: Incident, partition: Partition) -> Iterator[str]:
     down = links_lost(incident, partition.begin_us)
     yield Phrase("The nodes lost contact with each other, but none of them was down: each kept writing its log.")
     if down:
-        yield Phrase("Links went down first, at {time}.", time=clock(down[0].time_us))
+        yield Phrase("The network links had gone down at {time}.", time=clock(down[0].time_us))
     yield from stood_still(incident, partition)
     if fencing_is_off(incident):
         yield Phrase("Fencing is off, so neither partition confirmed that the other was down.")
