@@ -146,20 +146,21 @@ def _root_cause(subject: Subject) -> Iterator[Block]:
     finding = subject.finding
     if finding:
         details = [*_quotations(subject, finding), *_paragraph(_circumstances(subject, finding))]
-        if details or _names_cause(finding):
+        if details or _names_cause(subject, finding):
             yield from _paragraph([_sentence(finding.title), *_facts(subject, finding)])
         yield from details
-    if finding is None or not _names_cause(finding):
+    if finding is None or not _names_cause(subject, finding):
         yield _gap(Phrase("find the cause. The records show what happened, but not why."))
     elif not subject.is_cause_known:
         yield _gap(Phrase("confirm the cause. The records suggest it, but do not prove it."))
 
 
-def _names_cause(finding: Finding) -> bool:
+def _names_cause(subject: Subject, finding: Finding) -> bool:
     """Say whether a title says why something happened, and not only how it failed."""
     claim = finding.claim
     has_symptom = finding.symptom and any(row.id == finding.symptom and not row.restates for row in symptoms())
-    is_explained = has_symptom or claim.faulty or claim.topic is not Topic.FAULT
+    is_of_operation = claim.topic is Topic.FAULT and any(each.resource == finding.resource for each in subject.failures)
+    is_explained = has_symptom or claim.faulty or not is_of_operation
     return not claim.is_cause_unknown and bool(is_explained or finding.confidence == "certain")
 
 

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.check_result import CheckResult, Level
 from ha_report.incident.claim import Topic
-from ha_report.incident.configuration_lookups import group_of, is_disabled, primitives_in
+from ha_report.incident.configuration_lookups import group_of, is_disabled
 from ha_report.incident.finding import Aspect
 from ha_report.incident.history.model import Cause
 from ha_report.incident.history.periods import history_of
@@ -65,14 +65,14 @@ def _situations(subject: Subject) -> dict[str, object]:
     finding = subject.finding
     fenced = {step.node for step in subject.steps if step.sentence_key in ("fenced", "fenced-alive")}
     is_lost = subject.has_step("lost", "cut-off", "split")
-    is_barred = subject.has_step("barred") and not (subject.failed("start") or subject.failed("stop"))
+    is_barred = any((step.sentence_key, step.resource) == ("barred", subject.resource) for step in subject.steps)
     return {
         "needed fencing": (is_lost or subject.failed("stop")) and not fenced,
         "lost quorum": is_lost and finding and finding.claim.includes_quorum,
         "fenced each other": len(fenced) > 1,
         "ran twice": subject.has_step("double"),
         "blocked": subject.failed("stop") and not fenced,
-        "worn out": is_barred and subject.failed("monitor"),
+        "worn out": is_barred and not (subject.failed("start") or subject.failed("stop")),
         "timed out": any(failure.timed_out and failure.resource == subject.resource for failure in subject.failures),
         "moved back": subject.has_step("back") and any(gap.cause is Cause.PLACEMENT for gap in subject.gaps),
         "found no node": subject.down,
@@ -83,14 +83,8 @@ def _settings(subject: Subject, checker: Checker) -> Iterator[Factor]:
     rows = (row for situation, happened in _situations(subject).items() if happened for row in _CHECKS[situation])
     for topic, check, prevention in rows:
         faults = (fault for fault in checker(subject.incident, topic) if fault.id == check)
-        if fault := next((fault for fault in faults if _is_affected(subject, fault)), None):
+        if fault := next((fault for fault in faults if not fault.resource or subject.affects(fault.resource)), None):
             yield Factor(Phrase.joined([Phrase("{sentence}.", sentence=fault.sentence), fault.why]), prevention)
-
-
-def _is_affected(subject: Subject, fault: CheckResult) -> bool:
-    """Say whether a fault is of the whole cluster, or of a service that failed or was down."""
-    affected = {subject.resource, *subject.down, *(gap.resource for gap in subject.gaps)}
-    return not fault.resource or bool(affected & {fault.resource, *primitives_in(subject.incident, fault.resource)})
 
 
 def _foreseeable(subject: Subject, checker: Checker) -> Iterator[Factor]:

@@ -106,7 +106,9 @@ def is_uninterrupted(subject: Subject) -> bool:
     state, finding = subject.report.state, subject.finding
     is_seen = state.has_status and state.resources > 0 and not state.resources_unknown and has_logs(subject.incident)
     lacks_quorum = subject.report.cluster.quorum is False or bool(finding and finding.claim.includes_quorum)
-    is_disturbed = subject.failures or subject.has_step("split") or any(step.resource for step in subject.steps)
+    has_moved = any(step.resource and subject.covers(step.time_us, 0) for step in subject.steps)
+    has_failed = subject.failures or (subject.resource and subject.report.verdict.severity == "error")
+    is_disturbed = has_moved or has_failed or subject.has_step("split")
     return is_seen and not (state.outages or state.degraded or state.hidden or lacks_quorum or is_disturbed)
 
 

@@ -14,15 +14,14 @@ from ha_report.incident.story.order import FAILURES, PLANS
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 from reports.formatting import list_text
+from reports.postmortem.subject import LEAD_IN_US, Subject
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping, Sequence
 
     from ha_report.incident.story.step import Step
-    from reports.postmortem.subject import Subject
 
 MOST_LINES = 16
-MOST_CHANGES = 2  # of those that the explanation names
 LAST_LINES = 3  # of a longer sequence, which show how it ended
 TOGETHER_US = 5 * SECOND  # services to which the same happens within this time share a line
 _ROUTINE = frozenset({"start-up", "dc", "down", *PLANS})
@@ -44,19 +43,21 @@ def sequence_rows(subject: Subject) -> list[tuple[str, str]]:
 
 
 def _relevant(subject: Subject) -> Iterator[Step]:
-    """Yield the steps of the incident, with the changes that its finding names and those of the cluster's configuration."""
-    named = {(line.file, line.line) for part in subject.changes[-MOST_CHANGES:] for line in part.proof}
+    """Yield the steps of the incident, with the last change that its finding names and those of the cluster's configuration."""
+    named = {(line.file, line.line) for part in subject.changes[-1:] for line in part.proof}
     configured = [
         change
         for change in subject.report.changes
         if change.kind in OF_CONFIGURATION and subject.covers(change.time_us)
+        if not change.resources or any(map(subject.affects, change.resources))
     ]
     named |= {source for change in configured for source in change.sources}
     told = {("standby", change.subject) for change in configured if change.name == "attributes standby"}
     stopped = set[str | None]()
     for step in subject.story:
         key = step.sentence_key
-        is_in_time = subject.covers(step.time_us, SECOND) or (key in _BEFORE_ONSET and subject.covers(step.time_us))
+        may_lead_in = key in _BEFORE_ONSET and (step.resource is None or subject.affects(step.resource))
+        is_in_time = subject.covers(step.time_us, LEAD_IN_US if may_lead_in else SECOND)
         if key == "changed":
             yield from [step] if step.source in named else []
         elif is_in_time and (key, step.node) not in told and _adds_something(subject, step, stopped):

@@ -7,9 +7,10 @@ from functools import cached_property
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
+from ha_report.incident.configuration_lookups import primitives_in
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.finding import Aspect
-from ha_report.incident.history.downtime import downtime
+from ha_report.incident.history.downtime import downtime, gaps_of
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.story.chapters import QUIET
 from ha_report.times import SECOND, microseconds
@@ -67,13 +68,16 @@ class Subject:
         """The other errors that the report shows with its headline, unless they were over before its failure."""
         report = self.report
         older = set(map(id, report.older))
-        errors = report.chapters[0].others if report.chapters else report.other_findings
+        errors: Sequence[Finding] = report.chapters[0].others if report.chapters else report.other_findings
+        errors = [error for error in errors if error.severity == "error" and id(error) not in older]
         lead_us = microseconds(self.finding.time) if self.finding and self.finding.time else 0
-        return [
-            error
-            for error in errors
-            if error.severity == "error" and id(error) not in older and (error.claim.over_us or END_OF_TIME) >= lead_us
-        ]
+        return [error for error in errors if self._over_us(error) >= lead_us]
+
+    def _over_us(self, error: Finding) -> int:
+        """Return when the service of another error last came back, or else when its trouble was over."""
+        gaps = gaps_of(self.incident, error.resource) if error.resource and error.resource != self.resource else []
+        is_its_gap = gaps and error.time and (gaps[-1].end_us or 0) > microseconds(error.time)
+        return (gaps[-1].end_us if is_its_gap else error.claim.over_us) or END_OF_TIME
 
     @property
     def other_errors(self) -> list[Finding]:
@@ -141,6 +145,15 @@ class Subject:
     def down(self) -> list[str]:
         """The services, or their groups, that are known not to run when the files end."""
         return [outage.name for outage in self.report.state.outages if outage.trouble == "down"]
+
+    def affects(self, name: str) -> bool:
+        """Say whether a resource, or a member of a group or clone, failed or was down."""
+        return not self._affected.isdisjoint((name, *primitives_in(self.incident, name)))
+
+    @cached_property
+    def _affected(self) -> set[str | None]:
+        down = (name for held in self.down for name in primitives_in(self.incident, held))
+        return {self.resource, *down, *(gap.resource for gap in self.gaps)}
 
     def clock(self, time_us: int) -> str:
         """Return a time, with its date unless all files are of one day."""
