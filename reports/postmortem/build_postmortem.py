@@ -150,7 +150,7 @@ def _root_cause(subject: Subject) -> Iterator[Block]:
             yield from _paragraph([_sentence(finding.title), *_facts(subject, finding)])
         yield from details
     if finding is None or not _names_cause(subject, finding):
-        yield _gap(Phrase("find the cause. The records show what happened, but not why."))
+        yield _gap(Phrase("find the cause. The records show what happened, but do not prove why."))
     elif not subject.is_cause_known:
         yield _gap(Phrase("confirm the cause. The records suggest it, but do not prove it."))
 

@@ -105,7 +105,7 @@ def _standby(subject: Subject) -> Iterator[Factor]:
         return
     spans = (span for node in nodes for span in history_of(subject.incident).modes.get(node, ()) if span.lasts)
     is_recent = any(span.what == "standby" and span.is_exact and subject.covers(span.begin_us) for span in spans)
-    alert = None if is_recent else Phrase("Raise an alert when a node stays in standby.")
+    alert = Phrase("Raise an alert when a node stays in standby.")
     if finding.claim.topic is Topic.HELD_BACK:
         is_cause = finding.node in nodes or not (finding.node or finding.claim.includes_quorum)
         is_wanted = not (finding.resource and is_disabled(subject.incident, finding.resource))
@@ -117,7 +117,7 @@ def _standby(subject: Subject) -> Iterator[Factor]:
             len(nodes),
             nodes=list_text(nodes),
         )
-        yield Factor(fact, alert)
+        yield Factor(fact, None if is_recent else alert)
 
 
 def _group(subject: Subject) -> Iterator[Factor]:

@@ -81,8 +81,8 @@ def longest_interruption(subject: Subject) -> Iterator[str]:
             totals[gap.resource] += gap.end_us - gap.begin_us
     if totals:
         yield Phrase.counted(
-            "{services} was interrupted for {length} in total.",
-            "{services} were interrupted for up to {length} each.",
+            "{services} was down for {length} in total.",
+            "{services} were down for up to {length} each.",
             len(totals),
             services=list_text(list(totals), MOST_NAMED),
             length=_length(max(totals.values())),

@@ -7,11 +7,8 @@ from typing import TYPE_CHECKING
 
 from ha_report.incident.changes.change import OF_CONFIGURATION
 from ha_report.incident.configuration_lookups import serves
-from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.history.model import Membership
-from ha_report.incident.history.periods import history_of
 from ha_report.incident.story.order import FAILURES, PLANS
-from ha_report.times import SECOND
+from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase
 from reports.formatting import list_text
 from reports.postmortem.subject import LEAD_IN_US, Subject
@@ -74,9 +71,9 @@ def _adds_something(subject: Subject, step: Step, stopped: Collection[str | None
             "monitor"
         }
     if key == "back":  # corosync can join while Pacemaker fails to start
-        periods = history_of(subject.incident).nodes.get(step.node or "", ())
-        online = (period for period in periods if period.state is Membership.ONLINE)
-        return any((period.end_us or END_OF_TIME) > (step.time_us or 0) for period in online)
+        errors = (error for error in subject.report.findings if error.severity == "error" and not error.claim.over_us)
+        times = (error.time for error in errors if (error.node, error.resource) == (step.node, None))
+        return all(microseconds(time) < (step.time_us or 0) - SECOND for time in times if time)
     if key in _ROUTINE or (key in ("down-for-good", "stopped") and resource in stopped):
         return False
     return resource is None or key in FAILURES or serves(subject.incident, resource)

@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING
 from ha_report.incident.configuration_lookups import primitives_in
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.finding import Aspect
-from ha_report.incident.history.downtime import downtime, gaps_of
+from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.history.downtime import DOWN, downtime, gaps_of
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.story.chapters import QUIET
 from ha_report.times import SECOND, microseconds
@@ -129,7 +130,10 @@ class Subject:
     def gaps(self) -> list[Gap]:
         """The times in which a service ran nowhere."""
         onset_us = self.onset_us or 0
-        gaps = downtime(self.incident)
+        own = gaps_of(self.incident, self.resource) if self.resource and self.failed("start") else []
+        is_single = self.resource not in multi_node_resources(self.incident)
+        before_first_start = [gap for gap in own if is_single and not gap.ran_before and gap.kind == DOWN]
+        gaps = (*before_first_start, *downtime(self.incident))
         return [gap for gap in gaps if gap.begin_us <= self.end_us and (gap.end_us or END_OF_TIME) >= onset_us]
 
     @cached_property

@@ -115,7 +115,7 @@ def test_a_service_that_was_disabled_while_it_was_down_did_not_run_again(section
     disabled = line("31:00", "node01", "Set 'web' option: id=web-meta set=web-meta name=target-role value=Stopped")
     found = sections((*EXPIRED, disabled), CONFIGURATION.replace("Dummy", "Dummy meta target-role=Stopped"))
     assert not re.search(r"\| 02:3\d:\d\d \| 02:3\d:\d\d \|", found["Impact"])
-    assert "was interrupted" not in found["Summary"]
+    assert "was down for" not in found["Summary"]
 
 
 def test_a_split_is_not_said_to_have_left_the_services_alone(sections):
