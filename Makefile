@@ -101,6 +101,7 @@ knowledge: $(PROGRAM)
 docs: knowledge
 	$(BIN)/python tools/checks_page.py
 	$(BIN)/python tools/commands_page.py
+	$(BIN)/python tools/format_pages.py
 	$(BIN)/python tools/messages_page.py
 	$(BIN)/python tools/rules_page.py
 	$(BIN)/python tools/sample_outputs.py

@@ -1,4 +1,4 @@
-"""Prints the table of docs/performance.md: the same reports by this checkout and by earlier commits, turn by turn.
+"""Prints the times for docs/performance.md: the same reports by this checkout and by earlier commits, turn by turn.
 
 python benchmarks/table.py ceafe9d 0401759
 python benchmarks/table.py HEAD --only small,debug

@@ -24,7 +24,8 @@ OPTIONS = [
 ]
 PAGES = [
     *(ROOT / name for name in ("README.md", "README.ja.md", "CHANGELOG.md", "SECURITY.md")),
-    *sorted((ROOT / "docs").glob("*.md")),
+    *(ROOT / name for name in ("tests/README.md", "tests/lab/README.md")),
+    *sorted((ROOT / "docs").rglob("*.md")),
 ]
 
 
@@ -51,6 +52,20 @@ def test_the_readme_names_every_command(name):
 
 def test_the_page_of_commands_is_current():
     assert DOCS["PAGE"].read_text() == DOCS["page"](), "write it anew: make docs"
+
+
+def test_the_pages_of_formats_are_current():
+    for page, text in runpy.run_path(str(ROOT / "tools/format_pages.py"))["pages"]().items():
+        assert page.read_text() == text, "write it anew: make docs"
+
+
+def test_the_manual_is_short_and_the_readme_lists_all_of_it():
+    written = sorted((ROOT / "docs").glob("*.md"))
+    words = [word for page in written for word in page.read_text().split() if re.search(r"\w", word)]
+    assert len(written) <= 14
+    assert len(words) <= 18_000
+    readme = (ROOT / "README.md").read_text()
+    assert [page for page in (ROOT / "docs").rglob("*.md") if f"({page.relative_to(ROOT)})" not in readme] == []
 
 
 def test_the_readme_begins_with_the_two_commands_and_the_answer():
@@ -85,6 +100,9 @@ def test_links_and_named_files_are_there(page):
     linked = [link for link in re.findall(r"\]\(([^)#]+)", text) if "://" not in link]
     for link in linked:
         assert (page.parent / link).exists(), link
+    for target, anchor in re.findall(r"\]\(([\w./-]*\.md|)#([^)]+)\)", text):
+        headings = re.findall(r"^#+ (.*)", (page.parent / target if target else page).read_text(), re.MULTILINE)
+        assert anchor in [re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings], anchor
     for name in re.findall(r"`([\w.]+/[\w./-]+\.(?:py|md|toml|sh))`", text):
         assert (ROOT / name).exists(), name
 

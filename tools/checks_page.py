@@ -1,4 +1,4 @@
-"""Writes docs/checks.md from the texts of the checks: `make docs`."""
+"""Writes docs/reference/checks.md from the texts of the checks: `make docs`."""
 # ruff: noqa: INP001 - a script, no package
 
 import re
@@ -10,7 +10,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from ha_report.diagnosis.checks.run import SUBJECTS
 from ha_report.knowledge.checks import CheckText, check_texts
 
-PAGE = Path(__file__).resolve().parents[1] / "docs/checks.md"
+PAGE = Path(__file__).resolve().parents[1] / "docs/reference/checks.md"
 HEAD = """# Checks
 
 What `ha-report audit` checks. A report on an incident shows the checks that bear on it, as findings of the rule
@@ -27,7 +27,7 @@ The tables give the highest level of each fault. Words in capitals stand for nam
 
 
 def page() -> str:
-    """Return the text of docs/checks.md."""
+    """Return the text of docs/reference/checks.md."""
     parts = [HEAD]
     for checks in map(check_texts, SUBJECTS):
         rows = "".join(line(name, text) for name, text in checks.items())

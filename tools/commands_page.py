@@ -1,4 +1,4 @@
-"""Writes docs/commands.md from the commands' own help: `make docs`."""
+"""Writes docs/reference/commands.md from the commands' own help: `make docs`."""
 # ruff: noqa: INP001 - a script, no package
 
 from collections.abc import Iterator
@@ -8,7 +8,7 @@ import click
 
 from ha_report.commands.main import main
 
-PAGE = Path(__file__).resolve().parents[1] / "docs/commands.md"
+PAGE = Path(__file__).resolve().parents[1] / "docs/reference/commands.md"
 WIDTH = 100
 HEAD = """# Commands
 
@@ -28,7 +28,7 @@ def contexts(command: click.Command, name: str, parent: click.Context | None = N
 
 
 def page() -> str:
-    """Return the text of docs/commands.md."""
+    """Return the text of docs/reference/commands.md."""
     parts = [HEAD]
     for context in contexts(main, "ha-report"):
         lines = (line.rstrip() for line in context.get_help().splitlines())

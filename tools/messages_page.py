@@ -1,4 +1,4 @@
-"""Writes docs/messages.md from the rows of ha_report/knowledge/data/events: `make docs`."""
+"""Writes docs/reference/messages.md from the rows of ha_report/knowledge/data/events: `make docs`."""
 # ruff: noqa: INP001 - a script, no package
 
 import re
@@ -12,7 +12,7 @@ from ha_report.knowledge.index import event_files, events_in
 from ha_report.knowledge.model import Pattern
 from ha_report.knowledge.toml_files import built_in
 
-PAGE = Path(__file__).resolve().parents[1] / "docs/messages.md"
+PAGE = Path(__file__).resolve().parents[1] / "docs/reference/messages.md"
 HEAD = """# Messages
 
 The log messages that ha-report understands, by version of each program. An example is a line of a real log, or is made from the
@@ -53,7 +53,7 @@ def _numbers(version: str, missing: int) -> tuple[int, ...]:
 
 
 def page() -> str:
-    """Return the text of docs/messages.md."""
+    """Return the text of docs/reference/messages.md."""
     topics = list(files())
     return "\n".join([HEAD, *_by_version([row for _, rows in topics for row in rows]), *_by_topic(topics)])
 

@@ -1,4 +1,4 @@
-"""Writes docs/rules.md from the rows of rules and symptoms: `make docs`."""
+"""Writes docs/reference/rules.md from the rows of rules and symptoms: `make docs`."""
 # ruff: noqa: INP001 - a script, no package
 
 import sys
@@ -12,7 +12,7 @@ from ha_report.diagnosis.in_words import in_general, summary
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.model import Symptom
 
-PAGE = Path(__file__).resolve().parents[1] / "docs/rules.md"
+PAGE = Path(__file__).resolve().parents[1] / "docs/reference/rules.md"
 HEAD = """# Rules
 
 What ha-report can find, and how. `ha-report rules` lists the same, and `ha-report rules RULE` explains one rule. `make docs` writes
@@ -35,7 +35,7 @@ configuration. `ha-report rules SYMPTOM` shows its messages, cause and remedy.
 
 
 def page() -> str:
-    """Return the text of docs/rules.md."""
+    """Return the text of docs/reference/rules.md."""
     parts = [HEAD]
     for rule in sorted(rules(), key=lambda row: row.id):
         more = f"\n\n{more_on(rule)}" if more_on(rule) else ""

@@ -1,6 +1,6 @@
 """The commands for many clusters: index bundles, query the index, report on it.
 
-pyarrow, duckdb, dask and fsspec are an extra, and slow to load (docs/performance.md, "Start"), so the modules that use them
+pyarrow, duckdb, dask and fsspec are an extra, and slow to load, so the modules that use them
 are imported inside the commands.
 """
 
@@ -175,7 +175,9 @@ def _moment(_context: click.Context, _parameter: click.Parameter, text: str | No
 @click.argument("folder", metavar="INDEX", type=click.Path(path_type=Path))
 @click.argument("question", required=False, metavar="[QUESTION]")
 @click.argument("bundle", required=False, metavar="[BUNDLE]")
-@click.option("--sql", metavar="SELECT", help="Run this SQL query instead; docs/fleet.md describes the tables.")
+@click.option(
+    "--sql", metavar="SELECT", help="Run this SQL query instead; docs/reference/fleet-tables.md describes the tables."
+)
 @click.option("--cluster", metavar="PATTERN", help="Only clusters whose names match: web*")
 @click.option("--agent", metavar="AGENT", help="Only this agent: IPaddr2, or ocf:heartbeat:IPaddr2.")
 @click.option("--operation", metavar="NAME", help="Only failures of this operation: start, stop, monitor, ...")

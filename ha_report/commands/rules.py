@@ -1,6 +1,6 @@
 """The command `rules`: lists and explains rules, and symptoms (what agents and daemons say when they fail, and what it means).
 
-docs/rules.md is generated from the same texts.
+docs/reference/rules.md is generated from the same texts.
 """
 
 from __future__ import annotations

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 class Rule:
     """A rule with everything that belongs to it.
 
-    `docs/rules.md` and `ha-report rules` show these rows and the docstring of `find`.
+    `docs/reference/rules.md` and `ha-report rules` show these rows and the docstring of `find`.
     """
 
     id: str  # stable: it is in report.json

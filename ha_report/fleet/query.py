@@ -159,14 +159,18 @@ def run_query(connection: Any, sql: str, parameters: dict[str, Any] | None = Non
         statements = connection.extract_statements(sql)
         kinds = {statement.type.name for statement in statements}
         if len(statements) != 1 or not kinds <= {"SELECT", "EXPLAIN"}:
-            raise UserError("--sql takes one SELECT.\nThe tables and their columns are in docs/fleet.md.")
+            raise UserError(
+                "--sql takes one SELECT.\nThe tables and their columns are in docs/reference/fleet-tables.md."
+            )
         if kinds == {"EXPLAIN"}:
             return Answer(("kind", "plan"), connection.execute(sql).fetchall())
         relation = connection.sql(sql, params=_used(sql, parameters or {}))
         columns = tuple(relation.columns)
         return Answer(columns, _naive_times(relation).fetchall())
     except duckdb.Error as problem:
-        raise UserError(f"DuckDB: {problem}\nThe tables and their columns are in docs/fleet.md.") from problem
+        raise UserError(
+            f"DuckDB: {problem}\nThe tables and their columns are in docs/reference/fleet-tables.md."
+        ) from problem
 
 
 def _used(sql: str, parameters: dict[str, Any]) -> dict[str, Any] | None:

@@ -1,6 +1,6 @@
 """The tables of the index: the columns of each row with type, unit and meaning.
 
-`index_layout.py` makes the Parquet schemas from the annotations, and docs/fleet.md repeats them.  The columns `cluster`
+`index_layout.py` makes the Parquet schemas from the annotations, and `make docs` lists them.  The columns `cluster`
 and `month` are folder names.  Times are in UTC; unknown is null.
 """
 
@@ -80,7 +80,7 @@ class EventRow(NamedTuple):
     """The events of one kind and level on one node, counted."""
 
     bundle: Bundle
-    kind: Annotated[str, "name of the message, see docs/messages.md"]
+    kind: Annotated[str, "name of the message, see docs/reference/messages.md"]
     node: Annotated[Text, "that the messages are about"]
     level: Annotated[Text, "error, warning, notice, info, ..."]
     events: Annotated[int, "how many"]

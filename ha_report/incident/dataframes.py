@@ -1,6 +1,6 @@
 """Makes a pandas DataFrame of events, for notebooks and for counting very many events.
 
-pandas is slow to load (docs/performance.md, "Start"), so it is imported only when a frame is needed.
+pandas is slow to load, so it is imported only when a frame is needed.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""`ha-report rules` and docs/rules.md say what the rules say."""
+"""`ha-report rules` and docs/reference/rules.md say what the rules say."""
 
 import re
 import runpy
