@@ -17,8 +17,8 @@ unexport PYTHONDONTWRITEBYTECODE
 unexport MAKEFLAGS MFLAGS
 
 QUICK := not long and not cluster and not browser
-# The tests of a cluster mostly wait, so all of them together have a process more than there are cores.
-PROCESSES = $(if $(COMPLETE),$(shell expr $$(nproc) + 1),auto)
+# The tests of clusters mostly wait, so their two processes come on top of one for each core.
+PROCESSES = $(if $(COMPLETE),$(shell expr $$(nproc) + 2),auto)
 
 .DEFAULT_GOAL := help
 .PHONY: help venv demo test pytest mutants lint lint-scripts format knowledge docs translations screenshots findings system-packages bench locked lock audit clean \
@@ -38,7 +38,7 @@ help:
 	@echo 'make findings         record the whole text of some findings and reports (read the diff before you commit it)'
 	@echo 'make screenshots      take the pictures of README and docs anew (needs chromium)'
 	@echo 'make system-packages  install what the tests of a real cluster and browser need (root, Debian)'
-	@echo 'make bench            measure how fast it is beside earlier commits; AGAINST=HEAD names another'
+	@echo 'make bench            measure how fast it is beside the last release; AGAINST=HEAD names another commit'
 	@echo 'make mutants          put mistakes into functions, and say which of them the tests catch'
 	@echo 'make venv             only set up .venv, with all tools; PYTHON=python3.10 for another version'
 	@echo 'make locked           the same with the very versions of requirements-dev.txt, proved by their hashes'
@@ -128,7 +128,7 @@ mutants: $(TOOLS)
 	$(BIN)/python -m tests.mutants $(ARGS)
 
 bench: $(TOOLS)
-	$(BIN)/python benchmarks/table.py $(or $(AGAINST),ceafe9d 0401759) $(ARGS)
+	$(BIN)/python benchmarks/table.py $(or $(AGAINST),812ee10e) $(ARGS)
 
 locked:
 	@$(PYTHON) -m venv --clear $(VENV)

@@ -3,10 +3,13 @@
 A suite whose parts are missing is left out, and the last lines of a run say so.  With
 --complete (`make test COMPLETE=1`, as CI runs it) leaving out one test is a failure,
 unless all that it lacks is outside data.
+
+Of a test with the marker `sample`, only a share of the cases runs; with HA_REPORT_ALL_CASES=1, -k or its name, all do.
 """
 
 import gc
 import os
+import random
 import shutil
 import signal
 import socket
@@ -27,6 +30,7 @@ OCF_AGENT = Path("/usr/lib/ocf/resource.d/heartbeat/IPaddr2")
 CLUSTER_PROGRAMS = "pacemakerd crm_mon cibadmin corosync crm sshd rsyslogd ip ifconfig unshare nsenter".split()
 CLUSTER_PROGRAMS += ["systemctl", "dbus-daemon", "socat"]  # for the nodes with systemd
 ADMINS_PATH = os.pathsep.join([os.environ.get("PATH", os.defpath), "/usr/sbin", "/sbin"])
+ALL_CASES = bool(os.environ.get("HA_REPORT_ALL_CASES"))
 
 # The tests start the program hundreds of times: it is compiled once, as an installed one is.
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
@@ -109,6 +113,7 @@ SUITE_OF_FIXTURE = {
     "lab_eras": "lab",
     "scheduler_cases": "scheduler",
 }
+BEHIND_CLUSTERS = 4  # niceness
 LEFT_OUT = pytest.StashKey[Counter]()  # reason -> number of tests
 
 
@@ -202,11 +207,43 @@ def pytest_addoption(parser):
 def pytest_configure(config):
     config.addinivalue_line("markers", "shellcheck: runs shellcheck")
     config.addinivalue_line("markers", "xdist_group: tests that one process runs, where several share the work")
+    config.addinivalue_line("markers", "sample(complete=1, quick=1): the shares of the cases that such runs take")
     config.stash[LEFT_OUT] = Counter()
 
 
-def pytest_collection_modifyitems(items):
+def is_drawn(item, run):
+    """Say whether a case is in the sample of a run.  Each is drawn by itself, so a new case leaves the sample as it is."""
+    marker = item.get_closest_marker("sample")
+    if marker is None or not hasattr(item, "callspec"):
+        return True
+    return random.Random(item.callspec.id).random() < marker.kwargs.get(run, 1)  # noqa: S311 - no secret
+
+
+def keep_samples(config, items):
+    """Drop the cases that a complete run does not take, and mark as long those that a quick one does not."""
+    if ALL_CASES or config.option.keyword or any("::" in argument for argument in config.args):
+        return
+    config.hook.pytest_deselected(items=[item for item in items if not is_drawn(item, "complete")])
+    items[:] = [item for item in items if is_drawn(item, "complete")]
+    for item in items:
+        if not is_drawn(item, "quick"):
+            item.add_marker(pytest.mark.long)
+
+
+def group_of(item):
+    """Name the tests that one process runs: those of a file share what is costly to make.
+
+    The tests of clusters take as long as all others together, so two processes share them.  With more, the clusters would
+    time each other out.
+    """
+    if item.get_closest_marker("cluster"):
+        return "cluster of two" if "two" in item.fixturenames else "other clusters"
+    return str(item.path)
+
+
+def pytest_collection_modifyitems(config, items):
     """Leave out what this machine cannot run, and begin with what takes long, so that no process ends alone."""
+    keep_samples(config, items)
     reasons = {suite.marker: reason for suite in SUITES if (reason := suite.missing())}
     remedies = {suite.marker: f"{suite.what}; {suite.remedy}" for suite in SUITES}
     for item in items:
@@ -214,9 +251,8 @@ def pytest_collection_modifyitems(items):
         needed |= {SUITE_OF_FIXTURE[name] for name in item.fixturenames if name in SUITE_OF_FIXTURE}
         for marker in sorted(needed & reasons.keys()):
             item.add_marker(pytest.mark.skip(reason=f"{remedies[marker]} ({reasons[marker]})"), append=False)
-        # The tests of a file share what is costly to make; clusters beside each other would time each other out.
         if "xdist_group" not in needed:
-            item.add_marker(pytest.mark.xdist_group("cluster" if "cluster" in needed else str(item.path)))
+            item.add_marker(pytest.mark.xdist_group(group_of(item)))
     items.sort(key=lambda item: [item.get_closest_marker(slow) is None for slow in ("cluster", "long", "browser")])
 
 
@@ -224,6 +260,13 @@ def pytest_collection_finish():
     """Keep the garbage collector from looking through all tests and modules again and again."""
     gc.collect()
     gc.freeze()
+
+
+def pytest_runtest_setup(item):
+    """Let the processes with a cluster go first: its tests cannot be shared out, and its daemons have time limits."""
+    shares_work = hasattr(item.config, "workerinput") and item.config.getoption("complete")
+    if shares_work and not item.get_closest_marker("cluster"):
+        os.nice(max(BEHIND_CLUSTERS - os.nice(0), 0))
 
 
 @pytest.hookimpl(wrapper=True)

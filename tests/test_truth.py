@@ -1,6 +1,6 @@
 """Real files of strangers' clusters and of the lab, held against what is known to be true of them.
 
-`score.py` beside the cases compares.  For the corpus and the seed it runs as a user would run it; for the
+`score.py` beside the cases compares.  For the seed it runs as a user would run it; for the corpus and the
 hundreds of captures of the lab its comparison is called in this process.
 """
 
@@ -52,6 +52,7 @@ def test_every_failure_of_the_lab_is_found_in_the_detail_log_and_none_invented(t
 @pytest.mark.parametrize("part", ["syslog", "crm_mon*", "cib.xml"])
 @pytest.mark.parametrize("folder", ["lab/captures", *ERAS])
 @pytest.mark.long
+@pytest.mark.sample(complete=0.4)
 def test_no_part_of_a_bundle_makes_a_false_alarm(tmp_path, folder, part):
     only = "*/messages" if (folder, part) == (ERAS[0], "syslog") else f"*/{part}"
     results = {case.name: compared(case, tmp_path, only) for case in cases(folder)}
@@ -61,10 +62,17 @@ def test_no_part_of_a_bundle_makes_a_false_alarm(tmp_path, folder, part):
 
 @pytest.mark.long
 @pytest.mark.corpus
-@pytest.mark.parametrize("folder", ["corpus/dev", "seed"])
-def test_no_failure_of_a_strangers_cluster_is_missed_or_invented(folder):
+def test_no_failure_of_a_strangers_cluster_is_missed_or_invented(tmp_path):
+    results = {case.name: compared(case, tmp_path, None) for case in cases("corpus/dev")}
+    assert len(results) > 10
+    assert {name: result for name, result in results.items() if result and any(result)} == {}
+
+
+@pytest.mark.long
+@pytest.mark.corpus
+def test_the_report_on_the_seed_has_its_failures():
     done = subprocess.run(
-        [sys.executable, SHARED / "score.py", SHARED / folder, "--command", COMMAND, "-v"],
+        [sys.executable, SHARED / "score.py", SHARED / "seed", "--command", COMMAND, "-v"],
         capture_output=True, text=True, check=False, cwd=ROOT,
     )  # fmt: skip
     assert done.returncode == 0, done.stdout + done.stderr

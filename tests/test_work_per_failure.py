@@ -126,6 +126,7 @@ def test_a_failure_with_many_runs_is_hashed_by_one(tmp_path):
     assert hash(failure) == hash(replace(failure, operations=(failure.first, *unhashable)))
 
 
+@pytest.mark.long
 def test_each_ban_and_each_shutdown_is_not_compared_with_all_others(tmp_path):
     def work(count):
         lines = []

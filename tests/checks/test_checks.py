@@ -160,6 +160,7 @@ def test_the_page_of_checks_is_up_to_date():
         ("live/control-node-dies", ["node02 is offline"]),
     ],
 )
+@pytest.mark.long
 def test_a_healthy_cluster_from_the_field_will_fail_only_if_its_one_spare_node_is_away(case, said, field):
     with incident_of(field / case / "in") as incident:
         assert [result.sentence for result in checks_of(incident) if result.level == Level.WILL_FAIL] == said

@@ -15,6 +15,7 @@ import pytest
 from ha_report import demo
 from tests.commands.test_cli import FAILED_START
 
+pytestmark = pytest.mark.long
 COLOUR = re.compile(r"\x1b\[[\d;]*m")
 SETTINGS = ("COLUMNS", "LINES", "NO_COLOR", "LESS", "PAGER")
 

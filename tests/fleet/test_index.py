@@ -14,6 +14,8 @@ from ha_report.fleet.index_layout import arrow_schema
 from ha_report.fleet.tables import TABLES
 from tests.fleet.indexing import ask, files_of, index, rows_file, sql
 
+pytestmark = pytest.mark.long
+
 
 def read(folder, table, cluster="shop", month="2026-10"):
     return pq.read_table(rows_file(folder, table, cluster, month), partitioning=None).to_pylist()

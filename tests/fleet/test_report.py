@@ -8,6 +8,7 @@ from ha_report.commands.main import main
 from tests.fleet.indexing import index
 from tests.reports.parsed_page import Page
 
+pytestmark = pytest.mark.long
 HOSTILE = "<img src=x onerror=alert(1)>\"'&\u202e"
 
 

@@ -5,13 +5,13 @@ import pytest
 from tests.lab import live
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="package")
 def two():
     with live.cluster("two", 2) as lab:
         yield lab
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="package")
 def three():
     with live.cluster("three", 3) as lab:
         yield lab

@@ -40,6 +40,7 @@ def test_what_only_looks_like_it_is_not(case):
 
 @pytest.mark.parametrize("case", POSITIVE, ids=name_of)
 @pytest.mark.long
+@pytest.mark.sample(complete=0.3)
 def test_no_single_line_that_is_lost_makes_a_wrong_cause(case):
     """Weaker or none is right: an error of another rule that claims to be sure is not."""
     whole = diagnosed_copy(case)

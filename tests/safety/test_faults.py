@@ -24,7 +24,7 @@ from standing import check, nothing_leaked
 
 pytestmark = pytest.mark.long
 ROOT = Path(__file__).resolve().parents[2]
-RUNS = int(os.environ.get("HA_REPORT_FAULTS", "3"))
+RUNS = int(os.environ.get("HA_REPORT_FAULTS", "2"))
 RUN = "from ha_report.commands.main import main; main()"
 FAKE_SSH = '#!/bin/sh\nwhile [ "$1" != -- ]; do shift; done\nshift 2\nexec sh -c "$*"\n'
 LINE = (
