@@ -10,8 +10,9 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import tzinfo
+from functools import lru_cache
 from pathlib import Path
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.configuration import Configuration, MachineFacts, NetworkFacts, StackFacts, VersionFacts
 from ha_report.incident.model import CLUSTER_STOPPED, Evidence, InputFile, Snapshot, Source
@@ -47,6 +48,9 @@ from parsers.system.formats import SYSTEM_READERS, UNITS
 from parsers.system.local_times import NodeTime
 from parsers.text import xml_tree
 from parsers.text.file_head import read_beginning
+
+if TYPE_CHECKING:
+    from ha_report.placement.cluster_model import Moment
 
 _MOST_EMPTY = 5_000_000  # empty lines before all sections of one file; a real one has some hundred thousand
 # Characters of a line of crm_mon that are read, as some regexes take quadratic time.  The beginning of a line is enough to
@@ -188,7 +192,7 @@ def _without_comments(text: str) -> str:
 
 
 def _read_xml(data: bytes, known_format: str, file: str, zone: tzinfo, document: Document) -> None:
-    tree = xml_tree.parse(data)
+    tree, moment = _parsed_cib(data) if known_format == "cib" else (xml_tree.parse(data), None)
     document.damage = tree.error
     if tree.root is None:
         return
@@ -199,11 +203,19 @@ def _read_xml(data: bytes, known_format: str, file: str, zone: tzinfo, document:
         from parsers.configuration import cib_snapshot  # noqa: PLC0415 - a report without a CIB needs no scheduler
 
         configuration = cib_configuration.read(tree.root, file)
-        document.snapshots.append(cib_snapshot.with_settings(cib_snapshot.read(tree.root, file), configuration))
+        document.snapshots.append(cib_snapshot.with_settings(cib_snapshot.read(tree.root, file, moment), configuration))
         document.facts.append(configuration)
     else:
         document.snapshots.append(crm_mon_xml.read(tree.root, file, zone))
     document.undecoded += document.snapshots[-1].undecoded
+
+
+@lru_cache(maxsize=1)  # each node has a copy, which holds the history of all nodes
+def _parsed_cib(data: bytes) -> tuple[xml_tree.Document, Moment | None]:
+    from parsers.configuration import cib_snapshot  # noqa: PLC0415 - as above
+
+    tree = xml_tree.parse(data)
+    return tree, tree.root and cib_snapshot.moment_of(tree.root)
 
 
 LARGEST = 64 << 20  # bytes that are read; real ones have some kilobytes

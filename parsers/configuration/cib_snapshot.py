@@ -37,19 +37,24 @@ _PENDING = {
 _OLD_NAMES = {"dc_version": "dc-version", "cluster_name": "cluster-name"}  # of Heartbeat 2
 
 
-def read(root: Element, file: str) -> Snapshot:
-    """Return the snapshot in a CIB or a part of it, such as its status section."""
+def moment_of(root: Element) -> Moment:
+    """Return the state of the cluster in a CIB, which does not depend on the file that holds it."""
+    time = utc(epoch_us(root.get("execution-date")) or cib_history.last_operation_us(root))
+    return read_moment(Document(cib_tree.completed(root)), time or datetime.now(timezone.utc))
+
+
+def read(root: Element, file: str, moment: Moment | None = None) -> Snapshot:
+    """Return the snapshot in a CIB or a part of it, such as its status section; `moment` is its state, if that is known."""
+    moment = moment or moment_of(root)
     snapshot = Snapshot(file, "cib", epoch_us(root.get("execution-date")))
-    document = Document(cib_tree.completed(root))
     snapshot.last_operation_us = cib_history.last_operation_us(root)
-    moment = read_moment(document, utc(snapshot.time_us or snapshot.last_operation_us) or datetime.now(timezone.utc))
     snapshot.cluster = _facts(moment, root)
     snapshot.nodes = [_node(node) for node in moment.nodes if _is_listed(node)]
     snapshot.node_ids = {node.name: node.id for node in moment.nodes}
     snapshot.attributes = {node.name: pairs for node in moment.nodes if (pairs := _attributes(node))}
     primitives = [part for top in moment.resources for part in top.walk() if part.kind == Kind.PRIMITIVE]
     snapshot.agents = {base_name(part.id): agent for part in primitives if (agent := agent_of(part.element))}
-    if document.section("configuration", "resources") is not None:
+    if moment.document.section("configuration", "resources") is not None:
         snapshot.resources = list(dict.fromkeys(state for part in primitives for state in _states(part)))
     snapshot.fail_counts = cib_history.fail_counts(snapshot.attributes, _thresholds(primitives))
     names = {node.id: node.name for node in moment.nodes}
