@@ -6,8 +6,9 @@ A promote that failed 334 times in a row is one failure with its count.
 from __future__ import annotations
 
 import re
+from bisect import bisect_left, bisect_right
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import filterfalse
 from typing import TYPE_CHECKING
 
@@ -87,9 +88,17 @@ def failures(incident: Incident) -> tuple[Failure, ...]:
         for runs in groups.values()
         for run in _runs(runs)
     ]
-    return tuple(
-        sorted(found, key=lambda failure: (failure.first.time is None, failure.time_us or 0, failure.resource))
-    )
+    return tuple(sorted(found, key=lambda failure: (_begin(failure), failure.resource)))
+
+
+def failures_between(incident: Incident, begin_us: int, end_us: int) -> tuple[Failure, ...]:
+    """Return the failures that began from `begin_us` to `end_us`."""
+    found = failures(incident)
+    return found[bisect_left(found, begin_us, key=_begin) : bisect_right(found, end_us, key=_begin)]
+
+
+def _begin(failure: Failure) -> int:
+    return END_OF_TIME if failure.time_us is None else failure.time_us
 
 
 def failures_at(incident: Incident, resource: str, node: str | None) -> list[Failure]:
@@ -161,18 +170,25 @@ def _lines_anywhere(incident: Incident, failure: Failure) -> tuple[Event, ...]:
 
     People paste a status and some lines of the log, which are often of another attempt.
     """
-    events = _pasted_agent_lines(incident)
-    if failure.time_us is not None and is_logged(incident, failure):
-        undated = between(events, END_OF_TIME, END_OF_TIME)
-        events = [*between(events, failure.time_us - _LONGEST_RUN, failure.time_us + _AFTER), *undated]
-    near = [event for event in map(_with_own_level, events) if not _is_noise(event)]
-    found = tuple(event for event in near if event.resource and _is_of(event, failure))
-    return found or lines_of_renamed(incident, failure, near)
+    at, events = failure.time_us, _pasted_by_resource(incident).get(failure.resource, [])
+    if at is not None and is_logged(incident, failure):
+        events = [*between(events, at - _LONGEST_RUN, at + _AFTER), *between(events, END_OF_TIME, END_OF_TIME)]
+    found = tuple(event for event in events if _is_of(event, failure))
+    after = () if found or at is None else between(events_of(incident, "agent-output"), at, at + _AFTER)
+    return found or lines_of_renamed(incident, failure, _pasted(incident, after))
 
 
 @per_incident
-def _pasted_agent_lines(incident: Incident) -> list[Event]:
-    return [event for event in events_of(incident, *_AGENT_LINES) if event.file not in incident.gathered]
+def _pasted_by_resource(incident: Incident) -> dict[str, list[Event]]:
+    found = defaultdict(list)
+    for event in _pasted(incident, (event for event in events_of(incident, *_AGENT_LINES) if event.resource)):
+        found[base_name(event.resource or "")].append(event)
+    return found
+
+
+def _pasted(incident: Incident, lines: Iterable[Event]) -> list[Event]:
+    pasted = (_with_own_level(event) for event in lines if event.file not in incident.gathered)
+    return [event for event in pasted if not _is_noise(event)]
 
 
 def is_logged(incident: Incident, failure: Failure) -> bool:

@@ -37,7 +37,7 @@ from ha_report.incident.nodes.partitions import seen_only_by_cut_off
 from ha_report.incident.nodes.separated_nodes import separated_nodes
 from ha_report.incident.nodes.stalls import Stall, blind_observer, stall_of
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import failures, result_lines
+from ha_report.incident.operations.failures import failures, failures_between, result_lines
 from ha_report.incident.phrases import clock
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
@@ -192,13 +192,8 @@ def _lost_quorum(incident: Incident, departure: Departure) -> Event | None:
 
 def _had_failure(incident: Incident, departure: Departure) -> bool:
     """Say whether the node was fenced for an operation that failed on it, so that the fencing is part of that finding."""
-    return any(
-        failure.node == departure.node
-        and failure.time_us is not None
-        and departure.time_us - _SOON <= failure.time_us <= departure.time_us
-        and fenced_for(incident, failure) is not None
-        for failure in failures(incident)
-    )
+    before = failures_between(incident, departure.time_us - _SOON, departure.time_us)
+    return any(failure.node == departure.node and fenced_for(incident, failure) is not None for failure in before)
 
 
 def _fenced(incident: Incident, departure: Departure) -> Finding:
