@@ -2,6 +2,7 @@
 
 python benchmarks/generate.py syslog 1G /tmp/syslog        a machine's log: 10,000 of its lines are the cluster's
 python benchmarks/generate.py detail 1G /tmp/pacemaker.log Pacemaker's own log: 8 % of its lines are events
+python benchmarks/generate.py journal 1G /tmp/journal.log --boots 50
 
 A piece of some megabytes is built once; then it is written again and again, each time with the times of its lines,
 and the numbers that Pacemaker counts (calls, transitions, pids), rewritten in place: half a gigabyte a second.
@@ -42,7 +43,15 @@ FORMATS = {
     "detail": ("detail", b".%03d %s %-19s [%s] %s \t%s: %s\n"),
     "syslog": ("bsd", b" %s %s[%s]:%s\n"),
     "syslog-iso": ("iso", b".%06d+00:00 %s %s[%s]:%s\n"),
+    "journal": ("iso", b".%06d+0000 %s %s[%s]:%s\n"),
 }
+# What journalctl prints where a machine has booted without a shutdown.
+BOOT = """\
+-- Boot {number:032x} --
+{time}.000000+0000 node01 kernel: Linux version 6.1.0-13-amd64 (debian-kernel@lists.debian.org) #1 SMP PREEMPT_DYNAMIC
+{time}.000000+0000 node01 kernel: Command line: BOOT_IMAGE=/vmlinuz-6.1.0-13-amd64 root=/dev/vda1 ro
+{time}.000000+0000 node01 systemd[1]: Started corosync.service - Corosync Cluster Engine.
+"""
 
 # What other programs write; {} is a number.  The last ones have words of the cluster's messages in them.
 NOISE = """
@@ -170,7 +179,7 @@ def line_of(layout, logged, place):
 def syslog_rest(layout, host, program, pid, text, place):
     """Return a line of syslog, less its second."""
     parts = (host, program, pid, text)
-    return FORMATS[layout][1] % ((place * 1_000_000 // LINES_A_SECOND, *parts) if layout == "syslog-iso" else parts)
+    return FORMATS[layout][1] % ((place * 1_000_000 // LINES_A_SECOND, *parts) if layout != "syslog" else parts)
 
 
 def detail_piece(size, rng, share, a_second):
@@ -216,11 +225,11 @@ def syslog_piece(layout, size, rng, wanted, a_second):
 
 
 def generate(
-    layout, size, path, *, cluster_lines=None, share=EVENT_SHARE, piece=PIECE, seed=7, a_second=LINES_A_SECOND
+    layout, size, path, *, cluster_lines=None, share=EVENT_SHARE, piece=PIECE, seed=7, a_second=LINES_A_SECOND, boots=0
 ):
     """Write a log of `size` bytes and the rest of its last line; return its first and about its last second."""
     rng = random.Random(seed)  # noqa: S311 - the same log each time
-    piece = min(piece, size)
+    piece = size // boots if boots else min(piece, size)
     if layout == "detail":
         made = detail_piece(piece, rng, share, a_second)
     else:
@@ -229,7 +238,10 @@ def generate(
     number = 0
     with path.open("wb") as file:
         while file.tell() < size:
-            file.write(whole_lines(made.at(number), size - file.tell()))
+            if number < boots:
+                time = BEGIN + timedelta(seconds=number * made.seconds)
+                file.write(BOOT.format(number=number + 1, time=time.strftime(made.stamp)).encode())
+            file.write(whole_lines(made.at(number), max(size - file.tell(), 1)))
             number += 1
     end = BEGIN + timedelta(seconds=number * made.seconds)
     os.utime(path, (end.timestamp(), end.timestamp()))  # tells the year of its lines
@@ -256,8 +268,11 @@ def main():
     parser.add_argument("path", type=Path)
     parser.add_argument("--cluster-lines", type=int, help="of a machine's log; 10,000 a gigabyte if left out")
     parser.add_argument("--share", type=float, default=EVENT_SHARE, help="of events among the lines of a detail log")
+    parser.add_argument("--boots", type=int, default=0, help="of the machine, in a journal")
     given = parser.parse_args()
-    begin, end = generate(given.format, given.size, given.path, cluster_lines=given.cluster_lines, share=given.share)
+    begin, end = generate(
+        given.format, given.size, given.path, cluster_lines=given.cluster_lines, share=given.share, boots=given.boots
+    )
     print(
         f"{given.path}: {given.path.stat().st_size / 1e6:.0f} MB, {begin:%Y-%m-%dT%H:%M:%SZ} to {end:%Y-%m-%dT%H:%M:%SZ}"
     )

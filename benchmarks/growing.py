@@ -1,10 +1,14 @@
-"""Makes bundles that grow in one direction: failures, incidents, inputs of the scheduler, nodes, or a debug log.
+"""Makes bundles that grow in one direction: failures, incidents, inputs of the scheduler, nodes, a log, or unrelated files.
 
 python benchmarks/growing.py failures 10000 /tmp/bundle
 """
 
 import argparse
 import bz2
+import io
+import random
+import shutil
+import tarfile
 from datetime import datetime, timedelta, timezone
 from itertools import count
 from pathlib import Path
@@ -25,11 +29,19 @@ DEBUG_LINES = (
     "based     [91] (qb_ipcs_disconnect) \tdebug: qb_ipcs_disconnect(/dev/shm/qb-91-{pid}-12-kqXbWd/qb) state:2",
 )
 
+STACK_TRACE = (
+    "{time:%d-%b-%Y %H:%M:%S}.000 SEVERE [http-nio-8080-exec-{thread}] com.example.Orders.store Order {order} failed\n"
+    "\tjava.sql.SQLException: Cannot get a connection, pool error Timeout waiting for idle object\n"
+    + "".join(f"\t\tat com.example.orders.Layer{depth}.invoke(Layer{depth}.java:{17 * depth})\n" for depth in range(40))
+)
+SOS_FOLDERS = ("proc/{}/net", "sys/devices/system/cpu/cpu{}", "etc/profile.d/{}", "sos_commands/hardware/{}")
+
 
 class Cluster:
     """A cluster whose resources fail on demand, and the bundle of it.  The first node is the DC."""
 
-    def __init__(self, folder, nodes=2, resources=1):
+    def __init__(self, folder, nodes=2, resources=1, agent="Dummy"):
+        self.agent = agent
         self.folder, self.now, self.transition = folder, BEGIN, 0
         self.logs = {f"node{number:02}": [] for number in range(1, nodes + 1)}
         self.dc, names = "node01", [*self.logs]
@@ -59,7 +71,7 @@ class Cluster:
         counted = f" notice: Setting fail-count-{resource}#monitor_10000[{node}]: {earlier} -> {earlier + 1}"
         recorded = f" warning: Unexpected result (not running) was recorded for monitor of {resource} on {node}"
         self.transition += 1
-        self.log(node, f"Dummy({resource})[{2000 + self.transition}]", "ERROR: no process is left")
+        self.log(node, f"{self.agent}({resource})[{2000 + self.transition}]", "ERROR: no process is left")
         self.log(node, CONTROLLER, result.format("monitor", "not running"), 4)
         self.log(dc, "pacemaker-attrd[94]", counted, 8)
         self.log(dc, SCHEDULER, f"{recorded} at {self.now:%b %d %H:%M:%S %Y}", 10)
@@ -93,6 +105,34 @@ class Cluster:
                 if size <= 0:
                     return
 
+    def service_log(self, size):
+        """Write `size` bytes of stack traces, one each second up to now."""
+        path = self.folder / self.dc / "var/log/tomcat/catalina.out"
+        path.parent.mkdir(parents=True)
+        with path.open("w") as file:
+            for left in range(size // len(STACK_TRACE), -1, -1):
+                file.write(STACK_TRACE.format(time=self.now - timedelta(seconds=left), thread=left % 200, order=left))
+
+    def as_sosreport(self, unrelated):
+        """Replace the bundle by the archive that sos makes of the DC, with so many files that are not about the cluster."""
+        rng = random.Random(7)  # noqa: S311 - the same files each time
+        files = {
+            "sos_commands/host/hostname": f"{self.dc}\n",
+            "var/lib/pacemaker/cib/cib.xml": self.cib(),
+            "var/log/messages": "".join(self.logs[self.dc]),
+        }
+        for number in range(unrelated):
+            lines = (f"counter_{line}: {rng.randrange(1000)}\n" for line in range(int(rng.expovariate(1 / 200))))
+            files[f"{rng.choice(SOS_FOLDERS).format(number // 50)}/file{number}"] = "".join(lines)
+        for node in self.logs:
+            shutil.rmtree(self.folder / node)
+        name = f"sosreport-{self.dc}-{self.now:%Y-%m-%d}-abcdefg"
+        with tarfile.open(self.folder / f"{name}.tar.xz", "w:xz", preset=1) as tar:
+            for path, text in sorted(files.items()):
+                member = tarfile.TarInfo(f"{name}/{path}")
+                member.size, member.mtime = len(text), self.now.timestamp()
+                tar.addfile(member, io.BytesIO(text.encode()))
+
     def cib(self):
         """Return the CIB as it is now."""
         nodes = [*enumerate(self.logs, 1)]
@@ -102,7 +142,7 @@ class Cluster:
                 f' have-quorum="1" dc-uuid="1" execution-date="{self.now.timestamp():.0f}"><configuration><crm_config/><nodes>',
                 *(f'<node id="{number}" uname="{node}"/>' for number, node in nodes),
                 "</nodes><resources>",
-                *(f'<primitive id="{name}" class="ocf" provider="heartbeat" type="Dummy"><operations>'
+                *(f'<primitive id="{name}" class="ocf" provider="heartbeat" type="{self.agent}"><operations>'
                   f'<op id="{name}-monitor" name="monitor" interval="10s"/></operations></primitive>' for name in self.places),
                 "</resources><constraints/></configuration><status>",
                 *(f'<node_state id="{number}" uname="{node}" in_ccm="true" crmd="online" join="member" expected="member">'
@@ -114,7 +154,7 @@ class Cluster:
     def _history(self, node):
         results = ((name, *(("start", 0) if place == node else ("monitor", 7))) for name, place in self.places.items())
         return "".join(
-            f'\n<lrm_resource id="{name}" class="ocf" provider="heartbeat" type="Dummy"><lrm_rsc_op id="{name}_last_0"'
+            f'\n<lrm_resource id="{name}" class="ocf" provider="heartbeat" type="{self.agent}"><lrm_rsc_op id="{name}_last_0"'
             f' operation_key="{name}_{operation}_0" operation="{operation}" transition-key="2:1:{rc}:4863814a" on_node="{node}"'
             f' call-id="9" rc-code="{rc}" op-status="0" interval="0" last-rc-change="{self.now.timestamp():.0f}"/></lrm_resource>'
             for name, operation, rc in results
@@ -130,11 +170,13 @@ class Cluster:
 
 
 def make(kind, number, folder):
-    """Write a bundle with `number` of what `kind` names; for "debug" it is bytes."""
+    """Write a bundle with `number` of what `kind` names; for "debug" and "service" it is bytes, for "sos" files."""
     if kind == "nodes":
         cluster = Cluster(folder, nodes=number, resources=3 * number)
     else:
-        cluster = Cluster(folder, resources=8 if kind == "incidents" else 1)
+        cluster = Cluster(
+            folder, resources=8 if kind == "incidents" else 1, agent="tomcat" if kind == "service" else "Dummy"
+        )
     if kind == "incidents":
         cluster.fail(number, timedelta(days=90) / number)
     else:
@@ -143,14 +185,18 @@ def make(kind, number, folder):
         cluster.schedule(number)
     if kind == "debug":
         cluster.debug(number)
+    if kind == "service":
+        cluster.service_log(number)
     cluster.write()
+    if kind == "sos":
+        cluster.as_sosreport(number)
 
 
 def main():
     """Make one bundle."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("kind", choices=("failures", "incidents", "inputs", "nodes", "debug"))
-    parser.add_argument("number", type=int, help="of a debug log, its bytes")
+    parser.add_argument("kind", choices=("failures", "incidents", "inputs", "nodes", "debug", "service", "sos"))
+    parser.add_argument("number", type=int, help="of a log, its bytes")
     parser.add_argument("folder", type=Path)
     given = parser.parse_args()
     make(given.kind, given.number, given.folder)

@@ -1,11 +1,11 @@
 """Prints the times for docs/performance.md: the same reports by this checkout and by earlier commits, turn by turn.
 
-python benchmarks/table.py ceafe9d 0401759
+python benchmarks/table.py 812ee10e
 python benchmarks/table.py HEAD --only small,debug
 python benchmarks/table.py --only packages        what each package of the extra `fast` saves
 python benchmarks/table.py HEAD --scale 0.005      tiny inputs and one round, to see that it works
 
-All commits run with the packages of this environment.  The inputs take 2 GB in the temporary folder.
+All commits run with the packages of this environment.  The inputs take 3.5 GB in the temporary folder.
 """
 
 import argparse
@@ -37,7 +37,9 @@ packer, options = {
 with open(sys.argv[1], "rb") as plain, packer.open(sys.argv[2], "wb", **options) as packed:
     shutil.copyfileobj(plain, packed, 1 << 20)
 """
-PACKED = {"gz": 500 * MB, "zst": 500 * MB, "xz": 100 * MB, "bz2": 100 * MB}
+PACKED = {"gz": 250 * MB, "zst": 250 * MB, "xz": 50 * MB, "bz2": 50 * MB}
+NO_SLOWER = "1.0"
+ALARMS = (1, 2)  # exit statuses of `--format nagios` that are no failure
 WINDOW = ("--from", "2026-09-01T00:30:00Z", "--to", "2026-09-01T00:40:00Z", "--timezone", "UTC")
 
 
@@ -57,11 +59,12 @@ def cost_of(command, root):
         running = subprocess.Popen([*map(str, command)], stdout=output, stderr=output, **options)
         _, status, used = os.wait4(running.pid, 0)
         running.returncode = os.waitstatus_to_exitcode(status)
-        if running.returncode and root == ROOT:
+        has_failed = running.returncode and not ("nagios" in command and running.returncode in ALARMS)
+        if has_failed and root == ROOT:
             output.seek(0)
             sys.exit(f"{' '.join(map(str, command))}\n{output.read().decode(errors='replace')}")
     cost = Cost(time.perf_counter() - began, used.ru_utime + used.ru_stime, used.ru_maxrss * 1024 / MB)
-    return None if running.returncode else cost
+    return None if has_failed else cost
 
 
 def python(*arguments):
@@ -95,11 +98,11 @@ class Table:
         size = self.scaled(size)
         return f"{size / GB:g} GB" if size >= GB else f"{size / MB:g} MB"
 
-    def log(self, layout, size):
+    def log(self, layout, size, *options):
         """Return a log of generate.py."""
         path = self.folder / f"{layout}-{size}"
         if not path.exists():
-            python("benchmarks/generate.py", layout, self.scaled(size), path)
+            python("benchmarks/generate.py", layout, self.scaled(size), path, *options)
         return path
 
     def packed(self, ending):
@@ -121,6 +124,18 @@ class Table:
         """Return the command for a whole report, as if the packages `without` were not installed."""
         options = ("--quiet", "--force", "--output", self.folder / "report")
         return [sys.executable, "-c", PROGRAM.format(without), "analyze", *options, *arguments]
+
+    def shown(self, *arguments):
+        """Return the command for a report in the terminal."""
+        return [sys.executable, "-c", PROGRAM.format(()), "show", *arguments]
+
+    def beside_reports(self, costs, name):
+        """Return the cost of the other command `name` as that of this checkout, beside the reports of the earlier commits."""
+        return {HERE: costs[name]} | {commit: costs[commit] for commit in self.roots if commit in costs.keys() - {HERE}}
+
+    def of_checkouts(self, costs):
+        """Return the costs without those of other commands."""
+        return {name: cost for name, cost in costs.items() if name in self.roots}
 
     def measure(self, command, rounds, others=None, *, only_here=False):
         """Return the median costs of a command in each checkout, and of `others` in this one."""
@@ -156,25 +171,31 @@ def syslog(table):
         others["`rg -c`"] = ["rg", "--count", "--fixed-strings", "--file", anchors, path]
     else:
         print("ripgrep is not installed, so nothing is compared with it.", file=sys.stderr)
-    costs = table.measure(table.report(path), 5, others)
-    table.row(f"{table.named(GB)} of syslog", "below `rg -c`; at most 0401759", costs)
+    costs = table.measure(table.report(path), 3, others)
+    table.row(f"{table.named(GB)} of syslog", "0.8 × `rg -c`", costs)
 
 
 def small(table):
     """The sample incident."""
-    table.row("a small bundle, processor time", "at most 0401759", table.measure(table.report(DEMO), 7), "processor")
+    others = {f"`show {options}`": table.shown(*options.split(), DEMO) for options in ("--brief", "--format nagios")}
+    costs = table.measure(table.report(DEMO), 5, others)
+    table.row("a small bundle, processor time", "0.85", table.of_checkouts(costs), "processor")
+    for name in others:
+        table.row(f"the same, {name} against `analyze`", "0.6", table.beside_reports(costs, name), "processor")
 
 
 def dense(table):
     """Pacemaker's own log, of which 8 % are events."""
-    costs = table.measure(table.report(table.log("detail", 250 * MB)), 1)
-    table.row(f"{table.named(250 * MB)} of dense `pacemaker.log`", "0.33 × ceafe9d", costs)
+    path = table.log("detail", 250 * MB)
+    costs = table.measure(table.report(path), 1, {"show": table.shown(path)})
+    table.row(f"{table.named(250 * MB)} of dense `pacemaker.log`", NO_SLOWER, table.of_checkouts(costs))
+    table.row("the same, `show` against `analyze`", "0.5", table.beside_reports(costs, "show"))
 
 
 def debug(table):
     """A debug log in which nothing fails."""
     costs = table.measure(table.report(table.bundle("debug", table.scaled(200 * MB))), 1)
-    table.row(f"{table.named(200 * MB)} of debug log", "0.33 × ceafe9d", costs)
+    table.row(f"{table.named(200 * MB)} of debug log", NO_SLOWER, costs)
     table.row("the same, peak memory", "250 MB", costs, "megabytes")
 
 
@@ -192,6 +213,26 @@ def growth(table):
         table.row(f"{many:,} {words}", "11 × a tenth", costs)
 
 
+def machine_logs(table):
+    """A journal with many boots, and a service's log with stack traces, each beside a tenth of it."""
+    journals = (table.log("journal", GB // part, "--boots", 50 // part) for part in (1, 10))
+    services = (table.bundle("service", table.scaled(200 * MB // part)) for part in (1, 10))
+    for work, (whole, tenth) in (
+        (f"{table.named(GB)} of journal with 50 boots", journals),
+        (f"{table.named(200 * MB)} of a service's log with stack traces", services),
+    ):
+        costs = table.measure(table.report(whole), 1, {"a tenth": table.report(tenth)}, only_here=True)
+        table.row(work, "11 × a tenth", costs)
+        table.row("the same, peak memory", "300 MB", {HERE: costs[HERE]}, "megabytes")
+
+
+def sosreport(table):
+    """An archive of sos, beside one that has only the files about the cluster."""
+    whole, relevant = (next(table.bundle("sos", files).iterdir()) for files in (table.scaled(10_000), 0))
+    costs = table.measure(table.report(whole), 3, {"its relevant files": table.report(relevant)})
+    table.row("a whole sosreport", "1.2 × its relevant files", costs)
+
+
 def window(table):
     """Ten minutes of a large log."""
     costs = table.measure(table.report(table.log("syslog", GB), *WINDOW), 3, {"a small bundle": table.report(DEMO)})
@@ -201,8 +242,8 @@ def window(table):
 def compressed(table):
     """Syslog in each compression."""
     for ending, size in PACKED.items():
-        costs = table.measure(table.report(table.packed(ending)), 5)
-        table.row(f"{table.named(size)} of syslog as `.{ending}`", "at most ceafe9d", costs)
+        costs = table.measure(table.report(table.packed(ending)), 3)
+        table.row(f"{table.named(size)} of syslog as `.{ending}`", NO_SLOWER, costs)
 
 
 def plain(table):
@@ -212,7 +253,7 @@ def plain(table):
         ("debug log", 20 * MB, table.bundle("debug", table.scaled(20 * MB))),
     ):
         costs = table.measure(table.report(path, without=FAST), 1)
-        table.row(f"{table.named(size)} of {name} without `fast`", "0.33 × ceafe9d", costs)
+        table.row(f"{table.named(size)} of {name} without `fast`", NO_SLOWER, costs)
 
 
 def packages(table):
@@ -233,7 +274,7 @@ def packages(table):
         table.row(work, "0.9 at most", table.measure(command(path), 3, without, only_here=True))
 
 
-USUAL = (syslog, small, dense, debug, growth, window, compressed, plain)
+USUAL = (syslog, small, dense, debug, growth, machine_logs, sosreport, window, compressed, plain)
 PARTS = {part.__name__: part for part in (*USUAL, packages)}
 
 
