@@ -72,7 +72,11 @@ program_paths() {
         stonith:*) continue ;;
         systemd:* | service:*)
             unit_needs "$program_type" ExecStart | cut -d ';' -f 1 | paths_among ''
-            unit_needs "$program_type" FragmentPath DropInPaths ExecStartPre ExecStart EnvironmentFiles | paths_among '?' ;;
+            unit_needs "$program_type" FragmentPath DropInPaths ExecStartPre ExecStart EnvironmentFiles PIDFile | paths_among '?'
+            unit_needs "$program_type" Requires BindsTo | required_units '' | while read -r program_required; do
+                unit_needs "$program_required" ExecStartPre ExecStart EnvironmentFiles
+            done | paths_among '?'
+            unit_prerequisites "$program_type" | paths_among '' ;;
         esac
         command -v "$program_type" | paths_among '?'
         # A site's own script has its paths in its text.
@@ -87,6 +91,15 @@ program_paths() {
         *bin*:[a-z]*) command -v "$program_value" ;;
         esac
     done | paths_among '?'
+}
+
+# Prints the settings of the unit $1 that name paths without which systemd does not start it.
+unit_prerequisites() {
+    unit_needs "$1" WorkingDirectory RootDirectory ReadWritePaths
+    unit_needs "$1" EnvironmentFiles | matching 'ignore_errors=no'
+    unit_needs "$1" FragmentPath DropInPaths | paths_among '' | while IFS= read -r prerequisites_file; do
+        lines_with '^\(Condition[PDF]\|Assert[PDF]\|Standard[OE]\|LoadCredential=\)' "$prerequisites_file" </dev/null
+    done | tr '!' ' '
 }
 
 # Prints the configuration files of the services, and what lies beside them.

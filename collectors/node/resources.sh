@@ -115,7 +115,8 @@ unit_properties() {
 unit_needs() {
     needs_file=$work/unit.${1##*/}
     [ -s "$needs_file" ] ||
-        unit_properties "$1" LoadState User FragmentPath DropInPaths ExecStartPre ExecStart EnvironmentFiles >>"$needs_file"
+        unit_properties "$1" LoadState User FragmentPath DropInPaths ExecStartPre ExecStart EnvironmentFiles PIDFile \
+            WorkingDirectory RootDirectory ReadWritePaths Requires BindsTo >>"$needs_file"
     shift
     while IFS= read -r needs_line; do
         case " $* " in *" ${needs_line%%=*} "*) printf '%s\n' "$needs_line" ;; esac

@@ -33,8 +33,23 @@ units() {
     units_rc=$?
     [ -n "$units_shown" ] || return $units_rc
     printf '# ha-report: units\n%s\n\n' "$units_shown"
+    units_needed=$(printf '%s\n' "$units_shown" | required_units " $(echo "$units_used" | tr '\n' ' ')$units_own ")
+    # shellcheck disable=SC2086  # a list of names
+    [ -z "$units_needed" ] || { systemctl --no-pager -p Id,LoadState,ActiveState show -- $units_needed; echo; }
     printf '%s\n' "$units_shown" | unit_texts
     return $units_rc
+}
+
+# Prints the services and mounts that the properties on standard input require, other than those in the list $1.
+required_units() {
+    set -f
+    while IFS='=' read -r required_name required_words; do
+        case $required_name in Requires | Requisite | BindsTo) ;; *) continue ;; esac
+        for required_unit in $required_words; do
+            case $1 in *" $required_unit "*) continue ;; esac
+            case $required_unit in [!-\"]*.service | [!-\"]*.mount | [!-\"]*.socket) printf '%s\n' "$required_unit" ;; esac
+        done
+    done | sort -u | head -n 40
 }
 
 # Prints the files that the properties on standard input name, each once.  services.txt has those of the cluster's own units.

@@ -20,6 +20,7 @@ from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.present import end_of_failures, is_forgotten, may_still_run
 from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import NO_RESULT, failure_title, where
 from ha_report.incident.operations.failures import failures, lines_of_agent, result_lines
@@ -119,12 +120,24 @@ def _grouped(explanations: Iterable[Explanation]) -> list[list[Explanation]]:
 
 
 def _is_alike(one: Explanation, other: Explanation) -> bool:
-    """Say whether two failures have the same cause; one whose message no row knows joins any with its return code."""
-    if all(each.cause.basis is Basis.FAULT and each.cause.status is Status.SHOWN for each in (one, other)):
+    """Say whether two failures have the same cause; one whose message no row knows joins any with its return code.
+
+    A unit fails with the same code for any reason, so for one only the explanation counts.
+    """
+    is_unit = unit_name(one.trouble.agent) is not None and one.trouble.node != other.trouble.node
+    proved = [each.cause.basis is Basis.FAULT and each.cause.status is Status.SHOWN for each in (one, other)]
+    if all(proved) or (is_unit and all(each.cause.basis is Basis.FAULT for each in (one, other))):
         return one.cause.key == other.cause.key
+    if is_unit and (any(proved) or _has_cause(one) != _has_cause(other)):
+        return one.trouble.node in other.cause.also_on or other.trouble.node in one.cause.also_on
     if one.known and other.known:
         return one.known.key == other.known.key
     return one.known is other.known or one.trouble.rc == other.trouble.rc
+
+
+def _has_cause(explanation: Explanation) -> bool:
+    cause = explanation.cause
+    return cause.basis is not Basis.RULE and not (cause.row and cause.row.restates)
 
 
 def _frame(incident: Incident, failures: list[Failure], explanation: Explanation) -> Frame:

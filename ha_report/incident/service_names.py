@@ -8,6 +8,7 @@ from pathlib import PurePosixPath
 from typing import TYPE_CHECKING
 
 from ha_report.incident.configuration_lookups import agent_type, parameters_of
+from ha_report.incident.nodes.unit_setup import programs_of_unit
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
@@ -57,9 +58,10 @@ def programs_of(agent: str | None) -> list[str]:
 
 
 def service_names(incident: Incident, resource: str, agent: str | None) -> frozenset[str]:
-    """Return the names under which a service may log: by its agent, its resource, and the programs in its parameters."""
+    """Return the names under which a service may log: by its agent, its resource, and the programs in its parameters or unit."""
     values = dict(parameters_of(incident, resource) or {}).values()
     programs = [PurePosixPath(value.split()[0]).name for value in values if re.match(r"/\S*bin/\S", value)]
+    programs += programs_of_unit(incident, agent)
     words = re.findall(r"[A-Za-z]{3,}", f"{resource} {agent_type(agent) or ''}")
     known = [name for word in words for name in programs_of(word)] if agent is None else programs_of(agent)
     return frozenset(name.lower() for name in (*known, *programs, *words)) - _COMMON_WORDS

@@ -71,6 +71,20 @@ class UnitFile(NamedTuple):
     source: Source
 
 
+class UnitSetting(NamedTuple):
+    """An assignment in the file of a unit or in a drop-in."""
+
+    name: str  # "ProtectSystem"
+    value: str
+    source: Source
+    path: str | None = None  # of the file on its node; None: only `systemctl show` has the value
+
+    @property
+    def text(self) -> str:
+        """The assignment as a unit file has it."""
+        return f"{self.name}={self.value}"
+
+
 class PackageChange(NamedTuple):
     """An entry in the log of the package manager."""
 
@@ -188,6 +202,8 @@ class SystemFacts(NamedTuple):
     config_files: tuple[ConfigFile, ...] = ()
     folder_entries: tuple[FolderEntries, ...] = ()
     unit_settings: tuple[Setting, ...] = ()  # "nginx.service Restart"
+    unit_properties: tuple[Setting, ...] = ()  # named likewise; also the state, and none that is empty
+    unit_lines: tuple[UnitSetting, ...] = ()
     security_modes: tuple[Setting, ...] = ()  # "SELinux", "AppArmor", "AppArmor /usr/sbin/named"
     denials: tuple[Denial, ...] = ()
     needs: tuple[Need, ...] = ()

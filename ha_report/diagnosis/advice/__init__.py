@@ -34,6 +34,7 @@ from ha_report.diagnosis.advice.fixed_commands import (
     services,
     storage,
     system,
+    units,
     virtual_machines,
 )
 from ha_report.diagnosis.advice.logs_and_checks import (

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import Command, is_command
 from ha_report.diagnosis.investigation.faults.addresses import address_faults
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry, closest
+from ha_report.diagnosis.investigation.faults.of_the_system import reported_faults, unusual_settings
 from ha_report.diagnosis.investigation.faults.parameters import changed_parameters, misspelt_parameters
 from ha_report.diagnosis.investigation.faults.paths import path_faults
 from ha_report.diagnosis.investigation.faults.software import software_faults
@@ -43,7 +44,7 @@ def fault_hypotheses(incident: Incident, trouble: Trouble, messages: tuple[str, 
     The facts are of the time of the gathering, so they say nothing of a trouble that is over.  A start can fail for any
     thing that the resource uses; of other troubles only what their messages prove counts.
     """
-    if trouble.node is None or trouble.lasts is False or not incident.facts:
+    if trouble.node is None:
         return ()
     if trouble.failure and is_address(trouble.failure):  # the rules on addresses compare the networks
         return ()
@@ -74,12 +75,16 @@ def _hypothesis(node: str, fault: Fault, others: Mapping[str, Fault]) -> Hypothe
 
 
 def _faults(inquiry: Inquiry) -> list[Fault]:
+    if inquiry.trouble.lasts is False or not inquiry.incident.facts:
+        return closest(reported_faults(inquiry))
     finders = (
+        reported_faults,
         misspelt_parameters,
         changed_parameters,
         software_faults,
         path_faults,
         address_faults,
+        unusual_settings,
     )  # the deepest cause first
     return closest(chain.from_iterable(find(inquiry) for find in finders))
 
@@ -106,7 +111,8 @@ def _elsewhere(first: Inquiry, cause: Fault) -> Iterator[tuple[str, Fault]]:
         if node != first.node and node not in whereabouts(incident, first.resource).running:
             inquiry = first._replace(node=node, peers=tuple(peer for peer in first.peers if peer != node))
             own = _lasting(incident, first.resource).get(node)
-            is_alike = own and any(cause.thing in line.words for line in leads_of(incident, own))
+            is_of_unit = cause.kind.startswith("unit-")  # its own journal decides
+            is_alike = own and (is_of_unit or any(cause.thing in line.words for line in leads_of(incident, own)))
             faults = _faults(inquiry._replace(trouble=own) if own and is_alike else inquiry)
             yield from ((node, fault) for fault in faults if (fault.thing, fault.title) == (cause.thing, cause.title))
 

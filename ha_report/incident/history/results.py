@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING
 from ha_report.incident.event_lookups import distinct_events, events_of
 from ha_report.incident.history.model import Cause, Observation, State
 from ha_report.incident.model import CANCELLED, PENDING, Event, FailedOperation, OcfRc, Source
+from ha_report.incident.nodes.ended_units import ends_before_monitors
 from ha_report.incident.operations.old_records import may_be_recovered
 from ha_report.incident.operations.return_codes import NO_RESULT_YET
 from ha_report.incident.resource_names import base_name
@@ -62,6 +63,7 @@ def result_observations(incident: Incident, times: LogTimes) -> list[Observation
     ]
     return [
         *(_of_event(event, *times.time_of(event)) for event in (*own, *confirmed)),
+        *(_of_end(times, *ended) for ended in ends_before_monitors(incident, own)),
         *(_of_record(incident, failed) for failed in incident.failed_operations if _is_news(failed, logged)),
     ]
 
@@ -87,6 +89,12 @@ def _of_event(event: Event, time_us: int | None, is_exact: bool) -> Observation:
     name, source = base_name(event.resource or ""), Source(event.file, event.line)
     operation = None if is_open else event.operation
     return Observation(time_us, name, event.node or "", state, source, operation, role, cause, is_exact, is_logged=True)
+
+
+def _of_end(times: LogTimes, monitor: Event, end: Event, end_us: int) -> Observation:
+    """Return what a failed monitor shows, at the time at which systemd had seen the unit end."""
+    earlier = monitor._replace(time_us=end_us)
+    return _of_event(earlier, *times.time_of(earlier))._replace(source=Source(end.file, end.line))
 
 
 def _of_record(incident: Incident, failed: FailedOperation) -> Observation:

@@ -60,7 +60,7 @@ class Message(NamedTuple):
     @classmethod
     def of(cls, text: str) -> Message:
         """Return the message that a program wrote."""
-        words = text[:_SEARCHED]
+        words = text[:_SEARCHED].replace(" /run/systemd/unit-root/", " /")  # where systemd prepares a sandbox
         return cls(words, frozenset(error for error, pattern in _ERRORS.items() if pattern.search(words)))
 
     @property

@@ -1,21 +1,25 @@
-"""Units of systemd: which of them the cluster uses, and those that `systemctl status` shows as ended."""
+"""Units of systemd: which of them the cluster uses, and when they ended."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import MachineFacts
-from ha_report.incident.configuration_lookups import configurations
-from ha_report.incident.event_lookups import LONGEST
-from ha_report.incident.model import Event
+from ha_report.incident.configuration_lookups import agent_of, configurations
+from ha_report.incident.event_lookups import LONGEST, between, events_of
+from ha_report.incident.model import Event, OcfRc
+from ha_report.incident.nodes.unit_setup import unit_name
+from ha_report.incident.resource_names import base_name
+from ha_report.times import SECOND
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
+_REPORTED_WITHIN = SECOND  # from the executor's look at a unit to the line with the result
 _UNIT = when_used(r"(?<![\w@.:\\-])([\w.:\\-]+)(?:@[\w.:\\-]*)?\.(?:service|socket|mount|target)\b")
 _OF_THE_CLUSTER = when_used(
     r"(?i)corosync|pacemaker|heartbeat|pcsd|booth|csync2|hawk|resource-agents|crm_mon|\b(?:sbd|dlm|drbd|cman|lvmlockd|clvmd)\b"
@@ -43,6 +47,24 @@ def _units_of_resources(incident: Incident) -> set[str]:
     unknown = {failure.resource for failure in incident.failed_operations if failure.agent is None}
     words = {word for name in unknown for word in (name, *re.split(r"[-_:]", name))}
     return {re.sub(r"@.*|\.(?:service|socket|mount|target)$", "", name) for name in names} | words
+
+
+def ends_before_monitors(incident: Incident, results: Iterable[Event]) -> Iterator[tuple[Event, Event, int]]:
+    """Yield each monitor that found a unit stopped, systemd's line on its end, and since when it was down.
+
+    A unit can end just before its start is reported as a success; it then counts as down from that result on.
+    """
+    ends = events_of(incident, "unit-failed")
+    latest: dict[tuple[str | None, str | None], Event] = {}
+    for result in results if ends else ():
+        before = latest.get((result.resource, result.node))
+        latest[result.resource, result.node] = result
+        is_gone = result.operation == "monitor" and result.rc == OcfRc.NOT_RUNNING and result.interval_ms
+        if is_gone and before and before.rc == OcfRc.OK and before.operation in ("start", "monitor"):
+            unit, good_us = unit_name(agent_of(incident, base_name(result.resource or ""))), before.time_us or 0
+            since = between(ends, good_us - _REPORTED_WITHIN * (before.operation == "start"), result.time_us or 0)
+            if end := next((end for end in reversed(since) if (end.value, end.writer) == (unit, result.node)), None):
+                yield result, end, max(end.time_us or 0, good_us + 1)
 
 
 def ends_of_units(incident: Incident) -> Iterator[Event]:

@@ -43,7 +43,7 @@ def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
         (not_executable, (Error.MISSING,)),
         (full_disk, (Error.NO_SPACE,)),
         (_read_only, (Error.READ_ONLY,)),
-        (_other_content, ()),
+        (other_content, ()),
     ):
         named = {
             path: bearing for bearing, text in reversed([*inquiry.texts(*errors)]) for path in _paths_in(inquiry, text)
@@ -161,7 +161,8 @@ def _copied(inquiry: Inquiry, peer: str, path: str) -> tuple[str, ...]:
     return inquiry.here(Phrase("Copy {path} from {peer} to {node}:", **words), copy)
 
 
-def _other_content(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+def other_content(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
+    """Return a file that should be the same as on the other node, and is not."""
     own, found = status_of(inquiry.incident, inquiry.node, path), _on_peer(inquiry, path)
     if own is None or found is None or not has_fixed_content(path):
         return None

@@ -21,6 +21,7 @@ from ha_report.incident.nodes.node_paths import (
     rights_of,
     status_of,
 )
+from ha_report.incident.nodes.unit_setup import unit_name, unit_on
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -81,9 +82,11 @@ def not_executable(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | Non
 
 
 def service_account(inquiry: Inquiry) -> Account | None:
-    """Return the account under which the service runs, by a parameter or by the agent's default."""
+    """Return the account under which the service runs, by a parameter, the agent's default or its unit."""
     settings = {**defaults_of(inquiry.incident, inquiry.trouble), **inquiry.parameters}
     names = [value for name, value in settings.items() if value and OF_ACCOUNT.search(name)]
+    if unit := unit_name(inquiry.trouble.agent):
+        names += [user.value for user in unit_on(inquiry.incident, inquiry.node, unit).all("User")[-1:]]
     found = (account_of(inquiry.incident, inquiry.node, name) for name in names)
     return next((account for account in found if account and account.exists), None)
 

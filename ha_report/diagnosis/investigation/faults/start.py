@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.investigation.faults.addresses import unresolved
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.interfaces import interface_fault
+from ha_report.diagnosis.investigation.faults.of_the_system import obstacles_of_unit
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
 from ha_report.diagnosis.investigation.faults.paths import full_disk, missing_path
 from ha_report.diagnosis.investigation.faults.rights import OF_ACCOUNT, closed_only_here
@@ -49,7 +50,11 @@ def start_faults(incident: Incident, resource: str, node: str, time_us: int | No
         return ()
     if fault := agent_fault(inquiry):
         return (fault,)
-    found = interface_fault(inquiry), *_of_parameters(inquiry, is_running=runs_elsewhere(inquiry))
+    found = (
+        interface_fault(inquiry),
+        *_of_parameters(inquiry, is_running=runs_elsewhere(inquiry)),
+        *obstacles_of_unit(inquiry),
+    )
     return with_doubts(inquiry, [fault for fault in found if fault])
 
 

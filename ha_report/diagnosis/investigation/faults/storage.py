@@ -1,0 +1,167 @@
+"""Follows an error of a disk up its stack, over LVM and DRBD, to the file system that a resource uses.
+
+Sources: block/blk-core.c, fs/ext4/super.c, fs/xfs/xfs_fsops.c and drivers/block/drbd of Linux; lsblk(8), pvs(8).
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.diagnosis.advice import repair_file_system, system
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration_lookups import agent_type, resource_of
+from ha_report.incident.constraints import tied_to
+from ha_report.incident.event_lookups import between, events_of
+from ha_report.incident.lines.named_things import Error
+from ha_report.incident.model import Event, Source
+from ha_report.incident.nodes.node_paths import provider_of
+from ha_report.incident.phrases import clock
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.configuration import ConfiguredResource
+    from ha_report.incident.incident import Incident
+
+_BEFORE = 600 * SECOND  # how long a service may take to notice, if no line shows its start
+_OF_FILE_SYSTEM = when_used(r"(?:EXT[234]-fs|XFS) \(([^)]+)\)")
+_OF_DEVICE = when_used(r"(?i)input/output error|\bI/O error|\bEIO\b|structure needs cleaning")
+_LSBLK = when_used(r"([ |`│├└─-]*)(\w[\w.+-]*) +\d+:(\d+) +[01] +\S+ +[01] +(\w+)")
+_PVS = when_used(r" +/dev/(?:mapper/)?(\S+) +(\S+) +lvm2 ")
+_DRBD = when_used(r'\b(device|disk)\s+"?(?:/dev/(?:mapper/)?|minor\s+)([\w/.+-]+)"?[^;]*;')
+_MOST_LINES = 2000
+_DEVICE_MAPPER = ("lvm", "mpath", "crypt", "dm")
+
+
+class Layer(NamedTuple):
+    """A device on top of another, or another name of it."""
+
+    upper: str
+    lower: str
+    source: Source
+
+
+def storage_faults(inquiry: Inquiry) -> Iterator[Fault]:
+    """Yield the file system of the resource, if the kernel had reported an error on it or on a device below it."""
+    trouble = inquiry.trouble
+    if trouble.period is None:
+        return
+    begin_us = min(inquiry.worked_us or trouble.period.begin_us - _BEFORE, trouble.period.begin_us)
+    events = between(events_of(inquiry.incident, "disk-error"), begin_us, trouble.period.end_us + SECOND)
+    errors = [event for event in events if event.writer == inquiry.node]
+    for resource in _file_systems(inquiry) if errors else ():
+        device = resource.parameters.get("device", "")
+        stack = _stack(inquiry.incident, inquiry.node, device)
+        ended = next((event for event in errors if _file_system_of(event) in stack), None)
+        failed = next((event for event in errors if _disk_of(event, stack)), None)
+        if ended or failed:
+            yield _fault(inquiry, resource, stack, failed, ended)
+
+
+def _file_systems(inquiry: Inquiry) -> list[ConfiguredResource]:
+    """Return the Filesystem resources that the trouble is of, whose paths it names, or after which its resource starts."""
+    incident = inquiry.incident
+    paths = (path for message in (*inquiry.messages, *inquiry.context) for path in message.paths)
+    found = [resource_of(incident, inquiry.resource), *(provider_of(incident, path, None) for path in paths)]
+    found += [resource_of(incident, name) for name in tied_to(incident, "order", inquiry.resource)]
+    return list({each.id: each for each in found if each and agent_type(each.agent) == "Filesystem"}.values())
+
+
+def _file_system_of(event: Event) -> str | None:
+    match = _OF_FILE_SYSTEM.search(event.text)
+    return match[1] if match else None
+
+
+def _disk_of(event: Event, stack: dict[str, Source | None]) -> str | None:
+    """Return the device of an I/O error if it is in a stack; a partition stands for its disk."""
+    disk = event.value or ""
+    return disk if any(re.fullmatch(rf"{re.escape(disk)}(?:(?<=\d)p\d+|(?<!\d)\d+)?", name) for name in stack) else None
+
+
+def _stack(incident: Incident, node: str, device: str) -> dict[str, Source | None]:
+    """Return the names of a device and of all below it, each with the line that shows it there."""
+    found: dict[str, Source | None] = {_kernel_name(device.removeprefix("/dev/").removeprefix("mapper/")): None}
+    pending = [*found]
+    while pending:
+        name = pending.pop()
+        group = re.split(r"(?<!-)-(?!-)", name)[0].replace("--", "-") + "/"
+        for layer in _layers(incident, node):
+            if layer.upper in (name, group) and layer.lower not in found:
+                found[layer.lower] = layer.source
+                pending.append(layer.lower)
+    return found
+
+
+def _kernel_name(name: str) -> str:
+    """Return the name that device-mapper has for "vg/lv"."""
+    return "-".join(part.replace("-", "--") for part in name.split("/")) if name.count("/") == 1 else name
+
+
+@per_incident
+def _layers(incident: Incident, node: str) -> list[Layer]:
+    """Return what lsblk, pvs and drbd.conf show; a volume group is "name/", as lsblk lacks volumes that are not active."""
+    found: list[Layer] = []
+    above: list[tuple[int, str]] = []
+    drbd: dict[str, str] = {}
+    files = (each.path for each in incident.inputs if each.node == node)
+    for file in (path for path in files if path.endswith(("/disks.txt", "/drbd.conf", "/lsblk"))):
+        for line in incident.quotes.around(Source(file, 1), 0, _MOST_LINES):
+            source = Source(line.file, line.line)
+            if row := _LSBLK.match(line.text):
+                above = [*(each for each in above if each[0] < len(row[1])), (len(row[1]), row[2])]
+                found += [Layer(row[2], lower, source) for _, lower in above[-2:-1]]
+                found += [Layer(row[2], f"dm-{row[3]}", source)] if row[4] in _DEVICE_MAPPER else []
+            elif row := _PVS.match(line.text):
+                found.append(Layer(f"{row[2]}/", row[1], source))
+            for key, name in _DRBD.findall(line.text.partition("#")[0]):
+                drbd[key] = f"drbd{name}" if name.isdecimal() else _kernel_name(name)
+                if drbd.keys() == {"device", "disk"}:
+                    found.append(Layer(drbd.pop("device"), drbd.pop("disk"), source))
+    return found
+
+
+def _fault(
+    inquiry: Inquiry,
+    resource: ConfiguredResource,
+    stack: dict[str, Source | None],
+    failed: Event | None,
+    ended: Event | None,
+) -> Fault:
+    device, folder = resource.parameters.get("device", ""), resource.parameters.get("directory", "")
+    disk = failed.value if failed else None
+    words = {"disk": disk, "folder": folder, "node": inquiry.node, "device": device, "provider": resource.id}
+    is_read_only = ended is not None and "read-only" in ended.text
+    state = Phrase("{folder} went read-only", **words) if is_read_only else Phrase("{folder} was shut down", **words)
+    if ended and failed:
+        title = Phrase("the file system {state} after I/O errors on {disk}", state=state, **words)
+    else:
+        title = (
+            Phrase("the file system {state}", state=state)
+            if ended
+            else Phrase("the disk {disk} below {folder} had I/O errors", **words)
+        )
+    parts = [
+        inquiry.fact(
+            Phrase("At {time} the kernel logged: {words}.", time=clock(event.time_us), words=event.text.rstrip(".")),
+            Source(event.file, event.line),
+        )
+        for event in (failed, ended)
+        if event
+    ]
+    mounts = Phrase("{provider} mounts {device} on {folder}.", **words)
+    if disk and disk != device.removeprefix("/dev/"):
+        mounts = Phrase("{provider} mounts {device} on {folder}, and {device} lies on {disk}.", **words)
+    parts.append(inquiry.fact(mounts, resource.source, *stack.values()))
+    check = Phrase("Repair or replace {disk} on {node}, or the paths to it, first. Check their state:", **words)
+    fix = inquiry.here(check, system.DISKS, system.DISK_PATHS) if disk else ()
+    if ended and inquiry.trouble.lasts is not False and inquiry.trouble.operation != "stop":
+        fix += tuple(repair_file_system(inquiry.incident, resource.id, inquiry.node, device))
+    is_reported = inquiry.reports(Error.READ_ONLY) or any(_OF_DEVICE.search(each.words) for each in inquiry.messages)
+    is_sure = is_reported or (ended is not None and resource.id == inquiry.resource)
+    # multipath and DRBD hide the errors of one path or disk.
+    bearing = Bearing.PROVED if is_sure else Bearing.NAMED if ended else Bearing.NEARBY
+    return Fault(bearing, disk or device, title, tuple(parts), fix, kind="storage")

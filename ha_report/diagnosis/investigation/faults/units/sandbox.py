@@ -1,0 +1,256 @@
+"""Settings of a unit that make a sound machine answer with an error: its sandbox, its account and its limits.
+
+Sources: systemd.exec(5), systemd.resource-control(5), src/core/namespace.c of systemd; getrlimit(2), capabilities(7).
+"""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import units
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault
+from ha_report.diagnosis.investigation.faults.units.unit_inquiry import OF_RUN, UnitInquiry, is_on
+from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.lines.named_things import Error, Message
+from ha_report.incident.nodes.node_lookups import first_missing, mount_of
+from ha_report.incident.nodes.node_paths import from_the_top, is_below, status_of
+from ha_report.incident.nodes.unit_setup import paths_in
+from ha_report.incident.system_facts import UnitSetting
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+_SYSTEM, _HOMES, _OF_KERNEL = ("/usr", "/boot", "/efi"), ("/home", "/root", "/run/user"), ("/dev", "/proc", "/sys")
+_YES = ("yes", "true", "on", "1")
+# By setting and value, the directories that it covers; None: the paths in its value.
+_READ_ONLY: Mapping[str, Mapping[str, tuple[str, ...]] | None] = {
+    "ProtectSystem": {"yes": _SYSTEM, "full": (*_SYSTEM, "/etc"), "strict": ("/",)},
+    "DynamicUser": {"yes": ("/",)},
+    "ProtectHome": {"read-only": _HOMES, "tmpfs": _HOMES, "yes": _HOMES},
+    "ProtectKernelTunables": {"yes": ("/proc/sys", "/sys")},
+    "ProtectControlGroups": {"yes": ("/sys/fs/cgroup",)},
+    **dict.fromkeys(("ReadOnlyPaths", "ReadOnlyDirectories", "BindReadOnlyPaths", "TemporaryFileSystem")),
+}
+_HIDDEN: Mapping[str, Mapping[str, tuple[str, ...]] | None] = {
+    "ProtectHome": {"yes": _HOMES, "tmpfs": _HOMES},
+    "PrivateTmp": {"yes": ("/tmp", "/var/tmp")},  # noqa: S108 - not opened
+    "PrivateDevices": {"yes": ("/dev",)},
+    "DevicePolicy": {"closed": ("/dev",), "strict": ("/dev",)},
+    "ProcSubset": {"pid": ("/proc",)},
+    **dict.fromkeys(("InaccessiblePaths", "InaccessibleDirectories", "TemporaryFileSystem")),
+}
+_LEFT = ("/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom", "/dev/tty", "/dev/shm", "/dev/log")  # noqa: S108
+_WRITABLE = ("ReadWritePaths", "ReadWriteDirectories", "BindPaths")
+_ACCOUNT = ("User", "DynamicUser", "Group", "SupplementaryGroups", "PrivateUsers")
+_PRIVILEGES = (
+    "CapabilityBoundingSet SystemCallFilter NoNewPrivileges MemoryDenyWriteExecute RestrictNamespaces RestrictRealtime"
+    " RestrictSUIDSGID IPAddressDeny SocketBindDeny NoExecPaths ProtectClock ProtectHostname ProtectKernelModules"
+    " ProtectKernelLogs LockPersonality ProtectProc"
+)
+_PATHS = " ".join(dict.fromkeys((*_HIDDEN, *_READ_ONLY, "RootDirectory")))
+# An error, the settings that cause it, and whether hardly anything else does.
+_CAUSES = (
+    (r"too many open files(?! in system)|EMFILE|file descriptor limit", "LimitNOFILE", True),
+    (r"file too large|file size limit|EFBIG|status=25/XFSZ", "LimitFSIZE", True),
+    (r"cpu time limit|status=24/XCPU", "LimitCPU", True),
+    (r"status=31/SYS|bad system call", "SystemCallFilter SystemCallArchitectures", True),
+    (r"address family not supported|EAFNOSUPPORT", "RestrictAddressFamilies", True),
+    (r"fork\b|new (?:native )?thread|pthread_create|create (?:\w+ )?thread|temporarily unavailable", "TasksMax LimitNPROC", False),
+    (r"\bmlock|lock (?:\w+ )?memory", "LimitMEMLOCK", False),
+    (r"allocate|out of memory|MemoryError|bad_alloc|failed to map|ENOMEM|reserve enough", "LimitAS LimitDATA", False),
+    (
+        f"{Error.UNREACHABLE.value}|{Error.NOT_LOCAL.value}|{Error.NO_ANSWER.value}|{Error.UNRESOLVED.value}|timed out",
+        "PrivateNetwork NetworkNamespacePath IPAddressDeny RestrictNetworkInterfaces RestrictAddressFamilies",
+        False,
+    ),
+    (r"not permitted|EPERM", f"{_PRIVILEGES} {' '.join(_ACCOUNT)}", False),
+    (r"status=9/KILL", "LimitCPU", False),
+)  # fmt: skip
+_WITHOUT_PATH = (
+    (r"read-?only|unable to open database", " ".join(_READ_ONLY)),
+    (Error.DENIED.value, f"{' '.join(_ACCOUNT)} {_PRIVILEGES} {_PATHS}"),
+    (Error.MISSING.value, f"WorkingDirectory {_PATHS}"),
+)
+_LOWEST_FREE_PORT = 1024
+_BIND = "CAP_NET_BIND_SERVICE"
+_ENOUGH_FILES = 65536
+
+
+def sandbox_faults(case: UnitInquiry) -> Iterator[Fault | None]:
+    """Yield the settings that cause the errors which the service reported."""
+    for message in case.messages:
+        for path in _objects(message):
+            if Error.READ_ONLY in message.errors:
+                yield _read_only(case, path)
+            elif message.errors & {Error.DENIED, Error.MISSING}:
+                status = status_of(case.inquiry.incident, case.node, path)
+                is_sure = Error.DENIED in message.errors or (status is not None and status.exists)
+                yield hidden_path(case, path, Bearing.PROVED if is_sure else Bearing.NAMED)
+        if Error.DENIED in message.errors:
+            yield _low_port(case, message) or _other_account(case, message)
+    ends = (line.words for line in case.own if "process exited" in line.words)
+    for words in (*(message.words for message in case.messages), *ends):
+        yield from (
+            _restriction(case, words, names, is_sure=is_sure)
+            for error, names, is_sure in _CAUSES
+            if re.search(f"(?i){error}", words)
+        )
+    for message in case.messages:
+        for error, names in () if message.paths else _WITHOUT_PATH:
+            yield (
+                _restriction(case, message.words, names, is_sure=False)
+                if re.search(f"(?i){error}", message.words)
+                else None
+            )
+
+
+def _objects(message: Message) -> list[str]:
+    """Return the paths of a message, without that of the program with which it may begin."""
+    paths = message.paths
+    return paths[1:] if paths[1:] and message.words.startswith(f"{paths[0]}:") else paths
+
+
+def _covering(
+    case: UnitInquiry, path: str, table: Mapping[str, Mapping[str, tuple[str, ...]] | None], *open_by: str
+) -> UnitSetting | None:
+    """Return the setting that covers a path most closely, unless one of `open_by` opens it again."""
+    found: list[tuple[int, UnitSetting]] = []
+    for name, by_value in table.items():
+        for setting in case.unit.all(name)[-1 if by_value else 0 :]:
+            value = "yes" if setting.value.lower() in _YES else setting.value
+            folders = by_value.get(value, ()) if by_value else paths_in(setting, also_optional=True)
+            is_spared = folders == ("/",) and is_below(path, *_OF_KERNEL)
+            found += [(len(folder), setting) for folder in folders if is_below(path, folder) and not is_spared]
+    opened = [folder for setting in case.unit.all(*open_by) for folder in paths_in(setting, also_optional=True)]
+    depth, setting_found = max(found, key=lambda pair: pair[0], default=(0, None))
+    return None if any(is_below(path, folder) and len(folder) > depth for folder in opened) else setting_found
+
+
+def _read_only(case: UnitInquiry, path: str) -> Fault | None:
+    """Return the setting that makes a path read-only, unless its file system is."""
+    inquiry = case.inquiry
+    path = re.sub(r"^/var/run/", "/run/", path)
+    mount = mount_of(inquiry.incident, case.node, path)
+    if (mount and "ro" in mount.options) or is_below(path, *case.unit.own_folders):
+        return None
+    folder = _folder_of(case, path)
+    words = {"path": folder, "node": case.node}
+    sound = Phrase("The file system itself is mounted read-write on {node}.", **words)
+    parts = [inquiry.fact(sound, mount.source)] if mount else []
+    if (setting := _covering(case, path, _READ_ONLY, *_WRITABLE)) is None:
+        return None if case.unit.properties else _unknown_sandbox(case, folder, parts)
+    title = Phrase("{path} is read-only for it because of {setting}", setting=setting.text, **words)
+    is_exact = is_below(posixpath.dirname(path), *paths_in(setting, also_optional=True)) and folder in paths_in(
+        setting, also_optional=True
+    )
+    is_closed = setting.name == "TemporaryFileSystem" or _covering(case, path, _HIDDEN) is setting
+    fix = case.undo(setting) if is_exact or is_closed else case.override(f"ReadWritePaths={folder}")
+    return case.fault(Bearing.PROVED, title, setting, fix, [*case.origin(setting, "ReadWritePaths"), *parts])
+
+
+def _folder_of(case: UnitInquiry, path: str) -> str:
+    """Return the existing directory in which the service has to write to create or replace a path."""
+    status = status_of(case.inquiry.incident, case.node, path)
+    gap = first_missing(case.inquiry.incident, case.node, path)
+    return path if status and status.kind == "directory" else posixpath.dirname(gap.path if gap else path)
+
+
+def _unknown_sandbox(case: UnitInquiry, folder: str, facts: list[Part]) -> Fault:
+    """Return what can be said without the unit's settings: a file system that is mounted read-write leaves only them."""
+    step = Phrase(
+        "On {node}, check the unit's sandbox. If it covers {path}, add that to ReadWritePaths=:",
+        node=case.node,
+        path=folder,
+    )
+    fix = (
+        step,
+        units.PROPERTIES.given(names="ProtectSystem,ProtectHome,ReadOnlyPaths,ReadWritePaths", unit=case.unit.name),
+    )
+    if facts:
+        title = Phrase("its unit's sandbox (ProtectSystem= or the like) makes {path} read-only", path=folder)
+        return case.fault(Bearing.NAMED, title, None, fix, facts)
+    doubt = Phrase(
+        "A unit's sandbox (ProtectSystem=, ReadOnlyPaths=) causes this error on a sound disk. The files have neither"
+        " the unit's settings nor the mounts."
+    )
+    return case.fault(Bearing.NAMED, "", None, fix, [Part(Aspect.OPEN, doubt)])
+
+
+def hidden_path(case: UnitInquiry, path: str, bearing: Bearing) -> Fault | None:
+    """Return the setting that hides a path from the unit, unless the node lacks that path, too."""
+    setting = _covering(case, path, _HIDDEN, "BindPaths", "BindReadOnlyPaths")
+    if setting is None or is_below(path, *_LEFT):
+        return None
+    gap = first_missing(case.inquiry.incident, case.node, path)
+    if gap and (gap.path != path or setting.name.startswith("Private") or len(from_the_top(path)) == 1):
+        return None
+    title = Phrase("{setting} hides {path} from it", setting=setting.text, path=path)
+    return case.fault(bearing, title, setting, case.undo(setting))
+
+
+def _low_port(case: UnitInquiry, message: Message) -> Fault | None:
+    """Return the setting that takes away the right to open a port below 1024."""
+    port = next((port for port in message.ports if port < _LOWEST_FREE_PORT), None)
+    user, bounds = case.unit.get("User", "DynamicUser"), case.unit.all("CapabilityBoundingSet")
+    if port is None or not re.search(r"(?i)bind|listen|socket", message.words):
+        return None
+    kept = [(_BIND in each.value.upper()) != each.value.startswith("~") for each in bounds]
+    is_bounded = bool(bounds) and not (all(kept) if bounds[0].value.startswith("~") else any(kept))
+    has_right = any(_BIND in each.value.upper() for each in case.unit.all("AmbientCapabilities"))
+    lacks_right = user is not None and is_on(user) and user.value != "root" and not has_right
+    setting = bounds[-1] if is_bounded else user if lacks_right else None
+    if setting is None:
+        return None
+    title = Phrase("it may not open port {port} because of {setting}", port=str(port), setting=setting.text)
+    why = case.inquiry.fact(Phrase("A port below 1024 needs the capability CAP_NET_BIND_SERVICE."))
+    names = [*["CapabilityBoundingSet"] * is_bounded, *["AmbientCapabilities"] * lacks_right]
+    fix = [step for name in names for step in case.override(f"{name}={_BIND}")]
+    return case.fault(Bearing.PROVED, title, setting, fix, [why, *case.origin(setting, "AmbientCapabilities")])
+
+
+def _other_account(case: UnitInquiry, message: Message) -> Fault | None:
+    """Return that the unit runs under another account than on the other node, if it was denied a path."""
+    setting = case.suspect(*_ACCOUNT) if message.paths else None
+    if setting is None or not case.differs(setting.name):
+        return None
+    title = Phrase("it may not use {path}, as it runs with {setting}", path=_objects(message)[0], setting=setting.text)
+    return case.fault(Bearing.PROVED, title, setting, case.undo(setting))
+
+
+def _restriction(case: UnitInquiry, words: str, names: str, *, is_sure: bool) -> Fault | None:
+    """Return the one of some settings that causes an error; where much else can cause it, only one that is suspect."""
+    settings = [setting for name in names.split() if (setting := case.unit.get(name)) and is_on(setting)]
+    setting = case.suspect(*(each.name for each in settings)) or next(iter(settings if is_sure else ()), None)
+    if names == "LimitNOFILE":
+        return _open_files(case, setting)
+    if setting is None:
+        return None
+    is_limit = setting.name.startswith(("Limit", "Tasks"))
+    if is_limit:
+        title = Phrase("it reached the limit {setting} of its unit", setting=setting.text)
+    else:
+        title = Phrase("its unit restricts it with {setting}", setting=setting.text)
+    why = case.inquiry.fact(
+        Phrase("{name}= can cause this error: {words}.", name=setting.name, words=words.rstrip("."))
+    )
+    return case.fault(Bearing.PROVED if is_sure else Bearing.NAMED, title, setting, case.undo(setting), [why])
+
+
+def _open_files(case: UnitInquiry, setting: UnitSetting | None) -> Fault | None:
+    """Return the limit of open files; without a setting the program may have raised systemd's default by itself."""
+    shown = case.unit.shown("LimitNOFILESoft") or case.unit.shown("LimitNOFILE")
+    limit = setting or (UnitSetting("LimitNOFILE", shown.value, shown.source) if shown else None)
+    if limit is None:
+        return None
+    soft = limit.value.partition(":")[0]
+    if not soft.isdecimal() or int(soft) >= _ENOUGH_FILES:
+        return None  # more would not cure a leak
+    title = Phrase("it reached the limit {setting} of its unit", setting=limit.text)
+    fault = case.fault(
+        Bearing.PROVED if setting else Bearing.NAMED, title, limit, case.override(f"LimitNOFILE={_ENOUGH_FILES}")
+    )
+    return fault if setting else fault._replace(kind=OF_RUN)

@@ -1,0 +1,92 @@
+"""Finds the faults of a resource that is a unit, from its journal and its settings."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.investigation.faults.units import needs, others, results
+from ha_report.diagnosis.investigation.faults.units.sandbox import sandbox_faults
+from ha_report.diagnosis.investigation.faults.units.unit_inquiry import OF_RUN, UnitInquiry, journal_of
+from ha_report.incident.nodes.unit_setup import OF_PACEMAKER, unit_name, unit_on
+from ha_report.incident.trouble import Period
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
+
+# These look at the node as it is now, so they say nothing of a trouble that is over.
+_OF_THE_NODE = (needs.environment_file, needs.failed_step, needs.skipped)
+_OF_THE_RUN = (
+    results.out_of_memory,
+    others.failed_dependency,
+    results.time_limit,
+    results.not_ready,
+    results.slow_stop,
+    others.stopped_by_systemd,
+    results.start_limit,
+    results.failed_command,
+    results.ended_at_once,
+    others.still_queued,
+)
+
+
+def unit_faults(inquiry: Inquiry) -> Iterator[Fault]:
+    """Yield what systemd's messages and the unit's settings show to be wrong, the deepest cause first."""
+    case, trouble = _case(inquiry), inquiry.trouble
+    faults: list[Fault | None] = []
+    if trouble.lasts is not False and trouble.operation != "stop":
+        faults += [find(case) for find in _OF_THE_NODE]
+        faults += [] if case.said(r"^Start(?:ing|ed) ") else [needs.refused(case)]
+    faults += [*(find(case) for find in _OF_THE_RUN), *sandbox_faults(case)]
+    for fault in filter(None, faults):
+        # On another node, only what follows from its own settings and facts holds.
+        if inquiry.node == trouble.node or (fault.kind != OF_RUN and not case.has_run_with(fault.thing)):
+            yield _with_restarts(case, fault)
+
+
+def _with_restarts(case: UnitInquiry, fault: Fault) -> Fault:
+    restarts = others.restarted_by_systemd(case) if case.node == case.inquiry.trouble.node else None
+    return fault._replace(parts=(*fault.parts, *restarts.parts)) if restarts else fault
+
+
+def unit_differences(inquiry: Inquiry) -> Iterator[Fault]:
+    """Yield what is unusual about the unit on this node, although no message points to it."""
+    if inquiry.node == inquiry.trouble.node:
+        case = _case(inquiry)
+        yield from others.unlike_peer(case)
+        yield from filter(None, [others.restarted_by_systemd(case)])
+
+
+def unit_obstacles(inquiry: Inquiry) -> Iterator[Fault]:
+    """Yield what is certain to make the start of a unit fail, by the facts of its node alone."""
+    return needs.obstacles(_case(inquiry))
+
+
+def _case(inquiry: Inquiry) -> UnitInquiry:
+    incident, trouble = inquiry.incident, inquiry.trouble
+    name = unit_name(trouble.agent) or ""
+    unit = unit_on(incident, inquiry.node, name)
+    case = UnitInquiry(inquiry, unit)
+    lines = (line for line in unit.lines if not (line.path or "").endswith(OF_PACEMAKER))
+    if trouble.lasts is False:  # what has been written since did not cause it
+        until_us = (trouble.time_us or 0) + SECOND
+        lines = (line for line in lines if case.written_us(line.path) <= until_us)
+    case = case._replace(unit=unit._replace(lines=tuple(lines)))
+    if trouble.period is None or trouble.node is None:
+        return case
+    journal = journal_of(incident, trouble.node, Period(trouble.period.begin_us, trouble.period.end_us + SECOND))
+    # Before version 250, systemd names only the description in its messages on jobs; Pacemaker sets that.
+    description = re.escape(trouble.agent_type or "")
+    about = re.compile(rf"(?<![\w@.-]){re.escape(name)}\b|Cluster Controlled {description}(?![\w@-]|\.\w)")
+    own = tuple(
+        line for line in journal if line.is_of_systemd and (about.search(line.words) or _is_step(line.words, case))
+    )
+    return case._replace(journal=journal, own=own)
+
+
+def _is_step(words: str, case: UnitInquiry) -> bool:
+    """Say whether a message of systemd 219, which names no unit in it, is on a program of this one."""
+    match = re.match(r"Failed at step \w+ spawning (\S+):", words)
+    return match is not None and any(match[1] in command.value for command in case.unit.all(*needs.COMMANDS))

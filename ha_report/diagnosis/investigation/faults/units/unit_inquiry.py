@@ -1,0 +1,226 @@
+"""The question of what is wrong with a unit: its journal, its settings, how they differ, and how to change them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.diagnosis.advice import system, units
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.leads import leads_of
+from ha_report.diagnosis.investigation.statements import Origin
+from ha_report.incident.cache import per_incident
+from ha_report.incident.history.stays import stays_of
+from ha_report.incident.lines.named_things import Message
+from ha_report.incident.lines.system_log import hosts_near, lines_between
+from ha_report.incident.model import Source
+from ha_report.incident.nodes.node_paths import status_of
+from ha_report.incident.nodes.unit_setup import Unit, unit_on
+from ha_report.incident.trouble import Period
+from ha_report.knowledge.model import CLUSTER_DAEMONS
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.finding import Part
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.system_facts import UnitSetting
+
+OF_SETTING, OF_RUN = "unit-setting", "unit-run"  # kinds of faults: one that follows the setting to any node, or not
+_RAN = 10 * SECOND  # a unit that stayed up so long worked with its settings
+_NEUTRAL = (
+    (r"Limit[A-Z]+|TasksMax|RuntimeMaxSec", "infinity"),
+    (r"WatchdogSec", "0"),
+    (r"(?:Protect|Private)\w+|NoNewPrivileges|MemoryDenyWriteExecute|Restrict(?:Realtime|SUIDSGID|Namespaces)", "no"),
+    (r"\w+Paths|SystemCallFilter|RestrictAddressFamilies|IPAddressDeny|TemporaryFileSystem", ""),
+)
+_OF_UNIT_SECTION = ("Condition", "Assert", "Requi", "BindsTo", "PartOf", "Conflicts", "StartLimit", "Exec")
+
+
+class JournalLine(NamedTuple):
+    """A line of the system log that no program of the cluster wrote."""
+
+    time_us: int
+    program: str
+    words: str
+    source: Source
+
+    @property
+    def is_of_systemd(self) -> bool:
+        """Whether systemd wrote it; while it prepares a process, it logs as "(name)"."""
+        return self.program in ("systemd", "") or self.program.startswith("(")
+
+
+@per_incident
+def journal_of(incident: Incident, node: str, period: Period) -> tuple[JournalLine, ...]:
+    """Return the lines of a period in order, each once."""
+    found: dict[tuple[int, str, str], JournalLine] = {}
+    hosts = hosts_near(incident, node, period)
+    for time_us, line in lines_between(incident, node, *period):
+        fields = incident.fields_of(line.text)
+        if fields.program not in CLUSTER_DAEMONS and fields.node in hosts and not fields.resource:
+            row = JournalLine(time_us, fields.program or "", fields.message.strip(), Source(line.file, line.line))
+            found.setdefault(row[:3], row)
+    return tuple(sorted(found.values(), key=lambda row: row.time_us))
+
+
+class UnitInquiry(NamedTuple):
+    """An inquiry about a resource that is a unit."""
+
+    inquiry: Inquiry
+    unit: Unit
+    journal: tuple[JournalLine, ...] = ()  # of the trouble's period
+    own: tuple[JournalLine, ...] = ()  # what systemd said of this unit
+
+    @property
+    def node(self) -> str:
+        """The node on which the cause is looked for."""
+        return self.inquiry.node
+
+    @property
+    def messages(self) -> tuple[Message, ...]:
+        """What the service itself complained of."""
+        leads = leads_of(self.inquiry.incident, self.inquiry.trouble)
+        own = (Message.of(line.words) for line in leads if line.origin is Origin.SERVICE)
+        found = dict.fromkeys((*self.inquiry.messages, *own))
+        return tuple(each for each in found if not each.words.startswith(self.unit.name) and " " in each.words)
+
+    def said(self, pattern: str) -> tuple[re.Match[str], JournalLine] | None:
+        """Return the first of systemd's lines on the unit that matches."""
+        return first_match(pattern, self.own)
+
+    def on_peer(self) -> tuple[str, Unit] | None:
+        """Return the unit on the first other node that has it."""
+        others = ((peer, unit_on(self.inquiry.incident, peer, self.unit.name)) for peer in self.inquiry.peers)
+        return next(((peer, unit) for peer, unit in others if unit.words("LoadState") == ["loaded"]), None)
+
+    def differs(self, name: str) -> bool:
+        """Say whether a setting has other values on the other node."""
+        peer = self.on_peer()
+        return peer is not None and _values(self.unit, name) != _values(peer[1], name)
+
+    def suspect(self, *names: str) -> UnitSetting | None:
+        """Return the first of some settings with which the unit has not run: it is new, or only this node has it."""
+        settings = (self.unit.get(name) for name in names)
+        return next((setting for setting in settings if setting and self._is_untried(setting)), None)
+
+    def _is_untried(self, setting: UnitSetting) -> bool:
+        if self.has_run_with(setting.path):
+            return False
+        written_us, ran_us = self.written_us(setting.path), self._ran_us(None)
+        is_new = written_us > ran_us if ran_us and written_us else is_drop_in(setting.path)
+        return is_new or self.differs(setting.name)
+
+    def has_run_with(self, path: str | None) -> bool:
+        """Say whether the unit has run on this node since one of its files was last written."""
+        return 0 < self.written_us(path) < self._ran_us(self.node) - SECOND
+
+    def written_us(self, path: str | None) -> int:
+        """Return when a file was last written; 0 if that is not known."""
+        status = status_of(self.inquiry.incident, self.node, path) if path else None
+        return (status.changed_us or status.modified_us or 0) if status else 0
+
+    def _ran_us(self, node: str | None) -> int:
+        """Return when the last run began that came before the trouble and lasted: on a node, or with None on any."""
+        until_us = self.inquiry.trouble.time_us or 0
+        stays = stays_of(self.inquiry.incident, self.inquiry.resource)
+        lasting = (stay for stay in stays if min(stay.end_us or until_us, until_us) - stay.begin_us > _RAN)
+        return max((stay.begin_us for stay in lasting if node in (None, stay.node)), default=0)
+
+    def origin(self, setting: UnitSetting | None, *compared: str) -> Iterator[Part]:
+        """Yield which file has a setting, and what the other node has for it and for the `compared` ones."""
+        if setting is None:
+            return
+        words = {"node": self.node, "setting": setting.text, "path": setting.path, "unit": self.unit.name}
+        if is_set_by_command(setting):
+            sentence = Phrase("On {node}, somebody set {setting} with systemctl set-property ({path}).", **words)
+        elif setting.path:
+            sentence = Phrase("On {node}, {path} sets {setting}.", **words)
+        else:
+            sentence = Phrase("On {node}, {unit} has {setting}.", **words)
+        yield self.inquiry.fact(sentence, setting.source)
+        yield from (self.difference(name) for name in (setting.name, *compared) if self.differs(name))
+
+    def difference(self, name: str) -> Part:
+        """Return what the other node has for a setting that differs."""
+        peer, unit = self.on_peer() or (self.node, self.unit)
+        mine, theirs = _values(self.unit, name), unit.all(name)
+        if other := next((setting for setting in reversed(theirs) if setting.value not in mine), None):
+            sentence = Phrase("{peer} has {setting}.", peer=peer, setting=other.text)
+            return self.inquiry.difference(sentence, other.source)
+        sentence = Phrase("{peer} does not have {setting}.", peer=peer, setting=self.unit.all(name)[-1].text)
+        shown = unit.shown(name) or unit.shown("DropInPaths") or unit.shown("Id")
+        return self.inquiry.difference(sentence, shown.source if shown else None)
+
+    def fault(
+        self,
+        bearing: Bearing,
+        title: str,
+        setting: UnitSetting | None,
+        fix: Sequence[str],
+        parts: Sequence[Part] = (),
+        kind: str = OF_SETTING,
+    ) -> Fault:
+        """Return a fault of a setting; the faulty thing is the file that has it."""
+        thing = (setting.path or setting.name) if setting else self.unit.name
+        verify = Phrase("It should be active on one node:"), system.UNIT.given(unit=self.unit.name)
+        all_parts = tuple(dict.fromkeys((*parts, *self.origin(setting))))
+        return Fault(bearing, thing, title, all_parts, self.inquiry.here(*fix), verify, kind if setting else OF_RUN)
+
+    def override(self, text: str) -> tuple[str, ...]:
+        """Return the step that adds a setting to the section [Service]."""
+        step = Phrase("Set {setting} for {unit} on {node}:", setting=text, unit=self.unit.name, node=self.node)
+        return step, units.ADD_SETTING.given(folder=f"/etc/systemd/system/{self.unit.name}.d", setting=text)
+
+    def undo(self, setting: UnitSetting) -> tuple[str, ...]:
+        """Return the step that takes a setting back, without touching the file of a package or of other units."""
+        words = {"setting": setting.text, "path": setting.path or self.unit.name, "node": self.node}
+        if f"/{self.unit.name}.d/" in (setting.path or "") and (setting.path or "").startswith(("/etc/", "/run/")):
+            is_one_of_many = sum(line.name == setting.name for line in self.unit.lines if line.path == setting.path) > 1
+            if not is_one_of_many or setting.name == "ExecStart":
+                step = Phrase("Remove {setting} from {path} on {node}:", **words)
+                return step, units.EDIT_FILE.given(script=f"/^ *{setting.name} *=/d", path=setting.path)
+        elif (value := self._other_value(setting)) is not None and not setting.name.startswith(_OF_UNIT_SECTION):
+            return self.override(f"{setting.name}={value}")
+        return Phrase("Correct {setting} in {path} on {node}. Then have systemd read it:", **words), units.RELOAD
+
+    def _other_value(self, setting: UnitSetting) -> str | None:
+        """Return the value of the other node, else the one that restricts nothing."""
+        peer = self.on_peer() if self.differs(setting.name) else None
+        neutral = next((value for names, value in _NEUTRAL if re.fullmatch(names, setting.name)), None)
+        other = (peer[1].get(setting.name) or peer[1].shown(setting.name)) if peer and neutral != "" else None
+        return other.value if other else neutral
+
+    def read_log(self, unit: str | None = None) -> tuple[str, ...]:
+        """Return the step that shows the journal of a unit."""
+        name = unit or self.unit.name
+        step = Phrase("Read the journal of {unit} on {node}:", unit=name, node=self.node)
+        return step, system.UNIT_LOG.given(unit=name)
+
+
+def first_match(pattern: str, lines: Sequence[JournalLine]) -> tuple[re.Match[str], JournalLine] | None:
+    """Return the first line that matches."""
+    return next(((match, line) for line in lines if (match := re.search(pattern, line.words))), None)
+
+
+def is_drop_in(path: str | None) -> bool:
+    """Say whether a file adds to a unit."""
+    return path is not None and path.endswith(".conf")
+
+
+def is_set_by_command(setting: UnitSetting) -> bool:
+    """Say whether `systemctl set-property` wrote a setting."""
+    return "/system.control/" in (setting.path or "")
+
+
+def is_on(setting: UnitSetting | None) -> bool:
+    """Say whether a setting is there and restricts something."""
+    return setting is not None and setting.value.lower() not in ("no", "false", "off", "0", "infinity")
+
+
+def _values(unit: Unit, name: str) -> set[str]:
+    """Return the values that are in force; of most settings only the last one counts."""
+    settings = unit.all(name)
+    adds_up = name.startswith(_OF_UNIT_SECTION) or name.endswith(("Paths", "File", "Capabilities", "Groups", "Filter"))
+    return {setting.value for setting in (settings if adds_up else settings[-1:])}

@@ -1,0 +1,147 @@
+"""How a unit of systemd is set up on a node, and which file says so.
+
+Sources: systemd.unit(5) on the order of drop-ins; systemd.syntax(7) on assignments that reset a list.
+"""
+
+from __future__ import annotations
+
+import posixpath
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cache import per_incident
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.system_facts import Setting, UnitSetting
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+OF_PACEMAKER = "/50-pacemaker.conf"  # the drop-in that a unit has while the cluster runs it
+OWN_FOLDERS = {
+    "RuntimeDirectory": "/run",
+    "StateDirectory": "/var/lib",
+    "CacheDirectory": "/var/cache",
+    "LogsDirectory": "/var/log",
+    "ConfigurationDirectory": "/etc",
+}
+_TYPES = (".service", ".socket", ".mount", ".timer", ".path")
+_DEFAULTS = ("no", "0", "infinity")
+_COMMAND = when_used(r"\{ path=.*? ; argv\[\]=(.*?) ; ignore_errors=(yes|no)")
+_FILE = when_used(r"(.*) \(ignore_errors=(yes|no)\)")
+_PROPERTIES = {"EnvironmentFile": "EnvironmentFiles", "LimitNOFILE": "LimitNOFILESoft"}
+
+
+class Unit(NamedTuple):
+    """A unit on one node; it is empty if the files do not have it."""
+
+    name: str
+    properties: Mapping[str, Sequence[Setting]]
+    lines: tuple[UnitSetting, ...] = ()  # of its files, in the order in which systemd reads them
+    is_whole: bool = False  # its own file is among them
+
+    @property
+    def own_folders(self) -> list[str]:
+        """The directories that systemd creates for it."""
+        return [f"{OWN_FOLDERS[each.name]}/{name}" for each in self.all(*OWN_FOLDERS) for name in each.value.split()]
+
+    def shown(self, name: str) -> Setting | None:
+        """Return a property of `systemctl show`."""
+        return next(reversed(self.properties.get(name, ())), None)
+
+    def words(self, *names: str) -> list[str]:
+        """Return the words of properties that are lists."""
+        return [word.strip('"') for name in names if (row := self.shown(name)) for word in row.value.split()]
+
+    def all(self, *names: str) -> list[UnitSetting]:
+        """Return the assignments that are in force of settings that add up."""
+        return [setting for name in names for setting in self._all(name)]
+
+    def get(self, *names: str) -> UnitSetting | None:
+        """Return the assignment that is in force of the first of some settings that the unit has."""
+        return next((found[-1] for name in names if (found := self._all(name))), None)
+
+    def _all(self, name: str) -> list[UnitSetting]:
+        found: list[UnitSetting] = []
+        for line in self.lines:
+            if line.name == name:
+                found = [*found, line] if line.value else []
+        has_specifier = any("%" in line.value for line in found)
+        if (found or self.is_whole) and not has_specifier:
+            return found
+        rows = self.properties.get(_PROPERTIES.get(name, "")) or self.properties.get(name.replace("Sec", "USec"), ())
+        path = found[-1].path if found else None
+        shown = [UnitSetting(name, _as_written(row.value), row.source, path) for row in rows]
+        return [setting for setting in shown if setting.value not in _DEFAULTS] or found
+
+
+def _as_written(value: str) -> str:
+    match = _COMMAND.match(value) or _FILE.fullmatch(value)
+    return ("-" if match[2] == "yes" else "") + match[1] if match else value
+
+
+def unit_name(agent: str | None) -> str | None:
+    """Return the unit that an agent of the class systemd or service stands for."""
+    standard, _, name = (agent or "").partition(":")
+    if standard not in ("systemd", "service") or not name:
+        return None
+    return name if name.endswith(_TYPES) else f"{name}.service"
+
+
+@per_incident
+def unit_on(incident: Incident, node: str, name: str) -> Unit:
+    """Return what the files of a node have on a unit."""
+    unit = Unit(name, _properties(incident, node).get(name, {}))
+    own, files = unit.words("FragmentPath"), _files(incident, node)
+    drop_ins = unit.words("DropInPaths") if own else sorted(path for path in files if f"/{name}.d/" in path)
+    lines = tuple(line for path in (*own, *drop_ins) for line in files.get(path, ()))
+    return unit._replace(lines=lines, is_whole=any(path in files for path in own))
+
+
+@per_incident
+def _properties(incident: Incident, node: str) -> dict[str, dict[str, list[Setting]]]:
+    found: dict[str, dict[str, list[Setting]]] = defaultdict(dict)
+    for row in system_of(incident, node).unit_properties:
+        unit, _, name = row.name.partition(" ")
+        _add(found[unit], name, row)
+    return found
+
+
+@per_incident
+def _files(incident: Incident, node: str) -> dict[str, list[UnitSetting]]:
+    found: dict[str, list[UnitSetting]] = {}
+    for line in system_of(incident, node).unit_lines:
+        earlier = found.get(line.path or "", [])
+        found[line.path or ""] = earlier if earlier and earlier[0].source.file == line.source.file else []
+        found[line.path or ""].append(line)
+    return found
+
+
+def _add(properties: dict[str, list[Setting]], name: str, row: Setting) -> None:
+    """Add a row; it replaces those of an earlier gathering."""
+    if name not in properties or properties[name][0].source.file != row.source.file:
+        properties[name] = []
+    properties[name].append(row)
+
+
+def paths_in(setting: UnitSetting, *, also_optional: bool = False) -> list[str]:
+    """Return the paths of a setting; of a command, its program.  systemd does without one that has a leading dash."""
+    words = setting.value.split()[: 1 if setting.name.startswith("Exec") else None]
+    needed = (word.strip("\"'") for word in words if also_optional or not word.startswith("-"))
+    plain = (word.lstrip("-+!@:|") for word in needed)
+    # A path can follow a mode or a name, as in append:/var/log/a, or precede its target in a sandbox.
+    paths = (word.partition(":")[0 if word.startswith("/") else 2] for word in plain)
+    return [posixpath.normpath(path) for path in paths if path.startswith("/") and not {"%", "*"} & {*path}]
+
+
+def programs_of_unit(incident: Incident, agent: str | None) -> set[str]:
+    """Return the names under which the processes of a unit write to the journal, on any node."""
+    if (name := unit_name(agent)) is None:
+        return set()
+    units = [unit_on(incident, node, name) for node in {file.node for file in incident.facts if file.node}]
+    commands = (path for unit in units for line in unit.all("ExecStartPre", "ExecStart") for path in paths_in(line))
+    return {
+        *map(posixpath.basename, commands),
+        *(line.value for unit in units for line in unit.all("SyslogIdentifier")),
+    }
