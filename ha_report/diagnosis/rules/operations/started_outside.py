@@ -12,6 +12,7 @@ from ha_report.incident.addresses import ADDRESS_AGENTS
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of, states_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.operations.found_running import FoundRunning, found_running
 from ha_report.incident.phrases import listed
 from ha_report.incident.status_lines import line_of
@@ -36,6 +37,7 @@ def _finding(incident: Incident, found: FoundRunning) -> Finding:
     address = (parameters_of(incident, found.resource) or {}).get("ip")
     is_address = agent_type(agent) in ADDRESS_AGENTS
     nodes = listed(found.nodes)
+    units = {node: unit for node in found.nodes if (unit := unit_of(incident, node, agent)) and unit.state == "enabled"}
     finding = Finding(
         rule="started-outside",
         severity="error" if found.twice is not None or found.on_several else "warning",
@@ -52,12 +54,16 @@ def _finding(incident: Incident, found: FoundRunning) -> Finding:
             nodes=nodes,
         )
         if is_address
+        else Phrase("Its unit is enabled on {nodes}, so systemd starts it at boot.", nodes=listed(units))
+        if units
         else Phrase("Another program starts it on {nodes}, most often systemd at boot.", nodes=nodes),
         parts=tuple(_parts(found, is_address=is_address)),
         resource=found.resource,
         node=found.nodes[0],
         time=utc(found.probes[0].time_us),
-        evidence=quotes(incident, [*found.probes, found.created, found.twice]),
+        evidence=quotes(
+            incident, [*found.probes, found.created, found.twice, *(unit.source for unit in units.values())]
+        ),
         remedy=tuple(_address_remedy(address, nodes) if is_address else _service_remedy(incident, found, agent, nodes)),
         verify=(Phrase("After a reboot, before the cluster starts, it must not be running:"), watch(incident)),
         references=("Pacemaker Explained: services of the cluster must not be started by the system; multiple-active",),
