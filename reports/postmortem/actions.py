@@ -6,7 +6,6 @@ import re
 from itertools import takewhile
 from typing import TYPE_CHECKING
 
-from ha_report.incident.claim import Topic
 from ha_report.translation import Phrase
 from reports.formatting import list_text
 from reports.remedy_steps import CLEANS_UP, all_steps
@@ -25,11 +24,12 @@ def repairs(subject: Subject) -> list[str]:
     finding = subject.finding
     if finding is None or not (subject.is_cause_known or finding.claim.faulty):
         return []
-    if finding.claim.topic is Topic.FAULT and not (finding.symptom or finding.claim.faulty):
-        return []  # its steps only search for the fix
+    is_understood = finding.symptom or finding.claim.faulty
+    if not is_understood and any(part.words and part.words in finding.title for part in finding.parts):
+        return []  # the title only repeats a message, and the steps search for the fix
     steps = list(takewhile(lambda step: not _cleans_up(step), all_steps(finding, subject.report.node_names)[0]))
     changing = [step for step in steps if not _only_looks(step)]
-    return [_with_commands(step) for step in changing[:MOST_REPAIRS] or steps[:1]]
+    return [_with_commands(step) for step in changing[:MOST_REPAIRS] or steps[: 1 if is_understood else 0]]
 
 
 def _cleans_up(step: RemedyStep) -> bool:

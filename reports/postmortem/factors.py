@@ -91,7 +91,7 @@ def _foreseeable(subject: Subject, checker: Checker) -> Iterator[Factor]:
     """Yield that the audit sees, without a failure, why the resource cannot start on a node."""
     nodes = {failure.node for failure in subject.failed("start")}
     for fault in checker(subject.incident, "spares") if nodes and subject.is_cause_known else ():
-        if fault.level is Level.WILL_FAIL and fault.resource == subject.resource and fault.node in nodes:
+        if fault.level is Level.WILL_FAIL and fault.resource == subject.resource and fault.node in (None, *nodes):
             text = Phrase("Run `ha-report audit` after each change. It finds this fault before a service fails.")
             yield Factor("", text)
 
