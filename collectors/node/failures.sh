@@ -88,9 +88,18 @@ tail -c 65536 | tail -n 200
 echo'
 
 # Prints the last lines of up to five logs that failed operations name, unless the output $1 has them.  Fails if there is none.
-named_logs() {
+named_logs() { failed_output | latest_paths | logs_among "$1"; } 2>/dev/null
+
+# The same for the logs that the configurations of the resources that failed name, but not for those of their clients' requests.
+configured_logs() {
+    configured_paths | while IFS= read -r configured_log; do
+        case ${configured_log##*/} in *access* | *quer* | *xfer* | *slow*) ;; *) printf '%s\n' "$configured_log" ;; esac
+    done | logs_among "$1" || return 127
+} 2>/dev/null
+
+logs_among() {
     named_shown=$(matching '^==> ' <"$1")
-    failed_output | latest_paths | {
+    {
         named_count=0
         while IFS= read -r named_path && [ $named_count -lt 5 ]; do
             case "$named_shown

@@ -44,6 +44,7 @@ MACHINE = (
 # These read what boots.txt and agents.txt had, so they come in a later phase.
 SERVICES = (
     Item("service_config.txt", "service_configurations | titled service-config", _LOADS_UNITS, 15),
+    Item("more_service_logs.txt", 'configured_logs "$box/out/service_logs.txt"', _LOADS_UNITS, 15),
     Item("boot_ends.txt", "boot_ends", NOTHING, 20, needs="journalctl"),
     Item("jobs.txt", "unless_slow && jobs_that_ran | titled jobs", NOTHING, 20),
     Item("sar.txt", "unless_slow && sar_reports | titled sar", NOTHING, needs="sar"),

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Prints owner, mode and times of the paths that services need, and never their content.  A part of the program that
-# runs on a cluster node; see node.sh.  It uses resources.sh, failures.sh and rights.sh.
+# runs on a cluster node; see node.sh.  It uses resources.sh, failures.sh, service_config.sh and rights.sh.
 #
 # Given is checksum_key, which is the same on all nodes of one collection.  No program gets it as an argument or in its
 # environment: printf is built into the shell.
@@ -175,6 +175,7 @@ service_paths() {
         paths_of_failures
         printf '?%s\n' /etc/corosync/authkey /etc/pacemaker/authkey
         program_paths
+        configured_paths
         configuration_paths
     } 2>/dev/null | statuses
 }

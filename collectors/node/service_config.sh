@@ -1,6 +1,6 @@
 #!/bin/sh
 # Prints the text of the services' configurations.  A part of the program that runs on a cluster node; see node.sh.  It
-# uses service_files.sh, resources.sh, paths.sh and rights.sh.
+# uses service_files.sh, resources.sh, paths.sh, failures.sh and rights.sh.
 #
 # Given is service_config: "failed" and "readable" for the files that every account may read, of the resources that failed
 # or of all; "all" for the other files, too; or "none".  A file of keys is never printed.
@@ -119,11 +119,11 @@ configuration_file() {
         case $config_account:$config_writer in 0:* | "$config_writer":*) ;; *:0) config_writer=$config_account ;; *) config_writer=shared ;; esac
     done
     printf '==> %s\n' "$1"
-    printf '%s\n' "${config_text#"$newline"}" | without_comments 4>"$work/includes"
+    printf '%s\n' "${config_text#"$newline"}" | without_comments 4>"$work/includes.${lane-}"
     echo
     [ "$4" -lt $deepest_include ] || return 0
     set -- "$1" "$config_writer" $(($4 + 1))
-    while IFS= read -r config_include; do set -- "$@" "$config_include"; done <"$work/includes"
+    while IFS= read -r config_include; do set -- "$@" "$config_include"; done <"$work/includes.${lane-}"
     included_files "$@"
 }
 
@@ -242,7 +242,26 @@ note_include() {
     case $include_rest in '' | *[*?[]*/*[*?[]*/*) ;; *) printf '%s\n' "${include_rest%/}" >&4 ;; esac
 }
 
+# Prints the paths that the configurations of the resources that failed name.
+configured_paths() {
+    note_failed_services
+    [ -z "$services" ] || service_configurations | while IFS= read -r configured_line; do
+        case $configured_line in
+        '==> '*) ;;
+        *[Ff]ile*/* | *[Pp]ath*/* | *[Dd]ir*/*) printf '%s\n' "$configured_line" ;;
+        *[Pp][Aa][Ss][Ss]* | *[Ss][Ee][Cc][Rr][Ee][Tt]* | *[Tt][Oo][Kk][Ee][Nn]*) ;;  # a secret can begin with a slash, too
+        */*) printf '%s\n' "$configured_line" ;;
+        esac
+    done | latest_paths
+} 2>/dev/null
+
+# Several items need the text, so it is read once.
 service_configurations() {
+    if [ -e "$work/configurations" ]; then cat "$work/configurations"; return; fi
+    all_configurations | tee "$work/configurations.${lane-}" && mv "$work/configurations.${lane-}" "$work/configurations"
+}
+
+all_configurations() {
     case $service_config in none) return 0 ;; failed) note_failed_services ;; *) services=$(services_named '*' | with_defaults) ;; esac
     [ -n "$services" ] || return 0
     newline='

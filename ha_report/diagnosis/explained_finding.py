@@ -6,16 +6,21 @@ from collections.abc import Callable, Iterator, Sequence
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.advice import Command, agent_log, watch
+from ha_report.diagnosis.advice import Command, agent_log, look_closer, watch
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis, Status
 from ha_report.diagnosis.investigation.statements import Origin, Statement
 from ha_report.incident.claim import Depth, Tested
+from ha_report.incident.config_differences import config_files
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.lines.message_form import Weight, is_mentioned, shape_of
+from ha_report.incident.lines.named_things import Error, Message
+from ha_report.incident.lines.whole_messages import advice_in
 from ha_report.incident.model import Evidence, Source
+from ha_report.incident.nodes.node_paths import has_fixed_content, is_program
 from ha_report.incident.operations.failures import is_logged
-from ha_report.incident.phrases import clock
+from ha_report.incident.phrases import clock, listed
+from ha_report.incident.service_names import is_one_of
 from ha_report.incident.trouble import TroubleKind
 from ha_report.incident.troubles import UNKNOWN_FENCE_AGENT
 from ha_report.translation import Phrase
@@ -63,11 +68,13 @@ def explained(
     return draft._replace(
         confidence=cause.confidence,
         title=_title(draft, explanation, frame),
-        cause=Phrase.joined([_caveat(explanation), cause.cause]),
+        cause=cause.cause,
         parts=(
             *said,
             *(part for part in draft.parts if is_own or cause.time_helps or part.aspect is not Aspect.OPEN),
             *_facts(incident, explanation),
+            Part(Aspect.OPEN, _caveat(explanation)),
+            *_not_gathered(incident, explanation),
         ),
         evidence=(
             *draft.evidence,
@@ -162,6 +169,10 @@ def _quotations(incident: Incident, explanation: Explanation, alike: Sequence[Ex
         if not (known_words and is_mentioned(line.words, *known_words)):
             known_words.append(line.words)
             yield quotation(incident, its_trouble, line, sentences.get(line))
+            if line.hint and its_trouble is trouble:
+                yield Part(
+                    Aspect.SAID, Phrase("Its hint: {words}.", words=line.hint), (), _speaker(trouble, line), line.hint
+                )
 
 
 def _on_other_nodes(explanation: Explanation, alike: Sequence[Explanation]) -> Iterator[tuple[Trouble, Statement]]:
@@ -176,8 +187,12 @@ def _on_other_nodes(explanation: Explanation, alike: Sequence[Explanation]) -> I
 
 def quotation(incident: Incident, trouble: Trouble, line: Statement, sentence: str | None = None) -> Part:
     """Return the part that quotes a line of a trouble."""
-    speaker = _agent_name(trouble) if line.origin is Origin.AGENT else PurePosixPath(line.speaker).name or None
-    return Part(Aspect.SAID, sentence or _sentence(trouble, line), quotes(incident, [line.source]), speaker, line.words)
+    proof = quotes(incident, [line.source])
+    return Part(Aspect.SAID, sentence or _sentence(trouble, line), proof, _speaker(trouble, line), line.words)
+
+
+def _speaker(trouble: Trouble, line: Statement) -> str | None:
+    return _agent_name(trouble) if line.origin is Origin.AGENT else PurePosixPath(line.speaker).name or None
 
 
 def also_relevant(speaker: str | None, words: str, proof: tuple[Evidence, ...]) -> Part:
@@ -232,19 +247,78 @@ def _facts(incident: Incident, explanation: Explanation) -> Iterator[Part]:
 def _remedy(incident: Incident, explanation: Explanation, frame: Frame, own: tuple[str, ...]) -> tuple[str, ...]:
     """Return the steps: the fix of a fault replaces those that search for the cause, unless a row has them."""
     trouble, known, fault, headline = explanation.trouble, explanation.known, explanation.fault, explanation.headline
+    advice = _advice(explanation)
     if fault and fault.fix and (fault is explanation.cause or known is None):
-        return *frame.before, *fault.fix, *frame.after
+        is_cure = any(isinstance(step, Command) and step.effect != "reads" for step in fault.fix)
+        return *frame.before, *(() if is_cure else advice), *fault.fix, *frame.after
     steps = (*frame.before, *known.fix, *(own if known.time_helps else frame.after)) if known else own
     spoken = headline or (known.said if known and known.row and not known.row.restates else None)
-    if spoken and spoken.origin is Origin.SERVICE and trouble.resource:
+    if (
+        spoken
+        and trouble.resource
+        and (spoken.origin is Origin.SERVICE or (spoken.source and spoken.source.file in incident.gathered))
+    ):
         steps = _without(agent_log(incident, trouble.resource), steps)
-    is_lead = headline and _has_speaker(headline) and headline.origin is not Origin.BYSTANDER
-    if is_lead and trouble.operation not in (
-        "stop",
-        None,
-    ):  # the steps after a failed stop protect the data, and stay first
-        steps = Phrase("Start with the quoted error on {node}.", node=trouble.node or Phrase("the node")), *steps
-    return *(fault.fix if fault else ()), *steps
+    first = (*advice, *(fault.fix if fault else ()))
+    reason = headline or explanation.reason
+    if trouble.resource and reason and reason.origin <= Origin.AGENT and reason.weight is Weight.REASON:
+        if known is None:  # the files have the reason, so nobody needs to search for it
+            searches = set(look_closer(incident, trouble.resource, trouble.node, trouble.time_us))
+            steps = tuple(step for step in steps if step not in searches)
+        elif known.row and known.row.restates and reason.origin is Origin.SERVICE and not known.time_helps:
+            steps = *frame.before, *frame.after
+        if known is None or steps == (*frame.before, *frame.after):
+            first = first or _about(trouble, reason)
+    # The steps after a failed stop protect the data, and stay first.
+    kept = len(frame.before) if steps[: len(frame.before)] == frame.before else 0
+    kept = kept or sum(trouble.operation == "stop" and not step.endswith(":") for step in steps[:1])
+    return *steps[:kept], *first, *steps[kept:]
+
+
+def _advice(explanation: Explanation) -> tuple[str, ...]:
+    """Return the step that quotes what the program advises, unless a row has a remedy for its message."""
+    known, trouble = explanation.known, explanation.trouble
+    if trouble.failure is None or (known and known.row and not known.row.restates):
+        return ()
+    for line in filter(None, (explanation.headline, *explanation.leads, explanation.reason)):
+        if line.origin <= Origin.AGENT and (words := advice_in(line.hint) or advice_in(line.words)):
+            node = trouble.node or Phrase("the node")
+            return (
+                Phrase(
+                    'On {node}, the program itself advises: "{words}". Check that this applies before you follow it.',
+                    node=node,
+                    words=words,
+                ),
+            )
+    return ()
+
+
+def _about(trouble: Trouble, reason: Statement) -> tuple[str, ...]:
+    """Return the step for a reason of which the files show no more."""
+    message = Message.of(reason.words.rstrip("!"))
+    words = {"node": trouble.node or Phrase("the node"), "words": message.words}
+    paths = [path for path in message.paths if has_fixed_content(path) and not is_program(path)]
+    if paths and Error.EXHAUSTED not in message.errors:
+        return (Phrase('On {node}, correct {paths}. The error is "{words}".', paths=listed(paths), **words),)
+    return (Phrase('On {node}, correct the setting or file behind "{words}".', **words),)
+
+
+def _not_gathered(incident: Incident, explanation: Explanation) -> Iterator[Part]:
+    """Yield which files might have told a cause that is open."""
+    trouble = explanation.trouble
+    if explanation.fault or explanation.cause.status is Status.SHOWN or not trouble.lasts or not trouble.node:
+        return
+    files = [
+        file
+        for path, file in config_files(incident, trouble.node).items()
+        if file.is_protected and any(is_one_of(part, trouble.speakers) for part in path.split("/"))
+    ][:_MOST_OTHER_FAULTS]
+    if files:
+        sentence = Phrase(
+            "The bundle lacks the text of {paths}, which only some accounts may read. collect --service-config all gathers it.",
+            paths=listed(file.path for file in files),
+        )
+        yield Part(Aspect.OPEN, sentence, quotes(incident, (file.source for file in files)))
 
 
 def _without(search: Command, steps: tuple[str, ...]) -> tuple[str, ...]:

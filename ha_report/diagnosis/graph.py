@@ -206,11 +206,21 @@ def _is_timeout_after_error(incident: Incident, cause: Finding, effect: Finding)
     return is_soon and any(failure.timed_out for failure in explained_failures(incident, [effect]))
 
 
+def _is_unexplained_later_on_its_node(incident: Incident, cause: Finding, effect: Finding) -> bool:
+    is_open = effect.claim.is_cause_unknown and effect.symptom is None and cause.severity == "error"
+    return (
+        is_open
+        and cause.node in affected_nodes(incident, effect)
+        and 0 <= _seconds_between(cause, effect) <= _TOGETHER_S
+    )
+
+
 TESTS: dict[str, Callable[[Incident, Finding, Finding], bool]] = {
     "always": lambda _incident, _cause, _effect: True,
     "a_node_is_absent": lambda incident, _cause, effect: bool(_absent_nodes(incident, effect)),
     "error_on_absent_node": _is_error_on_absent_node,
     "about_unexplained_resource": _is_about_unexplained_resource,
     "right_after_on_its_node": _is_right_after_on_its_node,
+    "unexplained_later_on_its_node": _is_unexplained_later_on_its_node,
     "timeout_after_error": _is_timeout_after_error,
 }

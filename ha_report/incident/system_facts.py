@@ -130,6 +130,7 @@ class ConfigFile(NamedTuple):
     lines: tuple[ConfigLine, ...]
     is_whole: bool
     source: Source
+    is_protected: bool = False  # its text was not gathered, as not every account may read it
 
 
 class FolderEntries(NamedTuple):

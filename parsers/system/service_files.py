@@ -9,6 +9,7 @@ from ha_report.incident.model import Source
 from ha_report.incident.system_facts import ConfigFile, ConfigLine, FolderEntries, SystemFacts
 
 _HEADING = "==> "
+_PROTECTED = " (not gathered: not every account may read it)"
 _ENTRIES = when_used(r"(?P<count>\d{1,9})\t(?P<mode>[-d][-rwxsStT]{9})\S*\tuid=(?P<uid>\d{1,10})\((?P<owner>[^)]*)\)\t")
 
 
@@ -23,7 +24,17 @@ def _sections(lines: Sequence[str]) -> Iterator[tuple[str, int, Sequence[str]]]:
 
 def configurations(lines: Sequence[str], file: str) -> SystemFacts:
     """Read service_config.txt, in which the line N of a file stands N lines below its name."""
-    files = []
+    files = [
+        ConfigFile(
+            line.removeprefix(_HEADING).removesuffix(_PROTECTED),
+            (),
+            is_whole=False,
+            source=Source(file, number),
+            is_protected=True,
+        )
+        for number, line in enumerate(map(str.rstrip, lines), 1)
+        if line.startswith(_HEADING) and line.endswith(_PROTECTED)
+    ]
     for path, heading, texts in _sections(lines):
         settings = (
             ConfigLine(path, number, " ".join(text.split()), Source(file, heading + number))

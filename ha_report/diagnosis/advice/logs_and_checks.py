@@ -67,8 +67,7 @@ def _only_looks(incident: Incident, resource: str) -> bool:
 
 def look_closer(incident: Incident, resource: str, node: str | None, time_us: int | None) -> Iterator[str]:
     """Yield how to see more about a failed operation than the files have."""
-    checks = (*validate(incident, resource), *check(incident, resource))
-    if checks:
+    if checks := check(incident, resource):
         yield Phrase("Run the agent's own checks on {node}:", node=node or Phrase("the node"))
         yield from (command.on(node) for command in checks)
     logs = (entry for entry in incident.inputs if entry.node == node and entry.logs(time_us))
@@ -86,6 +85,13 @@ def look_closer(incident: Incident, resource: str, node: str | None, time_us: in
         if is_read:
             yield Phrase("Read the journal of its unit on {node}:", node=node)
         yield journal(incident, time_us, "--unit", unit).on(node)
+    elif is_read and not checks:
+        yield Phrase(
+            "The cluster's logs do not show why. Read what the service of {resource} wrote to its own log on {node}{at}.",
+            resource=resource,
+            node=node,
+            at=Phrase(" at {time}", time=clock(time_us)) if time_us is not None else "",
+        )
 
 
 def agent_log(incident: Incident, resource: str) -> Command:

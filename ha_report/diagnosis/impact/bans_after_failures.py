@@ -75,6 +75,13 @@ def _add_bans_from_nodes(incident: Incident, failures: list[Failure], names: set
                 expiry=Phrase(", or until failure-timeout ({time}) has passed", time=expiry) if expiry else "",
             )
         )
+    limits = {
+        count.ban_threshold
+        for count in incident.fail_counts
+        if base_name(count.resource) in names and count.node in banned and count.value not in _INFINITY
+    }
+    if len(limits) == 1 and (limit := limits.pop()):
+        aftermath.sentences.append(Phrase("Its failures there have reached migration-threshold={limit}.", limit=limit))
     often = [
         node for node in restarts if expiry and any(failure.node == node and failure.count > 1 for failure in failures)
     ]

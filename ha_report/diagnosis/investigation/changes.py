@@ -9,6 +9,7 @@ from collections.abc import Iterable, Sequence
 from enum import IntEnum
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.diagnosis.advice import is_command
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.cache import per_incident
@@ -52,6 +53,7 @@ _AT_ONCE = 10 * SECOND  # from a change of the configuration to a daemon's compl
 _OPEN_TO_ALL = " 0755"  # as nearly all folders on the way to a file are: that locks nobody out
 _MINUTES, _DAY = 600 * SECOND, 86400 * SECOND  # before the trouble of a node: for commands, and for all else
 _WORD, _PATH = when_used(r"[a-z]{3,}"), when_used(r"(?<![\w.])/[\w.@+-]+(?:/[\w.@+-]+)+")
+_SUFFIX = when_used(r"\.[a-z]{1,7}(?![\w/.-])")  # of a file: it says what kind it is, not whose
 _ADDRESS = when_used(r"\b\d{1,3}(?:\.\d{1,3}){3}\b")
 _COMMON_WORDS = frozenset(
     "res rsc ocf lsb bin var lib etc usr run service server cluster systemd resource agent".split()
@@ -100,7 +102,24 @@ def with_changes(incident: Incident, finding: Finding) -> Finding:
     time_us = microseconds(finding.time) if finding.time else END_OF_TIME
     touching = _touching(incident, finding, time_us) if changes_of(incident) else []
     parts = [_told(incident, same, time_us) for same in touching] or _unchanged(incident, finding, time_us)
-    return finding._replace(parts=(*finding.parts, *parts)) if parts else finding
+    return finding._replace(parts=(*finding.parts, *parts), remedy=_with_check(finding, touching)) if parts else finding
+
+
+def _with_check(finding: Finding, touching: Sequence[Sequence[Change]]) -> tuple[str, ...]:
+    """Return the steps of a failure whose cause is open, with the check of the last edit before those that search on."""
+    claim, steps = finding.claim, finding.remedy
+    edits = [same for same in touching if same[-1].kind == FILE]
+    is_open = not (claim.faulty or finding.symptom or claim.over_us) and finding.confidence != "certain"
+    if not (edits and is_open and finding.resource and claim.topic is Topic.FAULT):
+        return steps
+    step = Phrase(
+        "Check the change to {path} on {nodes}. If {resource} works with the earlier version, that change is the cause.",
+        path=edits[-1][-1].subject,
+        nodes=listed(sorted({change.node for change in edits[-1] if change.node})),
+        resource=finding.resource,
+    )
+    place = next((place for place, each in enumerate(steps) if each.endswith(":") or is_command(each)), len(steps))
+    return *steps[:place], step, *steps[place:]
 
 
 def _touching(incident: Incident, finding: Finding, time_us: int) -> list[list[Change]]:
@@ -114,8 +133,9 @@ def _touching(incident: Incident, finding: Finding, time_us: int) -> list[list[C
         for change in _between(changes_of(incident), min(since.values()), time_us)
         if change.time_us > since.get(change.node if change.kind in OF_NODE else None, END_OF_TIME)
     ]
+    edits = {change.command for change in recent if change.kind == FILE}  # these tell their command
     for change in _net(recent):
-        if touch := _touch(subject, change, time_us):
+        if not (change.kind == COMMAND and change.command in edits) and (touch := _touch(subject, change, time_us)):
             key = change.kind, change.effect, change.subject, change.name, change.user, change.command
             alike[key].append(change)
             ranks[key] = touch, change.time_us
@@ -264,7 +284,7 @@ def _has_word(text: str, word: str) -> bool:
 
 def _is_of_service(subject: _Subject, name: str) -> bool:
     """Say whether a name has a word of the service: libnginx-mod-stream, /etc/postgresql/15, apache2.service."""
-    words = {word.removeprefix("lib") for word in _WORD.findall(name.lower())}
+    words = {word.removeprefix("lib") for word in _WORD.findall(_SUFFIX.sub("", name.lower()))}
     return any(
         not subject.programs.isdisjoint((word, word.removesuffix("ql"), word.removesuffix("d"))) for word in words
     )

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
+from ha_report.diagnosis.investigation.before import failure_before, job_before
 from ha_report.diagnosis.investigation.fault_hypotheses import fault_hypotheses
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis, Status
 from ha_report.diagnosis.investigation.leads import has_given_up, leads_of
@@ -16,8 +17,10 @@ from ha_report.incident.finding import Aspect
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import Level, Weight, clause_of, is_general, is_mentioned
 from ha_report.incident.operations.failure_wording import reported_reason
+from ha_report.incident.phrases import clock
 from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.knowledge.model import FAULT, OPEN_CAUSE
+from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
@@ -50,17 +53,55 @@ def explain(
     said = [line for line in (known.said if known and not _restates(known) else reason, *quoted, *own) if line]
     faults = fault_hypotheses(incident, trouble, tuple(dict.fromkeys(line.words for line in said)))
     fault = _naming(faults[0], said) if faults and _explains_more(faults, stated) else None
-    cause = fault if fault and fault.clause else stated
+    is_known = known is not None and not _restates(known)
+    if fault and is_known and fault.only_locates and not fault.clause:
+        fault = fault._replace(fix=())  # the row says what to do
+    cause = fault if fault and fault.clause and not (fault.only_locates and is_known) else stated
+    has_reason = any(line.weight is Weight.REASON and line.origin is Origin.SERVICE for line in quoted)
+    is_open = fault is None and not is_known and not has_reason and stated.status is not Status.SHOWN
+    before = (_of_earlier(incident, trouble, of_rule.confidence) or job_before(incident, trouble)) if is_open else None
+    if before and before.clause:
+        cause = fault = before
     return Explanation(
         trouble,
         cause,
-        (of_rule, *of_rows, *faults, *(Hypothesis(Basis.LEAD, "possible", line.words) for line in leads)),
+        (
+            of_rule,
+            *of_rows,
+            *faults,
+            *filter(None, [before]),
+            *(Hypothesis(Basis.LEAD, "possible", line.words) for line in leads),
+        ),
         known,
         fault,
-        tuple(other for other in faults[bool(fault) :] if _is_worth_telling(other, fault, stated)),
+        (
+            *(other for other in faults if _is_worth_telling(other, fault, stated)),
+            *([before] if before and before is not cause else ()),
+        ),
         reason,
         (*quoted, *(() if known else _other_errors(incident, trouble, reason, of_rule))),
         None if cause is fault else _headline(incident, trouble, stated, found, reason, quoted),
+    )
+
+
+def _of_earlier(incident: Incident, trouble: Trouble, confidence: str) -> Hypothesis | None:
+    """Return the cause of the failure that led to this one: a service that is in trouble often cannot stop, either."""
+    earlier = failure_before(incident, trouble)
+    found = explain(incident, earlier, Hypothesis(Basis.RULE, "possible", "")) if earlier else None
+    if found is None or found.cause.basis is Basis.RULE or found.cause.status is Status.OPEN or _restates(found.cause):
+        return None
+    cause = found.cause
+    sentence = Phrase(
+        "The cluster was stopping it because its monitor had failed at {time}.", time=clock(found.trouble.time_us)
+    )
+    return cause._replace(
+        basis=Basis.EARLIER,
+        confidence=OPEN_CAUSE if confidence == OPEN_CAUSE else "likely",
+        clause=Phrase("it had just failed its monitor, as {why}", why=cause.clause),
+        cause=Phrase.joined([sentence, cause.cause]),
+        said=found.headline or cause.said,
+        row=None,
+        time_helps=False,
     )
 
 
@@ -201,6 +242,8 @@ def _naming(fault: Hypothesis, lines: Sequence[Statement]) -> Hypothesis:
 
 def _is_worth_telling(other: Hypothesis, fault: Hypothesis | None, stated: Hypothesis) -> bool:
     """Say whether a fault besides the cause is worth a sentence: the table of differences has all of them."""
+    if fault and (other.key == fault.key or (other.only_locates and not other.clause)):
+        return False
     if fault is None:
         return stated.status is not Status.SHOWN
     differs = any(part.aspect is Aspect.DIFFERS for part in other.parts)

@@ -9,10 +9,12 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import Command, is_command
 from ha_report.diagnosis.investigation.faults.addresses import address_faults
+from ha_report.diagnosis.investigation.faults.connections import connection_faults
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry, closest
 from ha_report.diagnosis.investigation.faults.of_the_system import reported_faults, unusual_settings
 from ha_report.diagnosis.investigation.faults.parameters import changed_parameters, misspelt_parameters
 from ha_report.diagnosis.investigation.faults.paths import path_faults
+from ha_report.diagnosis.investigation.faults.settings import setting_faults
 from ha_report.diagnosis.investigation.faults.software import software_faults
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.diagnosis.investigation.leads import leads_of
@@ -71,6 +73,7 @@ def _hypothesis(node: str, fault: Fault, others: Mapping[str, Fault]) -> Hypothe
         key=(fault.thing, fault.title),
         thing=fault.thing,
         also_on=tuple(others),
+        only_locates=fault.only_locates,
     )
 
 
@@ -84,6 +87,8 @@ def _faults(inquiry: Inquiry) -> list[Fault]:
         software_faults,
         path_faults,
         address_faults,
+        connection_faults,
+        setting_faults,
         unusual_settings,
     )  # the deepest cause first
     return closest(chain.from_iterable(find(inquiry) for find in finders))

@@ -42,6 +42,8 @@ class Basis(Enum):
     ROW = "row"  # a known message
     CANDIDATE = "candidate"  # one of the causes that a row lists
     FAULT = "fault"  # in the facts of a node
+    EARLIER = "earlier"  # the cause of the trouble before it
+    COINCIDENCE = "coincidence"  # something that happened at that time
     LEAD = "lead"  # a line of unknown meaning
 
 
@@ -61,6 +63,7 @@ class Hypothesis(NamedTuple):
     key: tuple[str, ...] = ()  # is equal for the same cause on another node
     thing: str | None = None  # what is faulty, such as a path or a port
     also_on: tuple[str, ...] = ()  # other nodes on which the same cause waits
+    only_locates: bool = False  # it says where to look, so a row that says what is wrong stays the cause
     time_helps: bool = False  # the operation timed out, and may only have needed longer
 
     @property

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 from enum import IntEnum
+from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.investigation.pasted_lines import (
@@ -35,7 +36,9 @@ from ha_report.incident.lines.message_form import (
 from ha_report.incident.lines.service_logs import errors_in_service_log, service_log_between
 from ha_report.incident.lines.stamps import stamp_of, stamps_of
 from ha_report.incident.lines.system_log import hosts_near, lines_between
+from ha_report.incident.lines.whole_messages import is_frame, whole_messages
 from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.operations.agent_log import last_lines, words_in
 from ha_report.incident.operations.failures import agent_message, failures, is_logged, result_lines
 from ha_report.incident.phrases import clean
 from ha_report.incident.resource_names import base_name
@@ -54,6 +57,7 @@ _BACKGROUND = when_used(
 )
 _SHORT = 200  # characters that `bare_message` leaves whole
 _LINES_ABOVE, _ABOVE_S = 60, 30  # of a daemon's message, in its own file
+_LINES_OF_INFO = 2
 _SLACK_S = 5  # between the clocks of programs, and for whole seconds
 _DATED = (TroubleKind.DAEMON, TroubleKind.LOST_NODE)  # by a log, if they have a time
 # Kinds of events of which the cluster's other lines, and so the rules, tell nothing more.
@@ -80,6 +84,7 @@ class Statement(NamedTuple):
     speaker: str = ""  # the program, or the path of its log
     time_us: int = 0
     text: str = ""  # the whole line
+    hint: str = ""  # what the program added in a line of its own
 
     @property
     def weight(self) -> Weight:
@@ -95,7 +100,7 @@ class Statement(NamedTuple):
 @per_incident
 def statements_of(incident: Incident, trouble: Trouble) -> tuple[Statement, ...]:
     """Return what was said in the period of a trouble; each source in its own order, and each line once."""
-    own = _joined(trouble.reports) if trouble.agent else []
+    own = [*_before_vague_error(incident, trouble), *_joined(trouble.reports)] if trouble.agent else []
     logged = statements_in(incident, trouble, trouble.node, trouble.period) if trouble.period else []
     found: dict[Source | None, Statement] = {}
     for line in (
@@ -132,10 +137,8 @@ def statement_with(incident: Incident, trouble: Trouble, message: str) -> Statem
 
 def statements_in(incident: Incident, trouble: Trouble, node: str | None, period: Period) -> list[Statement]:
     """Return the lines of the service's own log and of the system log, without those of the cluster and its agents."""
-    found = [
-        _statement(line, line.text, Origin.SERVICE, path, time_us)
-        for time_us, path, line in service_log_between(incident, trouble, node, period.begin_us - SECOND, period.end_us)
-    ]
+    logged = service_log_between(incident, trouble, node, period.begin_us - SECOND, period.end_us)
+    found = _whole((_statement(line, line.text, Origin.SERVICE, path, at), line.text) for at, path, line in logged)
     if trouble.operation == "monitor":  # an init script reports success, although its program has ended with an error
         output = between(events_of(incident, "agent-output"), *period)
         own = (
@@ -161,8 +164,43 @@ def system_statements(incident: Incident, node: str | None, period: Period, name
         if fields.program is None or fields.resource or fields.node not in hosts:
             continue
         if (origin := _origin(incident, names, fields.program, fields.message)) is not None:
-            found.append(_statement(line, fields.message, origin, fields.program, time_us))
+            found.append((_statement(line, fields.message, origin, fields.program, time_us), fields.message))
+    return _whole(found)
+
+
+def _whole(lines: Iterable[tuple[Statement, str]]) -> list[Statement]:
+    """Return lines, each given with its message, so that the deciding line of several has their words and their level.
+
+    The other lines of a message stay for the rows, but are no leads.
+    """
+    found: list[Statement] = []
+    for (speaker, origin), of_speaker in groupby(lines, key=lambda pair: (pair[0].speaker, pair[0].origin)):
+        statements, messages = zip(*of_speaker, strict=True)
+        if origin is not Origin.SERVICE or speaker in CLUSTER_DAEMONS:
+            found += statements
+            continue
+        for whole in whole_messages([(line.text, message) for line, message in zip(statements, messages, strict=True)]):
+            level = statements[whole.places[0]].level
+            level = Level.ERROR if whole.is_exception and level is Level.NONE else level
+            found.append(statements[whole.deciding]._replace(words=whole.words, level=level, hint=whole.hint))
+            others = (place for place in whole.places if place != whole.deciding and not is_frame(messages[place]))
+            found += [statements[place]._replace(level=Level.LOW) for place in others]
     return found
+
+
+def _before_vague_error(incident: Incident, trouble: Trouble) -> Iterator[Statement]:
+    """Yield the reasons that an agent logged as mere information, right before an error that gives none."""
+    first = next((event for event in trouble.reports if event.kind == "agent-error"), None)
+    if (
+        first is None
+        or not trouble.resource
+        or any(clarity(agent_message(each)) >= Clarity.EVENT for each in trouble.reports)
+    ):
+        return
+    for line in last_lines(incident, trouble.resource, Source(first.file, first.line))[-_LINES_OF_INFO:]:
+        words = bare_message(clause_of(words_in(line)))
+        if level_of(line.text) is Level.LOW and clarity(words) >= Clarity.REASON and is_complaint(words):
+            yield Statement(Source(line.file, line.line), words, Level.NONE, Origin.AGENT, text=line.text)
 
 
 def _statement(line: Evidence, message: str, origin: Origin, speaker: str = "", time_us: int = 0) -> Statement:
@@ -218,11 +256,13 @@ def _above(incident: Incident, trouble: Trouble) -> Iterator[Statement]:
 
 def _of_checks(incident: Incident, trouble: Trouble) -> Iterator[Statement]:
     """Yield the reasons in a test of the configuration and in the status of a unit, which were gathered later."""
+    found = []
     for line in errors_in_service_log(incident, trouble, with_logs=trouble.time_us is None):
         fields = incident.fields_of(line.text)
         text = fields.message if fields.program and fields.node else line.text
-        if clarity(text) >= Clarity.TROUBLE:
-            yield _statement(line, text, Origin.SERVICE, time_us=trouble.time_us or 0)
+        found.append((_statement(line, text, Origin.SERVICE, time_us=trouble.time_us or 0), text))
+    troubled = {line.source for line, text in found if clarity(text) >= Clarity.TROUBLE}
+    yield from (line for line in _whole(found) if line.source in troubled)
 
 
 def _pasted(incident: Incident, trouble: Trouble) -> Iterator[Statement]:
@@ -266,7 +306,7 @@ def _origin(incident: Incident, names: frozenset[str], program: str, text: str) 
     """Return how a line of the system log belongs to the service with `names`; None if it is about something else."""
     if program in CLUSTER_DAEMONS:
         return Origin.SERVICE if names == {program} else None
-    name = program.rpartition("/")[2].lower()
+    name = program.strip("()").rpartition("/")[2].lower()  # systemd logs as "(name)" until it runs the program
     if is_one_of(name, names) or is_one_of(program.lower(), names):
         return Origin.SERVICE
     if program == "kernel":

@@ -7,13 +7,13 @@ from functools import lru_cache
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.lines.message_clarity import Clarity, clarity, is_restating, names_something, without_traceback
-from ha_report.incident.phrases import clean, shortened
+from ha_report.incident.phrases import clean
 
-_LONGEST = 300  # characters of a quotation
+_LONGEST, _LONGEST_BARE = 300, 200  # characters of a quotation, and of one in a title
 _SEARCHED = 2048  # characters of a message
 # What programs put before a message: a date and a time in any order, then process, level and module.
 _STAMP = when_used(r"^(?:[\d\[\]:/ ._-]|\b[A-Z][a-z]{2}\b|(?<=\d:)[A-Z] |(?<=\d)T){0,40}?(?<![\d:])\d{1,2}:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?(?: \d{4}(?=\])| [A-Z]{3,4}(?= \[))?\]?:?\s+")  # fmt: skip
-_TAGS = when_used(r"^(?:\[[^\]]{0,40}\]:?\s+|\d+#\d+: |\(\d+\) : |\d+ (?=\[)|[#*] |(?:LOG|ERROR|FATAL|PANIC|CRIT|CRITICAL|WARNING|WARN|INFO):?\s+)+")  # fmt: skip
+_TAGS = when_used(r"^(?:\[[^\]]{0,40}\]:?\s+|\d+#\d+: |\(\d+\) : |\d+ (?=\[)|[#*] |[a-z]+\d\| |1\d{9}: |\(\w+\.c[.:]\d+\) |(?:LOG|ERROR|FATAL|PANIC|CRIT|CRITICAL|SEVERE|WARNING|WARN|INFO):?\s+)+")  # fmt: skip
 # Agents log several lines of a program as one; a date or a level shows where the next began.
 _NEXT_LINE = when_used(
     r"\s(?=\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d:\d\d\S* (?:\S+ )?\[)|; (?=\[(?:ALERT|NOTICE|WARNING|ERROR|EMERG)\])"
@@ -60,6 +60,9 @@ _HEAD = when_used(
     r"|\d{4}-\d\d-\d\d [\d:,.]+ (?:[A-Z]{3,4} \[\d+\] )?|\d{4}/\d\d/\d\d[_ ][\d:]+ (?:\[(?:emerg|alert|crit|error)\] )?|[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d +|(?:[\w.-]+ )?kernel: |\[ *\d+\.\d+\] )+"
 )
 _OUTPUT = when_used(r"^\S* ?(?:error output|stderr:?) \[ (.*) \]\s*$")  # as Pacemaker logs what an agent prints
+_POINTERS = when_used(
+    r" *(?:#01[12])+ *|(?<!\S)[~^]*\^[~^]*(?!\S)"
+)  # syslog's tab and line break, and carets below a place
 _WORD = when_used(r"[^\W\d_]{3,}")
 _FOR_DEVELOPERS = " | "  # what follows is left out of syslog, too (CRM_XS in Pacemaker's logging.h)
 
@@ -89,11 +92,19 @@ def level_of(text: str) -> Level:
 
 def clause_of(text: str) -> str:
     """Return a message without its time and tags; of several lines in one, the first grave one."""
-    lines = _NEXT_LINE.split(_WRITER.sub("", clean(without_traceback(text)))[:_SEARCHED])
+    lines = _NEXT_LINE.split(_WRITER.sub("", clean(_POINTERS.sub(" ", without_traceback(text))))[:_SEARCHED])
     grave = (line for line in lines if level_of(line) >= Level.ERROR or clarity(line) >= Clarity.REASON)
     words = _TAGS.sub("", _STAMP.sub("", next(grave, " ".join(lines)) if len(lines) > 1 else lines[0]))
     words = "; ".join(dict.fromkeys(words.split("; ")))  # an agent's output can repeat a line many times
-    return (words if len(words) <= _LONGEST else words[:_LONGEST].rsplit(" ", 1)[0] + " …").rstrip(".! ")
+    return _without_middle(words.rstrip(".! "), _LONGEST)
+
+
+def _without_middle(words: str, longest: int) -> str:
+    """Return a long message with its beginning, which says what failed, and its end, which says why."""
+    if len(words) <= longest:
+        return words
+    half = longest // 2 - 2
+    return f"{words[:half].rsplit(' ', 1)[0]} … {words[-half:].split(' ', 1)[-1]}"
 
 
 def has_own_header(text: str) -> bool:
@@ -151,7 +162,8 @@ def shape_of(words: str) -> str:
 
 def bare_message(text: str) -> str:
     """Return a message without what programs write around it."""
-    return shortened(_HEAD.sub("", clean(without_traceback(_OUTPUT.sub(r"\1", text)))).partition(_FOR_DEVELOPERS)[0])
+    words = _HEAD.sub("", clean(without_traceback(_OUTPUT.sub(r"\1", text)))).partition(_FOR_DEVELOPERS)[0]
+    return _without_middle(words, _LONGEST_BARE)
 
 
 def is_mentioned(message: str, *known: str) -> bool:

@@ -24,6 +24,9 @@ _WORD = when_used(r"(?<![\w./-])[A-Za-z][\w.-]*\w")
 _LINE = when_used(
     r"(?P<path>/[\w.+@/-]+)(?::|\W{1,3}(?:at )?line )(?P<line>\d{1,6})\b|\bline (?P<line_2>\d{1,6}),? (?:of|in) (?:file )?\W?(?P<path_2>/[\w.+@/-]*\w)"
 )
+_PROGRAM = when_used(
+    r"(?i)\b(?:command|program|executable|binary):? ['\"]?([\w.+-]+)['\"]?\W*$|(?<![\w/.-])([\w.+-]+): (?:command )?not found"
+)
 _LIBRARY = when_used(r"(?<![\w/])lib[\w+.-]{1,60}?\.so\b(?:\.\d+)*")
 
 
@@ -96,6 +99,11 @@ class Message(NamedTuple):
     def names(self) -> list[str]:
         """Its words outside paths: any of them can be the name of a host, an account or a program."""
         return list(dict.fromkeys(_WORD.findall(self.words)))
+
+    @property
+    def programs(self) -> list[str]:
+        """The programs in it that have no path: the shell searches for these."""
+        return ["".join(groups) for groups in _PROGRAM.findall(self.words)]
 
     @property
     def libraries(self) -> list[str]:

@@ -12,10 +12,12 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
+from ha_report.incident.config_differences import config_files
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_at, stamp_of, stamps_of
 from ha_report.incident.model import Evidence, Source
 from ha_report.incident.operations.agent_log import begin_of_run
+from ha_report.incident.service_names import is_one_of
 from ha_report.incident.trouble import Trouble
 from ha_report.times import SECOND, instant
 
@@ -136,7 +138,24 @@ def _is_log_of(incident: Incident, trouble: Trouble, path: str) -> bool:
         value for value in dict(parameters_of(incident, trouble.resource or "") or {}).values() if value[:1] == "/"
     )
     is_known = bool(named and re.search(named, path)) or any(map(path.endswith, configured))
-    return is_known or path in _logs_in_output(incident, trouble.resource)
+    is_named_so = any(is_one_of(part, trouble.speakers) for part in path.partition("/log/")[2].split("/") if part)
+    return (
+        is_known
+        or is_named_so
+        or path in _logs_in_output(incident, trouble.resource)
+        or _is_configured(incident, trouble, path)
+    )
+
+
+def _is_configured(incident: Incident, trouble: Trouble, log: str) -> bool:
+    """Say whether a configuration file that has the name of the service, or that a parameter names, names a log."""
+    values = (parameters_of(incident, trouble.resource or "") or {}).values()
+    return any(
+        log in line.text
+        for path, file in config_files(incident, trouble.node or "").items()
+        if any(path in value for value in values) or any(is_one_of(part, trouble.speakers) for part in path.split("/"))
+        for line in file.lines
+    )
 
 
 @per_incident

@@ -6,7 +6,7 @@ from datetime import timezone
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.times import instant
+from ha_report.times import SECOND, instant
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
@@ -15,6 +15,7 @@ if TYPE_CHECKING:
 DAY_S = 86400
 _HEAD = 80  # characters
 _CLOCK = when_used(r"(?<![\d:])(\d{1,2}):(\d\d):(\d\d)(?![\d:])")
+_EPOCH = when_used(r"\[?(1\d{9})(?:\.\d+)?[\]: ]")
 _MONTHS = {name: number for number, name in enumerate("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(), 1)}
 _DATE = when_used(
     r"\d{4}[-/](?P<month>\d\d)[-/](?P<day>\d\d)|(?P<day_2>\d\d?)[- /](?P<name>[A-Z][a-z]{2})[- /]\d{4}|(?P<name_2>[A-Z][a-z]{2}) +(?P<day_3>\d\d?)\b"
@@ -37,7 +38,7 @@ class Stamp(NamedTuple):
 def stamp_of(text: str) -> Stamp | None:
     """Return the time at the head of a line."""
     if (found := _CLOCK.search(text, 0, _HEAD)) is None:
-        return None
+        return stamp_at(int(epoch[1]) * SECOND) if (epoch := _EPOCH.match(text)) else None
     date = _DATE.search(text, 0, _HEAD)
     name = date and (date["name"] or date["name_2"])
     month = _MONTHS.get(name, 0) if name else int(date["month"]) if date else 0

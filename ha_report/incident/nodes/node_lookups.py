@@ -71,7 +71,12 @@ def packages_of(incident: Incident, node: str) -> dict[str, Setting]:
 
 def listener_on(incident: Incident, node: str, port: int) -> ListeningPort | None:
     """Return what listens on a port."""
-    return next((row for facts in _machine(incident, node) for row in facts.ports if row.port == port), None)
+    return next(iter(listeners_on(incident, node, port)), None)
+
+
+def listeners_on(incident: Incident, node: str, port: int | None = None) -> list[ListeningPort]:
+    """Return all sockets that listen on a port, or on any."""
+    return [row for facts in _machine(incident, node) for row in facts.ports if port in (None, row.port)]
 
 
 def full_file_system(incident: Incident, node: str, path: str) -> FileSystem | None:

@@ -183,6 +183,8 @@ TESTS = {
     "path_missing": NamedTest(claims.path_missing),
     "account_missing": NamedTest(claims.account_missing),
     "unit_missing": NamedTest(claims.unit_missing),
+    "port_taken": NamedTest(claims.port_taken),
+    "program_missing": NamedTest(claims.program_missing),
     "no_space": NamedTest(claims.no_space),
     "no_memory": NamedTest(claims.no_memory),
 }

@@ -13,8 +13,15 @@ from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import machine_facts
 from ha_report.incident.model import Source
-from ha_report.incident.nodes.node_lookups import account_of, first_missing, mount_of, unit_of
-from ha_report.incident.nodes.node_paths import from_the_top, provider_of, status_of
+from ha_report.incident.nodes.node_lookups import (
+    account_of,
+    first_missing,
+    listeners_on,
+    mount_of,
+    packages_of,
+    unit_of,
+)
+from ha_report.incident.nodes.node_paths import from_the_top, is_program, provider_of, status_of, statuses_of
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -68,6 +75,35 @@ def unit_missing(inquiry: Inquiry) -> TestResult:
     """Test whether the node has no unit with the name of the subject; an init script or a template is in no list."""
     unit = unit_of(inquiry.incident, inquiry.node, f"systemd:{inquiry.subject}")
     return _present(inquiry, unit.name, unit.source) if unit and _has_facts(inquiry) else _UNKNOWN
+
+
+def port_taken(inquiry: Inquiry) -> TestResult:
+    """Test whether something listens on the port that is the subject."""
+    port = inquiry.subject or ""
+    if not _has_facts(inquiry) or not port.isdecimal() or not listeners_on(inquiry.incident, inquiry.node):
+        return _UNKNOWN
+    if listeners := listeners_on(inquiry.incident, inquiry.node, int(port)):
+        return TestResult(holds=True, sources=(listeners[0].source,))
+    fact = Phrase(
+        "When the files were gathered, nothing listened on port {port} on {node}.", port=port, node=inquiry.node
+    )
+    return TestResult(holds=False, fact=fact, is_sure=False)
+
+
+def program_missing(inquiry: Inquiry) -> TestResult:
+    """Test whether the node lacks the program that is the subject; few packages have the name of their program."""
+    name = inquiry.subject or ""
+    if name.startswith("/"):
+        return path_missing(inquiry)
+    statuses = statuses_of(inquiry.incident, inquiry.node).values() if _has_facts(inquiry) else ()
+    found = next(
+        (each for each in statuses if each.exists and is_program(each.path) and posixpath.basename(each.path) == name),
+        None,
+    )
+    if found:
+        return _present(inquiry, found.path, found.source)
+    package = packages_of(inquiry.incident, inquiry.node).get(name) if _has_facts(inquiry) else None
+    return _present(inquiry, name, package.source) if package else _UNKNOWN
 
 
 def no_space(inquiry: Inquiry) -> TestResult:

@@ -43,6 +43,7 @@ class Fault(NamedTuple):
     kind: str = ""  # of one that can be in the way of a start: "no-agent", "no-path", ...
     parameter: str | None = None  # that names the thing
     rc: int | None = None  # of a start that is certain to fail
+    only_locates: bool = False  # it says where to look, not what is wrong there
 
 
 class TestResult(NamedTuple):
@@ -124,6 +125,6 @@ class Inquiry(NamedTuple):
 def closest(faults: Iterable[Fault | None]) -> list[Fault]:
     """Return one fault for each thing, the closest first."""
     found: dict[str, Fault] = {}
-    for fault in sorted(filter(None, faults), key=lambda fault: (fault.bearing, not fault.title)):
+    for fault in sorted(filter(None, faults), key=lambda fault: (fault.bearing, fault.only_locates, not fault.title)):
         found.setdefault(fault.thing, fault)
     return list(found.values())

@@ -7,10 +7,18 @@ import shlex
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import repairs, system
+from ha_report.diagnosis.advice import repairs, set_parameter, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.rights import not_executable, wrong_rights
+from ha_report.diagnosis.investigation.faults.rights import (
+    closed_to_service,
+    foreign_entries,
+    not_executable,
+    wrong_rights,
+)
+from ha_report.diagnosis.investigation.faults.settings import service_lines
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.config_differences import config_files
+from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.nodes.node_lookups import first_missing, full_file_system, mount_of
 from ha_report.incident.nodes.node_paths import (
@@ -19,6 +27,7 @@ from ha_report.incident.nodes.node_paths import (
     is_log,
     is_program,
     is_volatile,
+    provider_of,
     status_of,
     statuses_of,
 )
@@ -28,10 +37,9 @@ if TYPE_CHECKING:
     from ha_report.incident.system_facts import PathStatus
 
 _OF_KERNEL = ("/dev", "/proc", "/sys")  # agents create these by activating storage; their symptoms know more
-# An error in one of these is most often about what the program was given.
-_OF_PROGRAMS, _SCRIPTS = ("/usr/lib", "/usr/lib64", "/usr/share", "/etc/init.d"), (".py", ".sh", ".pl", ".rb")
 _OF_ONE_NODE = (".key", ".crt", ".pem", ".csr", ".keytab", "/debian.cnf")  # such files often differ on purpose
-_NO_COMMAND = when_used(r"find command: \w|\w: command not found")
+_OF_RUNNING = when_used(r"(?i)exec|spawn|\b(?:ba|da)?sh: |line \d+: |: \d+: ")
+_OWNER_RUNS = 0o100
 _SHARED_FOLDERS = {"/etc", "/etc/default", "/etc/sysconfig"}
 
 
@@ -49,7 +57,7 @@ def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
             path: bearing for bearing, text in reversed([*inquiry.texts(*errors)]) for path in _paths_in(inquiry, text)
         }
         named = dict.fromkeys(_paths_of_service(inquiry), Bearing.NEARBY) | named
-        is_named = any(_paths_in(inquiry, message) or _NO_COMMAND.search(message.words) for message in inquiry.messages)
+        is_named = any(_paths_in(inquiry, message) or message.programs for message in inquiry.messages)
         if inquiry.reports(*errors) and not is_named:
             # The message has a relative name, or none.  Another node must then show that the path is not as it should be.
             compared = (
@@ -61,8 +69,11 @@ def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
         for path, bearing in named.items():
             if not is_below(path, *_OF_KERNEL):
                 yield find(inquiry, path, bearing)
-    of_content = (message for message in inquiry.messages if Error.DENIED not in message.errors)
-    yield from (_wrong_line(inquiry, *place) for message in of_content for place in message.lines)
+    for text in (*inquiry.messages, *inquiry.context):
+        if "ermission denied" in text.words:
+            yield from (_not_run_there(inquiry, path, text) for path in text.paths)
+    yield from _closed_since(inquiry)
+    yield foreign_entries(inquiry)
 
 
 def _paths_in(inquiry: Inquiry, message: Message) -> list[str]:
@@ -77,17 +88,51 @@ def _paths_in(inquiry: Inquiry, message: Message) -> list[str]:
     return [*message.paths, *known, *programs]
 
 
-def _wrong_line(inquiry: Inquiry, path: str, line: int) -> Fault | None:
-    """Return the line of a configuration file that a message names."""
-    if (
-        inquiry.node != inquiry.trouble.node
-        or not has_fixed_content(path)
-        or is_below(path, *_OF_PROGRAMS)
-        or path.endswith(_SCRIPTS)
-    ):
+def _configured_paths(inquiry: Inquiry) -> list[str]:
+    return [path for line in service_lines(inquiry) if "/" in line.text for path in Message(line.text).paths]
+
+
+def _closed_since(inquiry: Inquiry) -> Iterator[Fault | None]:
+    """Yield the paths in the configuration that were closed to the service since it last started, if no message tells more."""
+    is_open = not any(
+        message.paths or (Error.DENIED not in message.errors and clarity(message.words) >= Clarity.EVENT)
+        for message in inquiry.messages
+    )
+    for path in _configured_paths(inquiry) if is_open and inquiry.worked_us else ():
+        status = status_of(inquiry.incident, inquiry.node, path)
+        if status and status.exists and has_fixed_content(path) and not inquiry.is_as_before(status):
+            yield closed_to_service(inquiry, path)
+
+
+def _not_run_there(inquiry: Inquiry, path: str, message: Message) -> Fault | None:
+    """Return the file system of a program, if it is mounted noexec; also one that the cluster has unmounted since."""
+    incident = inquiry.incident
+    provider, mount = provider_of(incident, path, inquiry.resource), mount_of(incident, inquiry.node, path)
+    status = status_of(incident, inquiry.node, path)
+    is_runnable = status is not None and status.kind == "file" and (status.mode or 0) & _OWNER_RUNS
+    if not (is_runnable or (status is None and (is_program(path) or _OF_RUNNING.search(message.words)))):
         return None
-    step = Phrase("Correct line {line} of {path} on {node}. To see that line:", line=line, path=path, node=inquiry.node)
-    return Fault(Bearing.NAMED, path, "", (), inquiry.here(step, repairs.SHOW_LINE.given(line=str(line), path=path)))
+    options = provider.parameters.get("options", "").split(",") if provider else []
+    words = {"path": path, "node": inquiry.node}
+    if provider and "noexec" in options:
+        directory, source = provider.parameters.get("directory", ""), provider.source
+        others = ",".join(option for option in options if option != "noexec") or "defaults"
+        step = Phrase("Remove noexec from the options of {resource}:", resource=provider.id)
+        fix = step, *set_parameter(incident, provider.id, "options", others)
+    elif mount and "noexec" in mount.options:
+        directory, source = mount.directory, mount.source
+        fix = (
+            Phrase(
+                "Move {path} to another file system, or mount {mount} on {node} without noexec.",
+                mount=directory,
+                **words,
+            ),
+        )
+    else:
+        return None
+    fact = Phrase("No program can be run from {mount}, whatever its mode is.", mount=directory)
+    title = Phrase("{path} is on {mount}, which is mounted noexec", mount=directory, **words)
+    return Fault(Bearing.PROVED, path, title, (inquiry.fact(fact, source),), fix)
 
 
 def _paths_of_service(inquiry: Inquiry) -> Iterator[str]:
@@ -97,6 +142,7 @@ def _paths_of_service(inquiry: Inquiry) -> Iterator[str]:
     for path in statuses_of(inquiry.incident, inquiry.node):
         if is_below(path, *folders - _SHARED_FOLDERS) or not names.isdisjoint(path.split("/")):
             yield path
+    yield from _configured_paths(inquiry)
 
 
 def _on_peer(inquiry: Inquiry, path: str) -> tuple[str, PathStatus] | None:
@@ -171,6 +217,9 @@ def other_content(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None
         return None
     is_new = max(own.modified_us or 0, good.modified_us or 0) >= (inquiry.incident.window_us[0] or 0)
     if bearing is Bearing.NEARBY and not is_new and path.endswith(_OF_ONE_NODE):
+        return None
+    texts = (config_files(inquiry.incident, node).get(path) for node in (inquiry.node, peer))
+    if all(text and text.is_whole for text in texts):  # their lines are compared
         return None
     words = {"path": path, "peer": peer, "node": inquiry.node}
     differs = inquiry.difference(Phrase("{path} differs between {node} and {peer}.", **words), own.source, good.source)

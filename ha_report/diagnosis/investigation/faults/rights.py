@@ -8,27 +8,34 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
+from ha_report.diagnosis.investigation.faults.settings import service_lines
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.history.last_state import cluster_nodes
+from ha_report.incident.lines.named_things import Error
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_lookups import ENTER, READ, WRITE, account_of, first_missing, is_allowed
 from ha_report.incident.nodes.node_paths import (
     from_the_top,
     has_fixed_content,
+    is_below,
     is_program,
     is_volatile,
     provider_of,
     rights_of,
     status_of,
+    statuses_of,
 )
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.system_facts import Account
 from ha_report.incident.nodes.unit_setup import unit_name, unit_on
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.finding import Part
-    from ha_report.incident.system_facts import Account, PathStatus
+    from ha_report.incident.system_facts import PathStatus
 
 OF_ACCOUNT = when_used(r"(?i)(?:^|_)(?:user(?:name)?|pgdba|owner|account|run_?as)$")
+_RUNS_AS = when_used(r"(?i)(?:[\w.]*[._])?(?:user(?:name)?|setuid|run_?as)[ =:]+['\"]?([a-z_][\w-]*)['\"]?(?: \S+)?;?")
 _LETTERS = {READ: "r", WRITE: "w", ENTER: "x"}
 _ANYBODY_RUNS = 0o111
 
@@ -81,14 +88,59 @@ def not_executable(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | Non
     return wrong_rights(inquiry, path, bearing) if status and status.exists and _lacking(None, status, path) else None
 
 
+def closed_to_service(inquiry: Inquiry, path: str) -> Fault | None:
+    """Return the first part of a path that the account of the service may not use."""
+    closed = _first_closed(inquiry, path)
+    return _closed(inquiry, service_account(inquiry), *closed, Bearing.NAMED) if closed else None
+
+
+def foreign_entries(inquiry: Inquiry) -> Fault | None:
+    """Return the entries in a data folder of the service that another account owns, and keeps it from writing."""
+    account = service_account(inquiry) if inquiry.reports(Error.DENIED) else None
+    if account is None or account.uid == 0:
+        return None
+    paths = [path for message in inquiry.messages for path in message.paths]
+    for row in system_of(inquiry.incident, inquiry.node).folder_entries:
+        folder = status_of(inquiry.incident, inquiry.node, row.folder)
+        is_meant = any(is_below(path, row.folder) for path in paths) or not paths
+        if is_meant and folder and folder.owner == account.name != row.owner and "w" not in row.mode[4:]:
+            words = {"path": row.folder, "owner": row.owner, "account": account.name, "node": inquiry.node}
+            fact = Phrase(
+                "{path} belongs to {account}, but {owner} owns {count} of the entries in it on {node}.",
+                count=row.number,
+                **words,
+            )
+            step = Phrase("Give these entries to {account} on {node}:", **words)
+            parts, fix = [inquiry.fact(fact, row.source)], (step, repairs.GIVE_ALL_TO.given(**words))
+            if unlike := _other_uid(inquiry, account, row.folder):
+                return Fault(
+                    Bearing.NAMED,
+                    row.folder,
+                    Phrase("{account} has another user ID on this node, so it may not use {path}", **words),
+                    (*parts, unlike[0]),
+                    (unlike[1],),
+                )
+            title = Phrase("files in {path} belong to {owner} instead of {account}", **words)
+            return Fault(Bearing.NAMED, row.folder, title, tuple(parts), inquiry.here(*fix))
+    return None
+
+
 def service_account(inquiry: Inquiry) -> Account | None:
-    """Return the account under which the service runs, by a parameter, the agent's default or its unit."""
-    settings = {**defaults_of(inquiry.incident, inquiry.trouble), **inquiry.parameters}
+    """Return the account under which the service runs: by a parameter, its unit or its configuration, else by its name."""
+    incident, node = inquiry.incident, inquiry.node
+    settings = {**defaults_of(incident, inquiry.trouble), **inquiry.parameters}
     names = [value for name, value in settings.items() if value and OF_ACCOUNT.search(name)]
     if unit := unit_name(inquiry.trouble.agent):
-        names += [user.value for user in unit_on(inquiry.incident, inquiry.node, unit).all("User")[-1:]]
-    found = (account_of(inquiry.incident, inquiry.node, name) for name in names)
-    return next((account for account in found if account and account.exists), None)
+        names += [user.value for user in unit_on(incident, node, unit).all("User")[-1:] if user.value]
+    names += [found[1] for line in service_lines(inquiry) if (found := _RUNS_AS.fullmatch(line.text))]
+    owners = {status.owner: status for status in statuses_of(incident, node).values()}
+    for name in names or (sorted(inquiry.service_names & owners.keys() - {"root"}) if inquiry.trouble.failure else ()):
+        account = account_of(incident, node, name)
+        if account is None and name in owners:
+            return Account(name, exists=True, source=owners[name].source, uid=0 if name == "root" else None)
+        if account and account.exists:
+            return account
+    return None
 
 
 def _lacking(account: Account | None, status: PathStatus, path: str, *, is_new: bool = False) -> int:
@@ -150,6 +202,7 @@ def _closed(inquiry: Inquiry, account: Account | None, own: PathStatus, bits: in
             step = Phrase("If {path} is meant for this service alone, give it to {account} on {node}:", **words)
         fix = step, *_opened(account, own, letters)
         if own.owner != account.name and (unlike := _other_uid(inquiry, account, own.path)):
+            title = Phrase("{account} has another user ID on this node, so it may not use {path}", **words)
             fault = _fault(inquiry, own, bearing, title, inquiry.fact(fact, own.source), (unlike[1],))
             return fault._replace(parts=(*fault.parts, unlike[0]))
     return _fault(inquiry, own, bearing, title, inquiry.fact(fact, own.source), fix)

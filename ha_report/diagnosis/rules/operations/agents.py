@@ -175,8 +175,8 @@ def _missing(incident: Incident, failures: list[Failure]) -> Conclusion:
         sources=tuple(event for event in lines if _ABSENT.search(agent_message(event)))[:2],
         remedy=(
             *(_other_agent(incident, first) if no_such_agent else ()),
-            *(look_closer(incident, first.resource, first.node, first.time_us) if is_open else ()),
-            *(() if no_such_agent or is_open else _provide(first, nodes, other=other)),
+            *(look_closer(incident, first.resource, first.node, first.time_us) if is_open or other else ()),
+            *(() if no_such_agent or is_open or other else _provide(first, nodes)),
             *clean_up(incident, failures),
         ),
         verify=(*validate(incident, first.resource), watch(incident)),
@@ -216,12 +216,10 @@ def _other_agent(incident: Incident, first: Failure) -> Iterator[str]:
         )
 
 
-def _provide(first: Failure, nodes: str, *, other: bool) -> Iterator[str]:
+def _provide(first: Failure, nodes: str) -> Iterator[str]:
     """Yield how to install what the node lacks: a program, or the service of a unit."""
     kind, _, unit = (first.agent or "").partition(":")
-    if other:
-        yield Phrase("Fix the error that the agent reports on {nodes}.", nodes=nodes)
-    elif kind == "upstart":
+    if kind == "upstart":
         yield Phrase(
             "If the system has systemd and no Upstart, configure {resource} with the class systemd. List the services:",
             resource=first.resource,

@@ -226,7 +226,7 @@ def _of_result(incident: Incident, rule: str, failures: list[Failure]) -> Conclu
         claim=Claim(depth=Depth.FAILURE if is_bare else Depth.CAUSE),
         remedy=(
             *(() if rule == "unexplained" else possibly_running(incident, failures)),
-            *(steps_of(incident, first, answer) if answer else _look_closer(incident, first, reason)),
+            *(steps_of(incident, first, answer) if answer else _look_closer(incident, first)),
             *steps_for_data(incident, first),
             *clean_up(incident, failures),
         ),
@@ -271,9 +271,7 @@ def _returned(failure: Failure, reason: str | None) -> str:
     return Phrase("The agent returned {answer}.", answer=answer_text(failure))
 
 
-def _look_closer(incident: Incident, failure: Failure, reason: str | None) -> Iterator[str]:
-    if reason and failure.operation != "stop":
-        yield Phrase("Fix the error that the agent reports{where}.", where=where([failure]))
+def _look_closer(incident: Incident, failure: Failure) -> Iterator[str]:
     yield from look_closer(incident, failure.resource, failure.node, failure.time_us)
     if failure.operation == "stop" and failure.rc in (OcfRc.INVALID_PARAM, OcfRc.NOT_CONFIGURED):
         yield Phrase(

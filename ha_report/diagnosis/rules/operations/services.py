@@ -228,6 +228,7 @@ def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
         cause=Phrase.joined(
             [
                 Phrase("The cluster had started it and did not stop it{since}.", since=_since(last)),
+                *(_also_ended(failure) for failure in failures[1:] if failure.node != first.node and failure.time_us),
                 Phrase("At that time the log says: {line}.", line=words_of(lines[0]))
                 if lines
                 else ""
@@ -248,6 +249,10 @@ def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
         ),
         references=("OCF resource agent API: 7, OCF_NOT_RUNNING",),
     )
+
+
+def _also_ended(failure: Failure) -> Phrase:
+    return Phrase("On {node}, it was found stopped at {time}.", node=failure.node, time=clock(failure.time_us))
 
 
 def _command_to_end(incident: Incident, trouble: Trouble) -> Change | None:

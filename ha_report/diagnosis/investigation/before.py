@@ -1,0 +1,115 @@
+"""What came just before a trouble that has no reason of its own: an earlier failure, or a scheduled job."""
+
+from __future__ import annotations
+
+import posixpath
+from collections import defaultdict
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
+from ha_report.files.safe_regex import when_used
+from ha_report.incident import troubles
+from ha_report.incident.cache import per_incident
+from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_at, stamp_of, stamps_of
+from ha_report.incident.lines.system_log import system_lines
+from ha_report.incident.model import Evidence, Source
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.operations.run_periods import last_good_stay
+from ha_report.incident.phrases import shortened
+from ha_report.times import SECOND, microseconds
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+    from ha_report.incident.operations.failure import Failure
+    from ha_report.incident.trouble import Trouble
+
+_REACTION = 30 * SECOND  # from a failed monitor to the begin of the stop that it causes
+_SLACK_S, _LONGEST_S = 2, 30  # from a job to the monitor that finds the service dead, beyond its interval and at all
+_ZONE_STEP_S = 900
+_MOST_DEATHS, _MOST_JOB_LINES = 5, 5000
+_CRON = when_used(r"(?i)\bCROND?\[\d+\]: \(\S+\) CMD \((?P<job>.+)\)")
+_TIMER = when_used(r"systemd\[1\]: Starting (?P<job>.+?)(?: - .*|\.\.\.)$")  # jobs.txt has only the units of timers
+
+
+def failure_before(incident: Incident, trouble: Trouble) -> Trouble | None:
+    """Return the failed monitor because of which the cluster ran a stop."""
+    if trouble.operation != "stop" or trouble.period is None:
+        return None
+    begin_us, end_us = trouble.period
+    monitors = _monitors(incident).get((trouble.resource, trouble.node), ())
+    found = (each for each in monitors if any(begin_us - _REACTION <= time_us <= end_us for time_us in _times(each)))
+    return next((troubles.of_failure(incident, each) for each in found), None)
+
+
+@per_incident
+def _monitors(incident: Incident) -> dict[tuple[str | None, str | None], list[Failure]]:
+    found: dict[tuple[str | None, str | None], list[Failure]] = defaultdict(list)
+    for failure in failures(incident):
+        if failure.operation == "monitor" and not failure.is_probe:
+            found[failure.resource, failure.node].append(failure)
+    return found
+
+
+def _times(failure: Failure) -> list[int]:
+    return [microseconds(run.time) for run in failure.operations if run.time is not None]
+
+
+@per_incident
+def job_before(incident: Incident, trouble: Trouble) -> Hypothesis | None:
+    """Return the job that ran right before a monitor failed: a likely cause if it did so each time, else a coincidence."""
+    failure = trouble.failure
+    if failure is None or failure not in _monitors(incident).get((trouble.resource, trouble.node), ()):
+        return None
+    deaths = _times(failure)[:_MOST_DEATHS]
+    before = [dict(_jobs(incident, trouble, time_us)) for time_us in deaths]
+    common = [job for job in (before[0] if before else ()) if all(job in jobs for jobs in before)]
+    if not common:
+        return None
+    proof = tuple(dict.fromkeys(jobs[common[0]] for jobs in before))
+    words = {"job": shortened(common[0]), "node": trouble.node, "resource": trouble.resource, "count": len(proof)}
+    if len(proof) == 1 or len(common) > 1:
+        if len(deaths) > len(proof) or not last_good_stay(incident, failure.resource, None, None):
+            return None
+        sentence = Phrase("The scheduled job {job} ran on {node} just before. That may be a coincidence.", **words)
+        return Hypothesis(Basis.COINCIDENCE, "possible", "", parts=(Part(Aspect.OPEN, sentence, proof),))
+    sentence = Phrase(
+        "The scheduled job {job} ran on {node} seconds before each of {count} failures. Only the times link the two.",
+        **words,
+    )
+    step = Phrase(
+        "Check whether {job} signals or stops the service of {resource}, or removes its files. If so, change that job on all nodes.",
+        **words,
+    )
+    program = posixpath.basename(common[0].partition(" ")[0]) if common[0].startswith("/") else words["job"]
+    clause = Phrase("it fails each time that the scheduled job {job} runs", job=program)
+    return Hypothesis(
+        Basis.COINCIDENCE, "likely", clause, parts=(Part(Aspect.CAUSE, sentence, proof),), fix=(step,), key=(common[0],)
+    )
+
+
+def _jobs(incident: Incident, trouble: Trouble, time_us: int) -> Iterator[tuple[str, Evidence]]:
+    """Yield the jobs that began since the last monitor before the one at `time_us`."""
+    interval_s = (trouble.failure.first.interval_ms or 10_000) // 1000 if trouble.failure else 0
+    ahead = (first.second - (trouble.time_us or 0) // SECOND for first in stamps_of(incident, trouble))
+    zones_s = {0, *(round(seconds / _ZONE_STEP_S) * _ZONE_STEP_S for seconds in ahead)}
+    clocks = [Stamp((time_us // SECOND + zone_s) % DAY_S, None) for zone_s in zones_s]
+    days = {stamp_at(time_us, incident.zone).day, stamp_at(time_us).day, None}
+    of_cron = system_lines(incident, trouble.node, time_us, _CRON)
+    for line in (*of_cron, *_listed_jobs(incident, trouble.node)):
+        written, found = stamp_of(line.text), _CRON.search(line.text) or _TIMER.search(line.text)
+        if (
+            written
+            and found
+            and written.day in days
+            and any(written.is_near(clock, min(interval_s + _SLACK_S, _LONGEST_S), 0) for clock in clocks)
+        ):
+            yield found["job"].strip().removesuffix(" ..."), line
+
+
+@per_incident
+def _listed_jobs(incident: Incident, node: str | None) -> list[Evidence]:
+    files = (each.path for each in incident.inputs if each.node == node and each.format == "system-jobs")
+    return [line for file in files for line in incident.quotes.around(Source(file, 1), 0, _MOST_JOB_LINES)]

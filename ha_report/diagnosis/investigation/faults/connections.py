@@ -1,0 +1,154 @@
+"""Follows a refused connection to its other end: who listens on that port, on which address, and since when."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import networking
+from ha_report.diagnosis.advice.constraints import add_order
+from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.settings import has_word, where_set
+from ha_report.incident.config_differences import config_files
+from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.constraints import is_tied, outermost
+from ha_report.incident.history.last_state import cluster_nodes
+from ha_report.incident.history.stays import stays_of
+from ha_report.incident.nodes.node_lookups import listeners_on
+from ha_report.incident.nodes.node_network import network_at
+from ha_report.incident.phrases import clock
+from ha_report.incident.service_names import is_one_of, service_names
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.configuration import ListeningPort
+
+_ANY_ADDRESS = ("0.0.0.0", "::", "*", "")  # noqa: S104 - not bound
+_SIDE_BY_SIDE = 120 * SECOND  # a start that ends later is not of the same transition
+
+
+def connection_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
+    """Yield why a port on a node of the cluster refused the resource."""
+    for message in inquiry.messages if inquiry.node == inquiry.trouble.node else ():
+        if "refused" in message.words.lower():
+            address = next(map(str, message.addresses), None)
+            is_local = address is None and any(name in message.words for name in ("127.0.0.1", "localhost", "::1"))
+            host = inquiry.node if is_local else _holder(inquiry, address)
+            yield from (_refused(inquiry, host, address, port) for port in message.ports if host)
+
+
+def _holder(inquiry: Inquiry, address: str | None) -> str | None:
+    networks = ((node, network_at(inquiry.incident, node, None)) for node in cluster_nodes(inquiry.incident))
+    return next((node for node, network in networks if address and network and network.holds(address)), None)
+
+
+def _refused(inquiry: Inquiry, host: str, address: str | None, port: int) -> Fault | None:
+    listeners = [row for row in listeners_on(inquiry.incident, host, port) if row.protocol.startswith("tcp")]
+    if not listeners:
+        return _only_on_peer(inquiry, host, port)
+    if _is_own(inquiry, listeners[0]):
+        return None
+    reached = (
+        row for row in listeners if _address(row) in (*_ANY_ADDRESS, *([address] if address else ["127.0.0.1", "::1"]))
+    )
+    if listener := next(reached, None):
+        return _too_early(inquiry, host, listener)
+    return _other_address(inquiry, host, address or "127.0.0.1", listeners[0])
+
+
+def _address(listener: ListeningPort) -> str:
+    return listener.address.partition("%")[0].strip("[]").removeprefix("::ffff:")
+
+
+def _is_own(inquiry: Inquiry, listener: ListeningPort) -> bool:
+    return is_one_of((listener.process or "").lower(), inquiry.service_names)
+
+
+def _owner(inquiry: Inquiry, listener: ListeningPort) -> str | None:
+    """Return the resource whose service listens, if only one has its name."""
+    incident, process = inquiry.incident, (listener.process or "").lower()
+    owners = {
+        resource.id
+        for configuration in configurations(incident)
+        for resource in configuration.resources
+        if resource.agent and resource.id != inquiry.resource
+        if is_one_of(process, service_names(incident, resource.id, resource.agent))
+        or resource.parameters.get("port") == str(listener.port)
+    }
+    return owners.pop() if len(owners) == 1 else None
+
+
+def _other_address(inquiry: Inquiry, host: str, address: str, listener: ListeningPort) -> Fault:
+    server, bound = listener.process or Phrase("the server"), _address(listener)
+    words = {
+        "server": _owner(inquiry, listener) or server,
+        "address": address,
+        "port": listener.port,
+        "bound": bound,
+        "node": host,
+    }
+    title = Phrase("nothing listens on {address}:{port}, as {server} listens on {bound} only", **words)
+    fact = Phrase("On {node}, {process} listens on {bound}:{port}.", process=server, **words)
+    files = (file for path, file in config_files(inquiry.incident, host).items() if (listener.process or "\0") in path)
+    line = next((line for file in files for line in file.lines if has_word(line.text, bound)), None)
+    if line:
+        step = Phrase(
+            "Make {server} listen on {address}: correct line {line} of {path} on {node}, and have the cluster restart it.",
+            line=line.number,
+            path=line.path,
+            **words,
+        )
+    else:
+        step = Phrase(
+            "Make {server} listen on {address} in its configuration on {node}, and have the cluster restart it.",
+            **words,
+        )
+    parts = inquiry.fact(fact, listener.source), *(where_set(inquiry._replace(node=host), line) if line else ())
+    verify = Phrase("{server} must be listening on {address}:{port}:", **words), networking.LISTENERS.on(host)
+    return Fault(Bearing.PROVED, f"{address}:{listener.port}", title, parts, (step,), verify)
+
+
+def _too_early(inquiry: Inquiry, host: str, listener: ListeningPort) -> Fault | None:
+    """Return the missing order, if the server listens now, but finished its start only after the resource began its own."""
+    incident, period, owner = inquiry.incident, inquiry.trouble.period, _owner(inquiry, listener)
+    if (
+        owner is None
+        or period is None
+        or inquiry.trouble.operation != "start"
+        or is_tied(incident, "order", inquiry.resource, owner)
+    ):
+        return None
+    stays = (stay for stay in stays_of(incident, owner) if stay.node == host and stay.first.is_exact)
+    stay = next((stay for stay in stays if period.begin_us < stay.begin_us < period.end_us + _SIDE_BY_SIDE), None)
+    if stay is None:
+        return None
+    words = {"resource": inquiry.resource, "server": owner, "port": listener.port, "node": host}
+    fact = Phrase(
+        "{server} listens on port {port}, but its start on {node} ended only at {time}.",
+        time=clock(stay.begin_us),
+        **words,
+    )
+    first, then = outermost(incident, owner), outermost(incident, inquiry.resource)
+    if first == then or is_tied(incident, "order", owner, inquiry.resource):
+        title = Phrase("it needs {server}, but is ordered to start before it", **words)
+        fix: tuple[str, ...] = (
+            Phrase("Change the group or the order constraint, so that {server} starts before {resource}.", **words),
+        )
+    else:
+        title = Phrase("it started before {server}, which it needs, as no order constraint makes it wait", **words)
+        fix = Phrase("Make {resource} start after {server}:", **words), *add_order(incident, first, inquiry.resource)
+    return Fault(Bearing.PROVED, owner, title, (inquiry.fact(fact, listener.source, stay.source),), fix)
+
+
+def _only_on_peer(inquiry: Inquiry, host: str, port: int) -> Fault | None:
+    """Return a server outside the cluster that runs on the other node, but not on this one."""
+    for peer in inquiry.peers if host == inquiry.node and listeners_on(inquiry.incident, host) else ():
+        for listener in listeners_on(inquiry.incident, peer, port):
+            if listener.process and not _is_own(inquiry, listener) and not _owner(inquiry, listener):
+                words = {"process": listener.process, "port": port, "node": host, "peer": peer}
+                differs = Phrase("{process} listens on port {port} on {peer}; on {node}, nothing does.", **words)
+                step = Phrase("Start {process} on {node}, on port {port}, and have it start at boot.", **words)
+                title = Phrase("{process} does not listen on port {port} there", **words)
+                return Fault(Bearing.NAMED, str(port), title, (inquiry.difference(differs, listener.source),), (step,))
+    return None

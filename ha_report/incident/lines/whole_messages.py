@@ -1,0 +1,104 @@
+"""Reads a message of several lines by its shape: stack traces, DETAIL and HINT, indented lines, and the program's advice."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.lines.message_clarity import Clarity, clarity
+from ha_report.incident.lines.message_form import clause_of
+
+_SEARCHED = 2048  # characters of a line
+_MOST_JOINED = 6  # lines of prose
+_INDENTED = when_used(r"(?:[^\[]{0,120}\[\d+\]: )?(?:[ \t]|#011)")  # also behind the header of a system log
+_TRACEBACK = "Traceback (most recent call last)"
+# Of Java and JavaScript, Python, Ruby and Go.
+_FRAME = when_used(
+    r"(?:#011|\s)*(?:at (?:async |new )?\S+ ?\(.*\)|at \S+:\d+|\.\.\. \d+ (?:more|common frames)|File \".*\", line \d|[~^]+$"
+    r"|from \S+:\d+:in |goroutine \d+ \[|\S+\.go:\d+)"
+)
+_EXCEPTION = when_used(
+    r"(?:#011|\s)*(?:Caused by: |Exception in thread \"[^\"]*\" )?(?:[a-z_][\w$]*\.)*(?P<words>(?:[A-Z][\w$]*)?(?:Error|Exception)(?:: .*|$))"
+    r"|\S+:\d+:in [`'][^']*': (?P<of_ruby>.* \([A-Z][\w:]*\))$"
+)
+_ADDITION = when_used(r"(?:^|[\] ])(?P<kind>DETAIL|HINT): +(?P<words>.*)")
+_SENTENCE_END = when_used(r"(?<=[.!?;]) +(?=[A-Z])")
+_ADVICE = when_used(
+    r"(?i)(?:^|[:,;] (?:then )?|\bplease |\byou (?:must|should|need to|can|may|might)(?: need to| want to| have to)? )"
+    r"(?:(?:re-?)?run|use|try|delete|remove|set|increase|raise|reduce|make (?:a|sure)|add|install|execute|consider|create|upgrade|specify)"
+    r" (?!of\b|failed|error|to\b|again|later)\S+"
+)
+_ONLY_POINTS = when_used(
+    r"(?i)--help|\s-h\b|for (?:more )?(?:details|information|help)\W*$|journalctl|systemctl status"
+)
+
+
+class Whole(NamedTuple):
+    """A message, with the places of its lines among those that were given."""
+
+    places: range
+    deciding: int  # the place of the line that has `words`
+    words: str
+    hint: str = ""
+    is_exception: bool = False
+
+
+def whole_messages(lines: Sequence[tuple[str, str]]) -> Iterator[Whole]:
+    """Yield the messages in consecutive lines of one program; each line is given whole, and without its header."""
+    first = 0
+    for place in range(1, len(lines) + 1):
+        if place == len(lines) or not _continues(lines[first], lines[place - 1], lines[place]):
+            yield _read(range(first, place), [message[:_SEARCHED] for _, message in lines[first:place]])
+            first = place
+
+
+def is_frame(message: str) -> bool:
+    """Say whether a line of a stack trace only tells where the program was."""
+    return _FRAME.match(message[:_SEARCHED]) is not None
+
+
+def _continues(head: tuple[str, str], before: tuple[str, str], line: tuple[str, str]) -> bool:
+    text, message = line
+    is_indented = _INDENTED.match(text) is not None
+    if _TRACEBACK in head[1]:  # the exception is the first line that is not indented
+        return before is head or _INDENTED.match(before[0]) is not None
+    if _TRACEBACK in message:
+        return False
+    if is_frame(message) or _ADDITION.search(message[:_SEARCHED]) or message.lstrip().startswith("Caused by: "):
+        return True
+    if (found := _EXCEPTION.match(message[:_SEARCHED])) and found["of_ruby"]:
+        return is_frame(before[1])
+    is_below_its_report = found is not None and before is head and not _EXCEPTION.match(head[1][:_SEARCHED])
+    return is_below_its_report or (is_indented and not _INDENTED.match(head[0]))
+
+
+def _read(places: range, messages: Sequence[str]) -> Whole:
+    if _TRACEBACK in messages[0] and len(messages) > 1 and not is_frame(messages[-1]):
+        return Whole(places, places[-1], clause_of(messages[-1]), is_exception=True)
+    matches = zip(places, map(_EXCEPTION.match, messages), strict=True)
+    exceptions = [(place, found["words"] or found["of_ruby"]) for place, found in matches if found]
+    if exceptions:  # the innermost one, unless only one further out has a reason in its text
+        place, words = max(
+            reversed(exceptions),
+            key=lambda each: clarity(each[1].split(": ", 1)[-1].replace("Error: ", "")) >= Clarity.REASON,
+        )
+        return Whole(places, place, clause_of(words), is_exception=True)
+    words, hint = clause_of(messages[0]), ""
+    for message in [message for message in messages[1:] if not is_frame(message)][:_MOST_JOINED]:
+        addition = _ADDITION.search(message)
+        if addition and addition["kind"] == "HINT":
+            hint = " ".join(addition["words"].split())
+        elif hint and not addition:
+            hint += f" {message.strip()}"
+        else:
+            words += f": {addition['words']}" if addition else f" {message.strip()}"
+    return Whole(places, places[0], clause_of(words) if len(messages) > 1 else words, hint.rstrip(". "))
+
+
+def advice_in(message: str) -> str | None:
+    """Return the sentence in which a program says what to do."""
+    for sentence in _SENTENCE_END.split(message[:_SEARCHED]):
+        if (found := _ADVICE.search(sentence)) and not _ONLY_POINTS.search(sentence):
+            return sentence[found.start() + 1 if found[0][0] in ":;" else 0 :].strip(" .")
+    return None
