@@ -30,7 +30,9 @@ _REACTION = 30 * SECOND  # from a failed monitor to the begin of the stop that i
 _SLACK_S, _LONGEST_S = 2, 30  # from a job to the monitor that finds the service dead, beyond its interval and at all
 _ZONE_STEP_S = 900
 _MOST_DEATHS, _MOST_JOB_LINES = 5, 5000
+_LOGS_OF_CRON = ("syslog", "messages", "cron", "cron.log")
 _CRON = when_used(r"(?i)\bCROND?\[\d+\]: \(\S+\) CMD \((?P<job>.+)\)")
+_ANY_JOB = when_used(r" CMD \(|: Starting ")
 _TIMER = when_used(r"systemd\[1\]: Starting (?P<job>.+?)(?: - .*|\.\.\.)$")  # jobs.txt has only the units of timers
 
 
@@ -68,7 +70,7 @@ def job_before(incident: Incident, trouble: Trouble) -> Hypothesis | None:
     common = [job for job in (before[0] if before else ()) if all(job in jobs for jobs in before)]
     if not common:
         return None
-    proof = tuple(dict.fromkeys(jobs[common[0]] for jobs in before))
+    proof = tuple({jobs[common[0]].text: jobs[common[0]] for jobs in before}.values())
     words = {"job": shortened(common[0]), "node": trouble.node, "resource": trouble.resource, "count": len(proof)}
     if len(proof) == 1 or len(common) > 1:
         if len(deaths) > len(proof) or not last_good_stay(incident, failure.resource, None, None):
@@ -111,5 +113,11 @@ def _jobs(incident: Incident, trouble: Trouble, time_us: int) -> Iterator[tuple[
 
 @per_incident
 def _listed_jobs(incident: Incident, node: str | None) -> list[Evidence]:
-    files = (each.path for each in incident.inputs if each.node == node and each.format == "system-jobs")
-    return [line for file in files for line in incident.quotes.around(Source(file, 1), 0, _MOST_JOB_LINES)]
+    """Return the lines on jobs in jobs.txt, and those of cron at the end of a system log, which may have no event."""
+    found: list[Evidence] = []
+    for file in incident.inputs:
+        is_list = file.format == "system-jobs"
+        if file.node == node and file.skipped is None and (is_list or posixpath.basename(file.path) in _LOGS_OF_CRON):
+            end = Source(file.path, max(file.lines, 1))
+            found += incident.quotes.matching(end, _MOST_JOB_LINES, _ANY_JOB if is_list else _CRON)
+    return found

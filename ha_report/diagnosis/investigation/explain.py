@@ -99,7 +99,7 @@ def _of_earlier(incident: Incident, trouble: Trouble, confidence: str) -> Hypoth
         confidence=OPEN_CAUSE if confidence == OPEN_CAUSE else "likely",
         clause=Phrase("it had just failed its monitor, as {why}", why=cause.clause),
         cause=Phrase.joined([sentence, cause.cause]),
-        said=found.headline or cause.said,
+        said=cause.said or found.headline,
         row=None,
         time_helps=False,
     )

@@ -31,6 +31,8 @@ from ha_report.incident.nodes.node_paths import (
     status_of,
     statuses_of,
 )
+from ha_report.incident.operations.run_periods import last_good_start
+from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -94,13 +96,14 @@ def _configured_paths(inquiry: Inquiry) -> list[str]:
 
 def _closed_since(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Yield the paths in the configuration that were closed to the service since it last started, if no message tells more."""
+    worked_us = last_good_start(inquiry.incident, inquiry.resource, None, inquiry.trouble.time_us) or 0
     is_open = not any(
         message.paths or (Error.DENIED not in message.errors and clarity(message.words) >= Clarity.EVENT)
         for message in inquiry.messages
     )
-    for path in _configured_paths(inquiry) if is_open and inquiry.worked_us else ():
+    for path in _configured_paths(inquiry) if is_open and worked_us else ():
         status = status_of(inquiry.incident, inquiry.node, path)
-        if status and status.exists and has_fixed_content(path) and not inquiry.is_as_before(status):
+        if status and status.exists and has_fixed_content(path) and (status.changed_us or 0) + SECOND >= worked_us:
             yield closed_to_service(inquiry, path)
 
 

@@ -31,7 +31,7 @@ _OF_PROGRAMS = ("/usr/lib", "/usr/lib64", "/usr/share", "/etc/init.d")
 _SCRIPTS = (".py", ".sh", ".pl", ".rb", ".js", ".go", ".c", ".php")
 _MOST_LINES = 3  # that are quoted
 _WORD = when_used(r"[\w/][\w./-]*\w")
-_DISTINCTIVE = when_used(r".*(?:[a-z][_./-][a-z]|[a-z][A-Z]|\d\d)")  # no word of ordinary prose
+_DISTINCTIVE = when_used(r".*(?:[a-z][_./-][a-z]|[a-z][A-Z]|\d{4}|\d\.\d+\.\d)")  # no word of ordinary prose
 _QUOTED = when_used(r"[\"'`]([\w./-]{3,80})[\"'`]")
 _LINE_NUMBER = when_used(r"(?i)\bline:? (\d{1,6})\b")
 _OLD_VALUE = when_used(r"[\d.]{4,}|[\da-f]*:[\da-f:]+|/.+/.+|[\w-]+(?:\.[\w-]+)+")  # a port, address, path or host
@@ -152,7 +152,7 @@ def _is_named(inquiry: Inquiry, difference: LineDifference) -> bool:
 def _names(message: Message, word: str) -> bool:
     if _DISTINCTIVE.match(word):
         return has_word(message.words, word) or ("_" in word and has_word(message.words, word.replace("_", " ")))
-    return word in _QUOTED.findall(message.words)
+    return word in (*_QUOTED.findall(message.words), *map(str, message.ports))
 
 
 def _title(difference: LineDifference, peer: str) -> Phrase:
@@ -254,7 +254,7 @@ def _mentioned(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fault | None:
         return None
     fix = (
         Phrase(
-            'Check line {line} of {path} on {node}, which the message is about: "{text}".',
+            'Check line {line} of {path} on {node}, which matches the message: "{text}".',
             node=inquiry.node,
             **_words(line),
         )
