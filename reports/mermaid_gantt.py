@@ -36,6 +36,7 @@ STATES = {
     "standby": "standby",
     "maintenance": "maintenance",
     "shutdown": "shut down",
+    "booted": "booted, outside the cluster",
     "offline": "offline",
     "lost": "lost",
     "unclean": "unclean",

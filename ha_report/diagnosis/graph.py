@@ -218,6 +218,7 @@ def _is_unexplained_later_on_its_node(incident: Incident, cause: Finding, effect
 TESTS: dict[str, Callable[[Incident, Finding, Finding], bool]] = {
     "always": lambda _incident, _cause, _effect: True,
     "a_node_is_absent": lambda incident, _cause, effect: bool(_absent_nodes(incident, effect)),
+    "cause_on_absent_node": lambda incident, cause, effect: cause.node in _absent_nodes(incident, effect),
     "error_on_absent_node": _is_error_on_absent_node,
     "about_unexplained_resource": _is_about_unexplained_resource,
     "right_after_on_its_node": _is_right_after_on_its_node,

@@ -15,6 +15,7 @@ from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.downtime import is_history
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.overtaken import is_quotation_overtaken
+from ha_report.incident.history.present import starts_under_way
 from ha_report.incident.history.service_state import down_resources, impaired_resources
 from ha_report.incident.nodes.lost_nodes import tells_loss_of_node
 from ha_report.incident.nodes.quorum import needs_quorum
@@ -134,13 +135,19 @@ def _outage(
         return Outage.OVER
     name = base_name(finding.resource or "")
     node_is_up = is_node_up(incident, finding.node) if rule.until_node_returns and finding.node else None
-    if is_history(incident, name, microseconds(finding.time)) if name and finding.time else not name and node_is_up:
-        return Outage.OVER
     impaired = affected_resources(incident, finding) & impaired_resources(incident)
+    is_back = not name and node_is_up and not (impaired and finding.claim.topic == Topic.LOST_NODE)
+    if is_history(incident, name, microseconds(finding.time)) if name and finding.time else is_back:
+        return Outage.OVER
     if impaired and name not in restarted:
         is_held_anyway = name in held and finding.claim.topic != Topic.HELD_BACK
-        # The cluster does not wait for a node that is known to be down.
-        is_sure = node_is_up is not False and not is_held_anyway and not may_all_be_recovered(incident, name)
+        # The cluster does not wait for a node that is known to be down, but it may still be recovering from its loss.
+        is_recovering = any(base_name(start.resource or "") in impaired for start, _ in starts_under_way(incident))
+        is_sure = (
+            (node_is_up is not False or is_recovering)
+            and not is_held_anyway
+            and not may_all_be_recovered(incident, name)
+        )
         return Outage.KEEPS_ONE_DOWN if is_sure and impaired & down_resources(incident) else Outage.MAY_KEEP_ONE_DOWN
     places = whereabouts(incident, name)
     if impaired or not places.running or finding.node in places.possibly:

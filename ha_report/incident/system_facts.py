@@ -143,6 +143,23 @@ class FolderEntries(NamedTuple):
     source: Source
 
 
+class ListedBoot(NamedTuple):
+    """A boot in the list of the journal or of wtmp."""
+
+    first_us: int
+    last_us: int | None  # of its last entry in the journal
+    source: Source
+
+
+class Panic(NamedTuple):
+    """A panic of the kernel, as kdump or pstore saved it."""
+
+    saved_us: int | None
+    reason: str
+    module: str | None  # in which the fault happened
+    sources: tuple[Source, ...]
+
+
 class AgentParameter(NamedTuple):
     """A parameter as the meta-data of its agent describes it."""
 
@@ -208,4 +225,6 @@ class SystemFacts(NamedTuple):
     security_modes: tuple[Setting, ...] = ()  # "SELinux", "AppArmor", "AppArmor /usr/sbin/named"
     denials: tuple[Denial, ...] = ()
     needs: tuple[Need, ...] = ()
+    boots: tuple[ListedBoot, ...] = ()
+    panics: tuple[Panic, ...] = ()
     undecoded: tuple[Source, ...] = ()

@@ -38,6 +38,7 @@ _GROUPS = {
     "@pacemaker": PACEMAKER,
     "@starts-and-stops": (
         "stack-started", "stack-stopping", "stack-stopped", "node-shutdown-requested", "daemon-stopping",
+        "member-stopping",
     ),
 }  # fmt: skip
 _CONFIGURE = ("set_parameter", "delete_parameter", "set_meta", "set_clone_meta")

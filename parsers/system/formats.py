@@ -10,6 +10,7 @@ from collections.abc import Callable, Sequence
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.system_facts import SystemFacts
 from parsers.system import (
+    boots,
     package_logs,
     paths,
     resource_needs,
@@ -39,6 +40,8 @@ SYSTEM_READERS: dict[str, _Reader] = {
     PACKAGE_LOG: package_logs.read,
     "system-sudo-log": sudo_lines.read,
     "system-sudo": sudo_lines.read,
+    "system-boots": boots.listed,
+    "system-crash": boots.panics,
     "system-paths": _timeless(paths.read),
     "system-listing": _timeless(paths.read_listing),
     "system-passwd": _timeless(resource_needs.passwd_and_group),
@@ -55,8 +58,8 @@ SYSTEM_READERS: dict[str, _Reader] = {
     UNITS: _timeless(unit_settings.read),
     "system-security": _timeless(security.modes),
     "system-denials": _timeless(security.denials),
-    # These make no events, whatever their lines say.  Those of a crash have no time, and may be years old.
-    **{f"system-{name}": _no_facts for name in ("boots", "crash", "bonds", "sar", "jobs")},
+    # These make no events, whatever their lines say.
+    **{f"system-{name}": _no_facts for name in ("bonds", "sar", "jobs")},
 }
 _FIRST_LINE = when_used(rf"# ha-report: (?P<name>[a-z-]+)$|{package_logs.FIRST_LINE}")
 

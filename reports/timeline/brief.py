@@ -11,7 +11,9 @@ if TYPE_CHECKING:
     from reports.report_data import Lane, Timeline
 
 MOST_NODES, MOST_LANES = 2, 4
-_NODE_TROUBLE = frozenset({"lost", "fenced", "unclean", "cut-off", "offline", "shutdown", "standby", "maintenance"})
+_NODE_TROUBLE = frozenset(
+    {"lost", "fenced", "unclean", "cut-off", "offline", "shutdown", "booted", "standby", "maintenance"}
+)
 _TROUBLE = frozenset({"down", "unsure", "possibly", "twice", "promoted-twice"})
 _FAILURES = frozenset({"failed", "not-fenced"})
 _PROBLEMS = _FAILURES | {"lost", "fenced", "quorum-lost"}

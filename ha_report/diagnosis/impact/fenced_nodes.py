@@ -8,7 +8,9 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.incident.configuration_lookups import parents_of, properties_of
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.history.boot_ends import boot_after
 from ha_report.incident.history.downtime import downtime_after_leaving
+from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.present import may_still_run
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fence_devices import fencing_is_off
@@ -49,7 +51,8 @@ def how_it_was_fenced(incident: Incident, departure: Departure, fence: Fencing |
             if properties_of(incident)
             else Phrase("These files do not show whether it was fenced.")
         )
-    if departure.kind == "lost" and departure.back_us is None:
+    is_accounted_for = departure.back_us or boot_after(incident, departure) or is_node_up(incident, departure.node)
+    if departure.kind == "lost" and not is_accounted_for:
         yield Phrase("If it is only cut off, it may still be running its resources.")
 
 

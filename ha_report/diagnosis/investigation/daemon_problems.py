@@ -113,17 +113,27 @@ def _reported(incident: Incident) -> list[DaemonProblem]:
         *_other_pasted_lines(incident),
     ):
         match = symptom_of(event.program, event.text[:LONGEST])
-        if match is None or is_about_other_unit(incident, event.program, event.text):
+        if match is None or _was_retried(incident, event) or is_about_other_unit(incident, event.program, event.text):
             continue
         symptom, names = match
         kind = symptom.id, event.writer
-        key = (*kind, *sorted((name, value) for name, value in names.items() if name in symptom.title_names))
+        key = (*kind, *sorted({value for name, value in names.items() if name in symptom.title_names}))
         if key not in groups:
             kinds[kind] += 1
             key = key if kinds[kind] <= _MOST else (*kind, "others")
         groups[key].append(event)
         found.setdefault(key, match)
     return [_problem(incident, *found[key], _each_once(events)) for key, events in groups.items()]
+
+
+def _was_retried(incident: Incident, event: Event) -> bool:
+    """Say whether sbd only waited for its disk at boot: Pacemaker, which starts after it, followed."""
+    if event.time_us is None or "otherwise retrying" not in event.text:
+        return False
+    starts = between(
+        written_by(incident, event.writer or "", ("stack-started",)), event.time_us, event.time_us + _JOINED
+    )
+    return any(start.program == "pacemakerd" for start in starts)
 
 
 def _other_pasted_lines(incident: Incident) -> Iterator[Event]:

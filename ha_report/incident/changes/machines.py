@@ -7,8 +7,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.change import BOOT, CHANGED, COMMAND, FILE, KERNEL, PACKAGE, Change
-from ha_report.incident.event_lookups import events_of
-from ha_report.incident.model import Source
+from ha_report.incident.nodes.boots import boots_by_node
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.system_facts import PathStatus, SystemFacts
 from ha_report.times import SECOND
@@ -16,7 +15,6 @@ from ha_report.times import SECOND
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
-_SAME_BOOT = 60 * SECOND  # the journal and a syslog date the kernel's first line differently
 # What running programs write themselves.
 _WRITTEN = when_used(r"/(?:var/(?!www/)|run/|dev/|proc/|sys/|tmp/)|.*(?:\.(?:pid|log|lock|state|sock)$|/logs?/)")
 _PASSING = when_used(r"/(?:(?:var/)?run|dev|proc|sys)/|.*\.(?:pid|lock|state|sock)$")
@@ -77,15 +75,8 @@ def _commands(facts: SystemFacts) -> Iterator[Change]:
 
 
 def _boots(incident: Incident) -> Iterator[Change]:
-    latest: dict[str, Change] = {}
-    for event in events_of(incident, "booted"):
-        if event.time_us is None or event.writer is None:
-            continue
-        node, last = event.writer, latest.get(event.writer)
-        if last and last.after == event.value and event.time_us - last.time_us < _SAME_BOOT:
-            continue
-        boot = Change(event.time_us, BOOT, "booted", node, after=event.value, node=node)
-        if last and last.after != event.value:
-            boot = boot._replace(kind=KERNEL, effect=CHANGED, before=last.after)
-        latest[node] = boot
-        yield boot._replace(sources=(Source(event.file, event.line),))
+    for node, boots in boots_by_node(incident).items():
+        for before, boot in zip([None, *boots], boots, strict=False):
+            change = Change(boot.time_us, BOOT, "booted", node, after=boot.kernel, node=node, sources=(boot.source,))
+            is_new = before and before.kernel and boot.kernel and before.kernel != boot.kernel
+            yield change._replace(kind=KERNEL, effect=CHANGED, before=before.kernel) if before and is_new else change

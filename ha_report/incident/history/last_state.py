@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from itertools import takewhile
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -19,6 +20,7 @@ from ha_report.times import SECOND
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
+_DOWN = (Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED)
 _SAME_END = 60 * SECOND  # between the ends of the logs of one collection
 
 
@@ -116,7 +118,14 @@ def is_node_up(incident: Incident, node: str) -> bool | None:
         return has_own_status or history.times.covers(node, (incident.window_us[1] or 0) - _SAME_END) or None
     if last.state == Membership.OFFLINE:  # without fencing, a lost node is shown as offline, too
         return None if fencing_is_off(incident) and not has_stopped_cluster(incident, node) else False
-    return {Membership.ONLINE: True, Membership.SHUT_DOWN: False, Membership.FENCED: False}.get(last.state)
+    return False if last.state in _DOWN else last.state == Membership.ONLINE or None
+
+
+def state_before(incident: Incident, node: str, time_us: int) -> Membership | None:
+    """Return the state of a node just before a time; None if the files begin later."""
+    periods = history_of(incident).nodes.get(node, ())
+    place = bisect_left(periods, time_us, key=lambda period: period.begin_us or 0)
+    return periods[place - 1].state if place else None
 
 
 def has_stopped_cluster(incident: Incident, node: str) -> bool:

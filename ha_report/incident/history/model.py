@@ -81,6 +81,7 @@ class Membership(Enum):
     LEFT = "left"  # it sent a leave message; no line shows a shutdown
     SHUT_DOWN = "shutdown"
     FENCED = "fenced"
+    BOOTED = "booted"  # the machine is up, and its cluster has not started
     OFFLINE = "offline"  # a status shows it so, and no line shows why
     UNKNOWN = "unknown"  # the nodes whose logs showed it were down for a time
 

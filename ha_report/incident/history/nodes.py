@@ -15,6 +15,7 @@ from ha_report.incident.history.log_times import OF_CONTROLLER, LogTimes, joined
 from ha_report.incident.history.model import AWAY, Membership, NodePeriod, Span
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.model import MEMBER, Event, Source
+from ha_report.incident.nodes.boots import Boot, boots_by_node
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.membership_views import separate_memberships
 from ha_report.incident.nodes.partitions import departures_from_cluster, partitions
@@ -32,6 +33,7 @@ _AFTER_DEPARTURE = {
     "left": Membership.LEFT,
 }
 _ON_EACH_NODE = ("crmd", "pacemaker-controld", "pacemakerd", "corosync", "openais", "heartbeat", "ccm")
+_UNWATCHED = {Membership.OFFLINE, Membership.BOOTED}  # any sign of the cluster ends these states
 _MODES = ("standby", "maintenance")
 _LAG = 2 * SECOND  # a status can be older than its time by this much
 _LAST_LINES = 60 * SECOND  # daemons write on for a while after the cluster has stopped
@@ -49,6 +51,7 @@ class _Sighting(NamedTuple):
     node: str
     state: Membership
     source: Source | None
+    boot: Boot | None = None
 
 
 def node_periods(incident: Incident, times: LogTimes) -> dict[str, list[NodePeriod]]:
@@ -65,6 +68,12 @@ def _sightings(incident: Incident, times: LogTimes) -> list[_Sighting]:
     found += _by_any_line(incident, {sighting.node for sighting in found})
     known = {sighting.node for sighting in found} | {name for each in configurations(incident) for name in each.nodes}
     found += (sighting for sighting in _by_fencing(incident) if sighting.node in known)  # a target may be no node
+    found += (
+        _Sighting(boot.time_us, _LOGGED, boot.time_us, node, Membership.BOOTED, boot.source, boot)
+        for node, boots in boots_by_node(incident).items()
+        for boot in boots
+        if node in known
+    )
     others = {*incident.strangers, *(event.reason for event in events_of(incident, "ping-node"))}
     return [sighting for sighting in found if sighting.node not in others and " " not in sighting.node]
 
@@ -76,11 +85,19 @@ class _Recorder:
         self.periods: dict[str, list[NodePeriod]] = defaultdict(list)
         self._times = times
         self._last_seen: dict[str, int | None] = {}
+        self._up_until: dict[str, int] = {}  # since the last boot
 
     def add(self, sighting: _Sighting) -> None:
         """Add the next sighting."""
+        if sighting.boot and not self.periods.get(sighting.node) and sighting.boot.last_us is None:
+            return  # the logs begin with it
         periods = self.periods[sighting.node]
         state = _next_state(periods[-1] if periods else None, sighting)
+        if sighting.boot:
+            self._up_until[sighting.node] = sighting.boot.until_us
+        elif periods and periods[-1].state == Membership.BOOTED and state == Membership.FENCED:
+            is_up = sighting.order_us < self._up_until[sighting.node]  # sbd reports a result only after msgwait
+            state = Membership.BOOTED if is_up else state
         if not periods or state != periods[-1].state:
             self._begin(sighting._replace(state=state))
             if state == Membership.STARTING and len(periods) > 1:
@@ -96,6 +113,9 @@ class _Recorder:
         if periods:
             is_unseen = sighting.time_us is None or (not is_exact and before == Membership.ONLINE)
             periods[-1] = periods[-1]._replace(end_us=self._last_seen[sighting.node] if is_unseen else sighting.time_us)
+            if sighting.boot and before not in AWAY:  # nobody saw it go
+                last_us = max(sighting.boot.last_us or 0, self._last_seen[sighting.node] or 0)
+                periods[-1] = periods[-1]._replace(end_us=last_us or sighting.time_us)
         periods.append(NodePeriod(sighting.node, sighting.state, sighting.time_us, None, is_exact, sighting.source))
 
     def _forget_unwatched(self, start: _Sighting) -> None:
@@ -104,7 +124,8 @@ class _Recorder:
         logged = {node for node in others if self._times.covers(node, start.order_us)}
         if start.time_us is not None and all(others[node].state != Membership.ONLINE for node in logged):
             for node, last in others.items():
-                if last.state != Membership.UNKNOWN and not self._times.has_log(node):
+                is_seen = last.state == Membership.BOOTED and self._up_until[node] > start.order_us
+                if last.state != Membership.UNKNOWN and not (is_seen or self._times.has_log(node)):
                     self._begin(start._replace(node=node, state=Membership.UNKNOWN, source=None))
 
 
@@ -117,11 +138,11 @@ def _next_state(before: NodePeriod | None, sighting: _Sighting) -> Membership:
         stays = (before.is_exact and age_us <= _LAG) or _is_explained_by(old, new)
     elif sighting.witness == _WRITES:
         has_stopped = old in (Membership.SHUT_DOWN, Membership.FENCED) and age_us > _LAST_LINES
-        stays = not (has_stopped and _is_own(before, sighting)) and old != Membership.OFFLINE
+        stays = not (has_stopped and _is_own(before, sighting)) and old not in _UNWATCHED
     elif sighting.witness == _OWN_OUTPUT:
         stays = old not in AWAY
     elif sighting.witness == _MEMBER:
-        stays = old in AWAY - {Membership.OFFLINE}
+        stays = old in AWAY - _UNWATCHED
     else:
         is_again = new == Membership.LOST and age_us > _LAST_LINES  # it was back, though no line shows that
         stays = (_is_explained_by(old, new) and not is_again) or (
@@ -137,6 +158,8 @@ def _is_own(before: NodePeriod, sighting: _Sighting) -> bool:
 
 def _is_explained_by(old: Membership, new: Membership) -> bool:
     """Say whether `new` is only a vaguer word for `old`."""
+    if old == Membership.BOOTED:
+        return new in AWAY - {Membership.FENCED, Membership.CUT_OFF}
     if new == Membership.OFFLINE:
         return old in (Membership.SHUT_DOWN, Membership.FENCED, Membership.LEFT, Membership.CUT_OFF)
     if new == Membership.UNCLEAN:
@@ -199,10 +222,10 @@ def _by_statuses(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
         cut_off = _cut_off_among(incident, members, status.order_us)
         for node, text in status.node_states.items():
             state = Membership.CUT_OFF if node in cut_off else _membership_of(text)
-            is_joining = (
-                state != Membership.ONLINE and status.snapshot.input_name and times.covers(node, status.order_us)
-            )
-            if state and not is_joining:  # the node's own log shows that better than a scheduler input
+            # The node's own log shows that better than a scheduler input, or a status from before the first election.
+            is_early = status.snapshot.input_name or (state == Membership.UNCLEAN and not members)
+            is_joining = state != Membership.ONLINE and is_early and times.covers(node, status.order_us)
+            if state and not is_joining:
                 yield _Sighting(status.order_us, _SHOWN, status.time_us, node, state, status.source)
 
 
@@ -269,7 +292,7 @@ def dc_times(incident: Incident, node: str, periods: Iterable[NodePeriod]) -> li
         for event in relevant
         if event.time_us is not None
     ]
-    ending = (Membership.STARTING, Membership.SHUT_DOWN, Membership.LEFT, Membership.LOST, Membership.FENCED)
+    ending = {Membership.STARTING, *AWAY} - {Membership.CUT_OFF, Membership.UNCLEAN, Membership.OFFLINE}
     changes += [(period.begin_us, None) for period in periods if period.state in ending and period.begin_us]
     spans: list[Span] = []
     for time_us, source in sorted(changes, key=lambda change: change[0]):

@@ -50,6 +50,7 @@ _AFTER_NODE = {
     Membership.SHUT_DOWN: (State.STOPPED, Cause.REQUEST),
     Membership.LEFT: (State.STOPPED, None),
     Membership.FENCED: (State.STOPPED, Cause.LOST_NODE),
+    Membership.BOOTED: (State.STOPPED, Cause.LOST_NODE),
     Membership.LOST: (State.POSSIBLY_RUNNING, Cause.LOST_NODE),
     Membership.STARTING: (State.POSSIBLY_RUNNING, Cause.LOST_NODE),  # without a stop before
     Membership.UNKNOWN: (State.UNKNOWN, None),

@@ -3,20 +3,24 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.cache import per_incident
-from ha_report.incident.event_lookups import distinct_events, events_about, events_of
+from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_about, events_of, written_by
 from ha_report.incident.history.intentions import REMOVED
-from ha_report.incident.history.last_state import whereabouts
+from ha_report.incident.history.last_state import absence_of, has_stopped_cluster, is_node_up, whereabouts
 from ha_report.incident.history.listing import last_status
+from ha_report.incident.history.log_times import OF_CONTROLLER
 from ha_report.incident.history.members import members_of
 from ha_report.incident.history.model import Membership, NodePeriod
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.history.stays import next_start
 from ha_report.incident.history.weak_services import flapping_services
+from ha_report.incident.nodes.boots import Boot, boots_by_node
 from ha_report.incident.nodes.fencing import Fencing, fencings
+from ha_report.incident.nodes.node_lookups import unit_of
+from ha_report.incident.nodes.sbd_slots import held_slots, sbd_refuses
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, microseconds
 
@@ -26,8 +30,10 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import Event, FailCount, FailedOperation
     from ha_report.incident.operations.failure import Failure
+    from ha_report.incident.system_facts import UnitFile
 
 _NO_COUNT = ("0", "(unset)", "(null)")
+_STARTUP = 300 * SECOND  # from the start of the kernel to that of the cluster
 _LAG = 5 * SECOND  # until a status shows a result, or that a node has left
 
 
@@ -120,6 +126,45 @@ def has_returned(incident: Incident, node: str, time_us: int | None) -> bool:
     """Say whether a node has joined the cluster anew since a time, so that nothing waits for it any longer."""
     member = membership_after(incident, node, time_us)
     return member is not None and (member.begin_us or 0) > (time_us or 0)
+
+
+class Outside(NamedTuple):
+    """A machine that is up, and has not started Pacemaker since it booted."""
+
+    boot: Boot | None  # None: it is older than the logs
+    disabled: tuple[UnitFile, ...]  # the units that keep the cluster from starting at boot
+    is_known: bool  # whether the units are enabled
+    is_refused: bool  # sbd does not start until the node's slot is cleared
+
+
+@per_incident
+def outside_cluster(incident: Incident, node: str) -> Outside | None:
+    """Return why a node is outside the cluster at the end, if its machine is known to be up."""
+    boot = next(reversed(boots_by_node(incident).get(node, ())), None)
+    if is_node_up(incident, node) or not (boot or has_stopped_cluster(incident, node)):
+        return None
+    own = written_by(incident, node, ("stack-started", "stack-stopped", *OF_CONTROLLER))
+    if any(event.program != "corosync" for event in between(own, boot.time_us if boot else 0, END_OF_TIME)):
+        return None
+    corosync, pacemaker = (unit_of(incident, node, f"systemd:{name}") for name in ("corosync", "pacemaker"))
+    off = tuple(unit for unit in (corosync, pacemaker) if unit and unit.state in ("disabled", "masked"))
+    disabled = off if pacemaker in off else tuple(unit for unit in off if unit.state == "masked")
+    if not (_is_seen_outside(incident, boot) if boot else disabled and len(absence_of(incident, node)) == 1):
+        return None
+    return Outside(
+        boot, disabled, pacemaker is not None, bool(held_slots(incident).get(node) and sbd_refuses(incident, node))
+    )
+
+
+def _is_seen_outside(incident: Incident, boot: Boot) -> bool:
+    """Say whether a machine still ran, without being a member, when it was gathered or a status was taken."""
+    if has_stopped_cluster(incident, boot.node):
+        return True
+    status, periods = last_status(incident), history_of(incident).nodes.get(boot.node, ())
+    is_shown = status is not None and boot.node in status.node_states and (status.time_us or 0) > boot.time_us
+    is_last = bool(periods) and periods[-1].state == Membership.BOOTED
+    is_stopping = between(written_by(incident, boot.node, ("machine-stopping",)), boot.time_us, END_OF_TIME)
+    return is_last and not is_stopping and (is_shown or boot.until_us > boot.time_us + _STARTUP)
 
 
 def later_success(incident: Incident, node: str | None, begin_us: int) -> Fencing | None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import timezone
+from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
@@ -16,6 +17,7 @@ DAY_S = 86400
 _HEAD = 80  # characters
 _CLOCK = when_used(r"(?<![\d:])(\d{1,2}):(\d\d):(\d\d)(?![\d:])")
 _EPOCH = when_used(r"\[?(1\d{9})(?:\.\d+)?[\]: ]")
+_TIME_OF_DAY = when_used(r"(?<!\d)\d\d:\d\d:\d\d(?!\d)")
 _MONTHS = {name: number for number, name in enumerate("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(), 1)}
 _DATE = when_used(
     r"\d{4}[-/](?P<month>\d\d)[-/](?P<day>\d\d)|(?P<day_2>\d\d?)[- /](?P<name>[A-Z][a-z]{2})[- /]\d{4}|(?P<name_2>[A-Z][a-z]{2}) +(?P<day_3>\d\d?)\b"
@@ -57,3 +59,14 @@ def stamp_at(time_us: int, zone: timezone = timezone.utc) -> Stamp:
     """Return how a time is written in a zone."""
     local = instant(time_us).astimezone(zone)
     return Stamp(local.hour * 3600 + local.minute * 60 + local.second, (local.month, local.day))
+
+
+def clock_of(text: str) -> int | None:
+    """Return the second of the day in the header of a line."""
+    found = _TIME_OF_DAY.search(text, 0, 60)
+    return _second_of(found[0]) if found else None
+
+
+@lru_cache(maxsize=2048)  # a busy log has many lines in each second
+def _second_of(clock: str) -> int:
+    return int(clock[:2]) * 3600 + int(clock[3:5]) * 60 + int(clock[6:])

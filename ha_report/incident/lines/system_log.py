@@ -8,13 +8,12 @@ from __future__ import annotations
 import re
 from bisect import bisect_left
 from collections.abc import Iterator
-from functools import lru_cache
 from itertools import groupby
 from typing import TYPE_CHECKING
 
-from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.lines.quotes import NEARBY_LINES
+from ha_report.incident.lines.stamps import DAY_S, clock_of
 from ha_report.incident.model import Event, Evidence, InputFile, Source
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.node_system import denials_near
@@ -29,8 +28,6 @@ if TYPE_CHECKING:
 _MOST_AHEAD = 2000  # places around which lines are read ahead
 _SHOWN = 160  # characters of a line that a sentence quotes
 _SECONDS = 30  # between lines that belong together
-_DAY_S = 86400
-_CLOCK = when_used(r"(?<!\d)\d\d:\d\d:\d\d(?!\d)")
 _MIXED_FORMATS = ("syslog", "journal")
 _MIXED = ("syslog", "messages", "ha-log", "journal", "kern", "daemon.log")
 
@@ -59,7 +56,7 @@ def lines_between(incident: Incident, node: str | None, begin_us: int, end_us: i
         known = clock_of(incident.quotes.evidence(anchor).text)
         for line in incident.quotes.around(anchor, NEARBY_LINES, NEARBY_LINES):
             if known is not None and (written := clock_of(line.text)) is not None:
-                second = (event.time_us or 0) // SECOND + (written - known + _DAY_S // 2) % _DAY_S - _DAY_S // 2
+                second = (event.time_us or 0) // SECOND + (written - known + DAY_S // 2) % DAY_S - DAY_S // 2
                 if begin_us // SECOND <= second <= end_us // SECOND:
                     found[line] = second * SECOND
     return sorted(((time_us, line) for line, time_us in found.items()), key=lambda pair: (pair[1].file, pair[1].line))
@@ -120,7 +117,7 @@ def _near(incident: Incident, anchor: Source, pattern: re.Pattern[str]) -> Itera
     begin = clock_of(quotes.evidence(anchor).text)
     for line in quotes.matching(anchor, NEARBY_LINES, pattern):
         now = clock_of(line.text)
-        if begin is not None and now is not None and min(abs(now - begin), _DAY_S - abs(now - begin)) <= _SECONDS:
+        if begin is not None and now is not None and min(abs(now - begin), DAY_S - abs(now - begin)) <= _SECONDS:
             yield line
 
 
@@ -148,17 +145,6 @@ def _read_ahead(incident: Incident) -> None:
         ranges = [stretch for source in sources for stretch in (_stretch(source), (source.line, source.line))]
         if missing := incident.quotes.only_from_the_beginning(file, ranges):
             incident.quotes.read_ahead(file, missing)
-
-
-def clock_of(text: str) -> int | None:
-    """Return the second of the day in the header of a line."""
-    found = _CLOCK.search(text, 0, 60)
-    return _second_of(found[0]) if found else None
-
-
-@lru_cache(maxsize=2048)  # a busy log has many lines in each second
-def _second_of(clock: str) -> int:
-    return int(clock[:2]) * 3600 + int(clock[3:5]) * 60 + int(clock[6:])
 
 
 def words_of(line: Evidence) -> str:

@@ -15,7 +15,7 @@ from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, written_by
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fencing import Fencing, fencings, fencings_while_away
-from ha_report.incident.nodes.members_left import changes_of_members, node_names
+from ha_report.incident.nodes.members_left import changes_of_members, label_of, node_names
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -24,6 +24,7 @@ if TYPE_CHECKING:
 
 _GONE = ("lost", "dead")
 _THERE = ("member", "active", "up")
+_WITH_OWN_PEERS = ("attrd", "cib", "stonith-ng", "pacemaker-attrd", "pacemaker-based", "pacemaker-fenced")
 _TOGETHER = 60 * SECOND  # between the reports of several nodes and daemons on one departure
 _LONGEST_SHUTDOWN = 1200 * SECOND  # shutdown-escalation
 _SHUT = 90 * SECOND  # Heartbeat calls a node dead a deadtime after its shutdown
@@ -94,6 +95,8 @@ def _goings(incident: Incident) -> Iterator[tuple[list[Event], int | None]]:
         starts = written_by(incident, node, ("stack-started",))
         reports: list[Event] = []
         for event in events:
+            if event.value in _GONE and _is_of_one_daemon(event, events):
+                continue
             if event.value in _GONE and "previous=unknown" not in event.text:
                 if reports and _is_another(reports, event, starts):
                     yield reports, None
@@ -104,6 +107,17 @@ def _goings(incident: Incident) -> Iterator[tuple[list[Event], int | None]]:
                 reports = []
         if reports:
             yield reports, None
+
+
+def _is_of_one_daemon(report: Event, states: list[Event]) -> bool:
+    """Say whether only one daemon of a node was gone for a moment: each of these calls a node lost if its own peer exits."""
+    if report.program not in _WITH_OWN_PEERS:
+        return False
+    time_us = report.time_us or 0
+    near = between(states, time_us - _RECENT, time_us + _TOGETHER)
+    is_alone = all(event.program == report.program for event in near if event.value in _GONE)
+    later = (event for event in between(near, time_us, END_OF_TIME) if event.value in _THERE)
+    return is_alone and any((event.writer, event.program) == (report.writer, report.program) for event in later)
 
 
 def _is_another(reports: list[Event], event: Event, starts: list[Event]) -> bool:
@@ -156,6 +170,12 @@ def _shutdown(incident: Incident, node: str, time_us: int) -> list[Event]:
         for event in between(events_of(incident, "stack-stopping", "stack-stopped"), begin, end)
         if event.writer == node
     ]
+    announced = between(events_of(incident, "member-stopping"), begin, time_us + _ALIVE)
+    events += (
+        event
+        for event in announced
+        if node in (label_of(event.value or ""), node_names(incident).get(event.value or ""))
+    )
     requests = [
         event
         for event in between(

@@ -77,7 +77,8 @@ def node_names(incident: Incident) -> dict[str, str]:
     states = events_of(incident, "node-state")
     for event in events_of(incident, "membership"):
         members = (event.value or "").split()
-        if len(members) == 1 and members[0].isdigit() and event.writer:  # a node that is alone sees only itself
+        # A node that is alone sees only itself.  Other lines have the number of the ring as their value.
+        if len(members) == 1 and "Members[" in event.text and event.writer:
             names[members[0]] = event.writer
         names |= _lost_at_once(event, states)
     for event in states:

@@ -11,7 +11,7 @@ if TYPE_CHECKING:
 
 GRAVE = frozenset({
     "failed", "failed-often", "agent-error", "timed-out", "lost", "cut-off", "not-fenced", "not-fenced-often", "split", "double",
-    "down-for-good", "stopped-for-good", "not-seen",
+    "down-for-good", "stopped-for-good", "not-seen", "panic", "watchdog", "abrupt",
 })  # fmt: skip
 GOOD = frozenset({"started", "restarted", "promoted", "back", "whole", "fenced"})
 
@@ -42,6 +42,11 @@ SENTENCES = {
     "lost": "{node} was lost without a shutdown",
     "cut-off": "{node} was cut off from the others",
     "shutdown": "{node} was shut down",
+    "reboot": "{node} began to reboot",
+    "power-off": "{node} began to power off",
+    "panic": "The kernel of {node} panicked",
+    "watchdog": "The watchdog of sbd reset {node}",
+    "abrupt": "The log of {node} ends without a shutdown",
     "left": "{node} left the cluster",
     "fenced-alive": "{node} was fenced",
     "back": "{node} is back",

@@ -11,7 +11,9 @@ from typing import TYPE_CHECKING
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import failure_timeout_of
 from ha_report.incident.event_lookups import distinct_events, events_of
+from ha_report.incident.history.boot_ends import Ending, boot_ends
 from ha_report.incident.history.downtime import DOWN, Gap, downtime
+from ha_report.incident.history.last_state import state_before
 from ha_report.incident.history.model import Cause
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import doubles_during, moves, placement
@@ -41,6 +43,7 @@ def steps(incident: Incident) -> list[Step]:
     """Return the steps of the incident in order of time, those without a time last."""
     found = [
         *_node_steps(incident),
+        *_ends_of_boots(incident),
         *_failure_steps(incident),
         *_result_steps(incident),
         *_unlogged_moves(incident),
@@ -151,6 +154,16 @@ def _node_steps(incident: Incident) -> Iterator[Step]:
             yield _departure_step(departure, keys[departure.kind])
         if departure.back_us is not None and cut_off != ():
             yield Step(departure.back_us, departure.node, "back", {"node": departure.node}, None)
+
+
+def _ends_of_boots(incident: Incident) -> Iterator[Step]:
+    """Yield how machines went down, at their last line; the boots are changes, and fencings have their own steps."""
+    for end in boot_ends(incident).values():
+        node = end.boot.node
+        key = end.how.value if end.request is None else "reboot" if end.request.is_reboot else "power-off"
+        if end.how not in (Ending.FENCING, Ending.UNKNOWN) and state_before(incident, node, end.boot.time_us):
+            source = next((Source(each.file, each.line) for each in reversed(end.sources)), None)
+            yield Step(end.time_us, node, key, {"node": node}, source)
 
 
 def _departure_step(departure: Departure, key: str) -> Step:

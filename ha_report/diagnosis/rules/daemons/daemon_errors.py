@@ -102,6 +102,7 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
     names |= {**problem.names, **({"watchdog": watchdog[0]} if watchdog else {})}
     found = FoundSymptom(row, problem.names, agent_known=True, message=first.text)
     card = card_fault(incident, problem.node, problem.first_us) if row.needs_network else None
+    companions = [] if found.proof == "certain" else [*_companion(incident, problem)]
     draft = Finding(
         rule="daemon-error",
         severity=problem.severity,
@@ -110,7 +111,7 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
         cause="",
         parts=(
             *([Part(Aspect.CAUSE, Phrase("Most likely cause: {why}.", why=card.fault), card.lines)] if card else ()),
-            *(() if found.proof == "certain" else _companion(incident, problem)),
+            *companions,
             *(Part(Aspect.IMPACT, sentence) for sentence in _course(problem)),
         ),
         node=problem.node,
@@ -121,7 +122,11 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
     )
     trouble = troubles.of_reports(incident, TroubleKind.DAEMON, problem.events[:_QUOTED], names)
     explanation = explain(incident, trouble, hypothesis_of(draft), found)
-    return explained(incident, draft, explanation, Frame(before=card.remedy if card else ()))
+    leads = (
+        Phrase("Start with the error of {program} on {node}.", program=each.speaker, node=names["node"])
+        for each in companions
+    )
+    return explained(incident, draft, explanation, Frame(before=card.remedy if card else tuple(leads)))
 
 
 def _companion(incident: Incident, problem: DaemonProblem) -> Iterator[Part]:

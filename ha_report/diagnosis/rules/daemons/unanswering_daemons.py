@@ -42,6 +42,9 @@ def daemon_unanswering(incident: Incident) -> Iterator[Finding]:
         of_pacemaker = _ITEMS["pacemaker-based"] + _ITEMS["pacemaker-fenced"]
         if has_stopped_cluster(incident, node.name) and any(name.startswith(of_pacemaker) for name in node.unanswered):
             continue  # Pacemaker does not run there, so it is the host that is slow
+        slow = tuple(f"{node.name}/{name}" for name in node.unanswered)
+        if any(snapshot.nodes and snapshot.file.endswith(slow) for snapshot in incident.snapshots):
+            continue  # a command that ran out of time had its answer: the host is slow
         for daemon, beginnings in _ITEMS.items():
             if items := [name for name in node.unanswered if name.startswith(beginnings)]:
                 yield _unanswering_finding(incident, node, daemon, items)

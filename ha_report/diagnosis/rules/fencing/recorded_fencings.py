@@ -5,28 +5,26 @@ Sources: crm_mon(8), --fence-history; sbd(8), SBD_STARTMODE; servant_md() in src
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import boot_history, cluster_daemons, fence_devices, look_for_node, watch
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.rule import Rule
-from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import SbdSetting, SbdSlot
-from ha_report.incident.configuration_lookups import machine_facts, sbd_settings
+from ha_report.incident.configuration import SbdSlot
+from ha_report.incident.configuration_lookups import sbd_settings
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.last_state import is_node_up
+from ha_report.incident.history.present import outside_cluster
 from ha_report.incident.nodes.fencing import Fencing, fencings
+from ha_report.incident.nodes.sbd_slots import held_slots, sbd_refuses
 from ha_report.incident.phrases import clock
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
-
-_HARMLESS = ("clear", "test", "exit")
-_START_MODE = when_used(r"(?:^|\s)-S\s*(\d)")  # in SBD_OPTS
 
 
 def slot_not_clear(incident: Incident) -> Iterator[Finding]:
@@ -35,27 +33,15 @@ def slot_not_clear(incident: Incident) -> Iterator[Finding]:
     With SBD_STARTMODE=clean, the node stays out until somebody has cleared its slot.  By default, sbd clears the slot
     when it starts, so the message shows only that the node has not rejoined.
     """
-    slots: dict[str, list[SbdSlot]] = {}
-    for _, facts in machine_facts(incident):
-        for slot in facts.sbd_slots:
-            if slot.message not in _HARMLESS:
-                slots.setdefault(slot.node, []).append(slot)
-    for node, held in slots.items():
-        if is_node_up(incident, node) is not True:
+    for node, held in held_slots(incident).items():
+        outside = outside_cluster(incident, node)
+        if is_node_up(incident, node) is not True and (outside is None or sbd_refuses(incident, node) is not False):
             yield _finding(incident, node, held)
-
-
-def _needs_clear_slot(settings: Mapping[str, SbdSetting]) -> bool | None:
-    """Say whether sbd refuses to start while its slot holds a message; None if its settings are not known."""
-    values = {name: setting.value for name, setting in settings.items()}
-    if option := _START_MODE.search(values.get("SBD_OPTS", "")):
-        return option[1] != "0"
-    return values.get("SBD_STARTMODE") == "clean" if values else None
 
 
 def _finding(incident: Incident, node: str, held: list[SbdSlot]) -> Finding:
     settings = sbd_settings(incident, node)
-    refuses = _needs_clear_slot(settings)
+    refuses = sbd_refuses(incident, node)
     title = (
         Phrase(
             "{node} stays out of the cluster: its slot on the sbd disk still holds the message {message}",

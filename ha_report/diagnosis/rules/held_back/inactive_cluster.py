@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import QUORUM, node_command, set_property, start_cluster, watch
 from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.impact.booted_nodes import rejoin
 from ha_report.diagnosis.rules.held_back.start_refused import RULE, not_started, stop_of_all
 from ha_report.diagnosis.rules.held_back.waiting_for_members import nodes_that_wait, start_others, waits_for_members
 from ha_report.incident.claim import Claim
@@ -25,6 +26,7 @@ from ha_report.incident.history.last_state import (
     stopped_everywhere,
 )
 from ha_report.incident.history.model import Membership, NodePeriod
+from ha_report.incident.history.present import outside_cluster
 from ha_report.incident.model import CLUSTER_STOPPED, Event, Evidence, Source
 from ha_report.incident.nodes.node_views import last_views
 from ha_report.incident.nodes.quorum import is_quorum_known, needs_quorum
@@ -68,7 +70,9 @@ def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:
 
 def _has_stopped(incident: Incident, absence: list[NodePeriod]) -> bool:
     """Say whether a node's cluster was shut down, or a collector found it stopped."""
-    return absence[-1].state == Membership.SHUT_DOWN or has_stopped_cluster(incident, absence[-1].node)
+    states = [period.state for period in absence if period.state != Membership.BOOTED]
+    is_clean = states[-1:] == [Membership.SHUT_DOWN]
+    return is_clean or (has_stopped_cluster(incident, absence[-1].node) and absence[-1].state != Membership.BOOTED)
 
 
 def not_running(incident: Incident) -> Iterator[Finding]:
@@ -211,12 +215,13 @@ def no_node_may_run(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         return
     standby = [node.name for node in up]
     away = [node.name for node in incident.nodes if node not in up and "offline" in (node.state or "").lower()]
+    outside = [node for node in away if outside_cluster(incident, node)]
     why = Phrase.counted("{nodes} is in standby", "{nodes} are in standby", len(standby), nodes=listed(standby))
     if away:
         offline = Phrase.counted("{nodes} is offline", "{nodes} are offline", len(away), nodes=listed(away))
         why = Phrase("{standby} and {offline}", standby=why, offline=offline)
     lines: tuple[Evidence, ...] = tuple(line for node in [*standby, *away] for line in line_of(incident, node))
-    yield not_started(
+    finding = not_started(
         incident,
         stopped,
         why,
@@ -225,9 +230,11 @@ def no_node_may_run(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         (
             Phrase("End the standby once the work there is finished. The cluster then starts the resources:"),
             *(command for node in standby for command in node_command(incident, "unstandby", node)),
+            *(step for node in outside for step in rejoin(incident, node)),
         ),
         node=standby[0],
     )
+    yield finding._replace(claim=finding.claim._replace(nodes=tuple(outside)))
 
 
 def all_kept_stopped(incident: Incident, stopped: list[str]) -> Iterator[Finding]:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, start_cluster
 from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.impact.booted_nodes import rejoin
 from ha_report.diagnosis.rules.held_back.start_refused import RULE
 from ha_report.incident.claim import Claim
 from ha_report.incident.configuration import StackFacts
@@ -57,6 +58,8 @@ def _follows(end: Event, event: Event) -> bool:
 
 def start_others(incident: Incident, missing: Sequence[str]) -> tuple[str, ...]:
     """Return how to end the wait."""
+    if missing and all(steps := [tuple(rejoin(incident, node)) for node in missing]):
+        return tuple(step for of_node in steps for step in of_node)
     return (
         Phrase("Start the cluster on {nodes}:", nodes=listed(missing) or Phrase("the other nodes")),
         start_cluster(incident),

@@ -8,9 +8,11 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import is_1_0, journal, start_cluster, watch
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
+from ha_report.diagnosis.impact.booted_nodes import rejoin, what_followed, who_asked
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.history.boot_ends import boot_after, shutdown_between
 from ha_report.incident.history.downtime import downtime_after_leaving
 from ha_report.incident.history.model import Membership
 from ha_report.incident.history.periods import history_of
@@ -69,24 +71,34 @@ def _shut(incident: Incident, departure: Departure) -> Finding:
     program = "Heartbeat" if is_1_0(incident) or is_heartbeat(incident) else Phrase("Pacemaker and corosync")
     moved = [gap for gap in downtime_after_leaving(incident, departure.node, departure.time_us, _SOON) if gap.end_us]
     went = Phrase("{resources} moved.", resources=listed(gap.resource for gap in moved)) if moved else ""
+    node, boot = departure.node, boot_after(incident, departure)
+    request = shutdown_between(incident, node, (departure.proof[0].time_us or 0) - _SOON, departure.time_us + SECOND)
+    words = {"node": node, "time": clock(_time_of_shutdown(incident, departure))}
+    title = Phrase("{node} was shut down cleanly at {time}", **words)
+    if request and request.is_reboot:
+        title = Phrase("{node} was rebooted cleanly at {time}", **words)
+    start = (
+        Phrase("Nothing failed. To bring {node} back, start the cluster there:", node=node),
+        start_cluster(incident).on(node),
+    )
     return Finding(
         rule="node-shutdown",
         severity="notice",
-        confidence="certain" if events else "likely",
-        title=Phrase(
-            "{node} was shut down cleanly at {time}",
-            node=departure.node,
-            time=clock(_time_of_shutdown(incident, departure)),
+        confidence="certain" if events or request else "likely",
+        title=Phrase("{title}: {why}", title=title, why=request.reason) if request and request.reason else title,
+        cause=""
+        if request
+        else Phrase("An administrator, or a system shutdown, stopped {program} on it.", program=program),
+        parts=(
+            *(who_asked(request) if request else ()),
+            Part(Aspect.IMPACT, went),
+            *([what_followed(incident, boot)] if boot else ()),
+            Part(Aspect.IMPACT, back),
         ),
-        cause=Phrase("An administrator, or a system shutdown, stopped {program} on it.", program=program),
-        parts=(Part(Aspect.IMPACT, went), Part(Aspect.IMPACT, back)),
-        node=departure.node,
+        node=node,
         time=utc(departure.proof[0].time_us),
-        evidence=quotes(incident, [*departure.proof[:4], departure.reports[0]]),
-        remedy=(
-            Phrase("Nothing failed. To bring {node} back, start the cluster there:", node=departure.node),
-            start_cluster(incident).on(departure.node),
-        ),
+        evidence=quotes(incident, [*(request.sources if request else ()), *departure.proof[:4], departure.reports[0]]),
+        remedy=tuple(rejoin(incident, node)) or start,
         verify=(watch(incident),),
     )
 

@@ -14,9 +14,18 @@ from ha_report.diagnosis.advice import boot_history, journal, look_for_node, wat
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
+from ha_report.diagnosis.impact.booted_nodes import (
+    cause_of_end,
+    cause_of_panic,
+    look_outside,
+    rejoin,
+    silent_end,
+    what_followed,
+)
 from ha_report.diagnosis.impact.fenced_nodes import fenced_for, how_it_was_fenced, moves_from
 from ha_report.diagnosis.impact.frozen_nodes import blind_cause, blind_title, deciding_timeout, look_at_stall
 from ha_report.diagnosis.investigation.explain import explain
+from ha_report.diagnosis.investigation.hypothesis import Hypothesis
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.nodes.lonely_nodes import cut_off, lonely_nodes
@@ -26,7 +35,9 @@ from ha_report.incident.cache import per_incident
 from ha_report.incident.claim import Claim, Depth, Topic
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, quotes, written_by
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.history.boot_ends import BootEnd, Ending, end_of, panic_of
 from ha_report.incident.history.last_state import is_node_up
+from ha_report.incident.history.present import starts_under_way
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.daemon_deaths import causing_death
 from ha_report.incident.nodes.fence_devices import fencing_is_off
@@ -39,6 +50,7 @@ from ha_report.incident.nodes.stalls import Stall, blind_observer, stall_of
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, failures_between, result_lines
 from ha_report.incident.phrases import clock
+from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
@@ -75,7 +87,9 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
     fence = next((each for each in _fencings(incident, departure) if each.begin_us >= departure.time_us - _SOON), None)
     last = last_line(incident, departure)
     remote = _failed_connections(incident, departure.node)
-    sure = any(event.kind in ("node-left-unclean", "remote-node-lost") for event in departure.proof) or last is not None
+    end, own = end_of(incident, departure), _own_cause(incident, departure)
+    sure = any(event.kind in ("node-left-unclean", "remote-node-lost") for event in departure.proof)
+    sure = sure or bool(last or own or _is_silent(departure, end))
     corosync = _without_corosync(incident, departure)
     blind = blind_observer(incident, departure) if last is None or (fence is not None and fence.done) else None
     frozen = stall_of(incident, departure.node, departure.time_us)
@@ -84,14 +98,15 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
         *([corosync] if corosync else []),
         *departure.proof[:2],
         departure.reports[0],
-        *([last] if last else []),
+        *([last] if last and not end else []),
         *(fence.results[:1] if fence else []),
     ]
     lines = [line for failure in remote for line in result_lines(incident, failure)]
     card = None if frozen else card_fault(incident, departure.node, departure.time_us)
     fault = Phrase("it was frozen {length}", length=frozen.length) if frozen else card.fault if card else None
+    fault = own.clause if own else fault
     moved, moves = moves_from(incident, departure)
-    steps = _steps(incident, departure, fence, blind)
+    steps = _steps(incident, departure, fence, blind, own)
     draft = Finding(
         rule="node-lost",
         severity="notice"
@@ -99,13 +114,18 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
         else "warning"
         if fence is not None and not fence.done
         else "error",
-        confidence="likely" if not sure else "certain" if fault or blind else OPEN_CAUSE,
+        confidence=own.confidence if own else "likely" if not sure else "certain" if fault or blind else OPEN_CAUSE,
         title=blind_title(departure, blind, fence) if blind and not fault else _lost_title(incident, departure, fault),
-        cause=Phrase.joined(blind_cause(departure, blind) if blind else ()),
+        cause=own.cause if own else Phrase.joined(blind_cause(departure, blind) if blind else ()),
         resource=departure.node if remote else None,
         node=name_of(departure.node),
         time=utc(departure.time_us),
-        evidence=joined(lines, quotes(incident, sources), card.lines if card else (), quotes(incident, moves)),
+        evidence=joined(
+            lines,
+            quotes(incident, [*(own.sources if own else ()), *sources]),
+            card.lines if card else (),
+            quotes(incident, moves),
+        ),
         remedy=(*steps, *(card.remedy if card else ())),
         verify=(
             Phrase("The node must be online again, and fencing must work before this happens again:"),
@@ -113,16 +133,20 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
         ),
         references=('corosync: "Failed to receive the leave message" means that the node did not say that it leaves',),
         parts=(
-            *(Part(Aspect.CAUSE, sentence) for sentence in _signs(incident, departure, last)),
+            *(Part(Aspect.CAUSE, sentence) for sentence in _signs(incident, departure, None if end or own else last)),
+            *(_before_fencing(incident, end, fence) if end and not own and _is_silent(departure, end) else ()),
             *_fate(incident, departure, fence, last),
             *(Part(Aspect.IMPACT, sentence) for sentence in moved),
             *(deciding_timeout(incident, departure.node) if blind or frozen else ()),
         ),
         claim=Claim(
             depth=Depth.CAUSE if fault or blind or corosync or departure.kind == "left" else Depth.FAILURE,
+            resources=_to_be_moved(incident, departure),
             includes_quorum=_lost_quorum(incident, departure) is not None,
         ),
     )
+    if own:
+        return draft
     explanation = explain(
         incident, troubles.of_lost_node(incident, departure.node, departure.time_us), hypothesis_of(draft)
     )
@@ -130,12 +154,48 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
     return finding if sure else finding._replace(confidence="likely")
 
 
-def _steps(incident: Incident, departure: Departure, fence: Fencing | None, blind: Stall | None) -> tuple[str, ...]:
-    node, observer = departure.node, departure.reports[0].writer
+def _to_be_moved(incident: Incident, departure: Departure) -> tuple[str, ...]:
+    """Return the resources that the scheduler is still moving off a lost node: the logs may begin after their start."""
+    pending = {base_name(start.resource or "") for start, _ in starts_under_way(incident)}
+    plans = (
+        between(events_of(incident, "action-planned"), departure.time_us, departure.time_us + _SOON) if pending else ()
+    )
+    moved = (base_name(plan.resource or "") for plan in plans if f"{departure.node} ->" in (plan.value or ""))
+    return tuple(dict.fromkeys(name for name in moved if name in pending))
+
+
+def _own_cause(incident: Incident, departure: Departure) -> Hypothesis | None:
+    """Return why the machine went down, if its last lines or a crash dump show it."""
+    if end := end_of(incident, departure):
+        return cause_of_end(end)
+    panic = panic_of(incident, departure.node, departure.time_us, departure.time_us)
+    return cause_of_panic(departure.node, panic) if panic else None
+
+
+def _is_silent(departure: Departure, end: BootEnd | None) -> bool:
+    """Say whether the system log of a node had ended, without a word, before the others lost it."""
+    return end is not None and end.how is Ending.ABRUPT and (end.boot.last_us or 0) <= departure.time_us + _CLOCKS
+
+
+def _before_fencing(incident: Incident, end: BootEnd, fence: Fencing | None) -> Iterator[Part]:
+    yield from silent_end(incident, end)
+    if fence is not None and fence.done:
+        yield Part(Aspect.RULED_OUT, Phrase("The fencing is not the cause: the node had gone silent before it."))
+
+
+def _steps(
+    incident: Incident, departure: Departure, fence: Fencing | None, blind: Stall | None, own: Hypothesis | None
+) -> tuple[str, ...]:
+    node, observer, end = departure.node, departure.reports[0].writer, end_of(incident, departure)
     is_fenced = fence is not None and fence.done
-    return (
-        *(() if is_node_up(incident, node) else look_for_node(incident, node, observer, fenced=is_fenced)),
+    first = (
+        *(() if end or is_node_up(incident, node) else look_for_node(incident, node, observer, fenced=is_fenced)),
         *(look_at_stall(incident, blind.node, blind.seconds) if blind else ()),
+    )
+    if own or _is_silent(departure, end):
+        return *first, *(own.fix if own else [look_outside(node)]), *rejoin(incident, node)
+    return (
+        *first,
         Phrase(
             "Find out what happened to {node} just before {time}: power, hardware, kernel, hypervisor or network:",
             node=node,
@@ -143,6 +203,7 @@ def _steps(incident: Incident, departure: Departure, fence: Fencing | None, blin
         ),
         boot_history(incident).on(node),
         journal(incident, departure.time_us).on(node),
+        *rejoin(incident, node),
     )
 
 
@@ -156,7 +217,12 @@ def _lost_title(incident: Incident, departure: Departure, fault: str | None) -> 
         return Phrase("{node} left the cluster at {time}", **words)
     if fault is None and alone is not None:
         return Phrase("{writer} lost contact with {node} at {time}, and has no quorum", writer=alone.writer, **words)
-    if fault is None and not (departure.proof or last_line(incident, departure) or departure.back_us):
+    if fault is None and not (
+        departure.proof
+        or last_line(incident, departure)
+        or departure.back_us
+        or _is_silent(departure, end_of(incident, departure))
+    ):
         return Phrase("{node} was lost at {time}", **words)
     return Phrase(
         "{node} was lost at {time} without a shutdown: {fault}",
@@ -221,6 +287,7 @@ def _fenced(incident: Incident, departure: Departure) -> Finding:
         if not reason and any("stonith_admin" in event.text for event in departure.proof)
         else Phrase("The cluster requested it at {time}", time=clock(departure.proof[0].time_us))
         + (Phrase(": {reason}.", reason=reason) if reason else "."),
+        parts=(what_followed(incident, end.boot),) if (end := end_of(incident, departure)) else (),
         node=departure.node,
         time=utc(departure.time_us),
         evidence=quotes(incident, [*departure.proof[:2], departure.reports[0], *(done.results[:1] if done else [])]),
@@ -228,6 +295,7 @@ def _fenced(incident: Incident, departure: Departure) -> Finding:
             Phrase("If this was intended, there is nothing to do.")
             if by_hand
             else Phrase("Fix the problem that the cluster reports on {node}.", node=departure.node),
+            *rejoin(incident, departure.node),
         ),
         verify=(watch(incident),),
     )
@@ -267,20 +335,24 @@ def _signs(incident: Incident, departure: Departure, last: Event | None) -> Iter
 
 def _fate(incident: Incident, departure: Departure, fence: Fencing | None, last: Event | None) -> Iterator[Part]:
     """Yield what became of the node and of the cluster."""
-    has_quorum = _lost_quorum(incident, departure) is None
-    if not has_quorum:
+    has_quorum, end = _lost_quorum(incident, departure) is None, end_of(incident, departure)
+    if not has_quorum and (end or is_node_up(incident, departure.node)):
+        yield Part(Aspect.IMPACT, Phrase("Without quorum it starts nothing, and by default stops its resources."))
+    elif not has_quorum:
         sentence = Phrase(
             "Without quorum it starts nothing, and by default stops its resources. These files do not show whether"
             " {node} is still running.",
             node=departure.node,
         )
         yield Part(Aspect.IMPACT, sentence)
-    elif not (departure.proof or last or fence or departure.back_us):
+    elif not (departure.proof or last or fence or end or departure.back_us):
         yield Part(
             Aspect.OPEN, Phrase("These files do not show whether it was shut down, crashed or lost its network.")
         )
     if fence is not None or fencing_is_off(incident) or has_quorum:
         yield from (Part(Aspect.IMPACT, sentence) for sentence in how_it_was_fenced(incident, departure, fence))
+    if end:
+        yield what_followed(incident, end.boot)
     if departure.back_us is not None:
         yield Part(Aspect.IMPACT, Phrase("It was back at {time}.", time=clock(departure.back_us)))
 

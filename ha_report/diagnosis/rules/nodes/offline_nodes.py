@@ -21,6 +21,7 @@ from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.last_state import is_node_up
+from ha_report.incident.history.present import outside_cluster
 from ha_report.incident.model import Evidence, NodeState, Snapshot
 from ha_report.incident.nodes.fence_devices import failed_devices, waiting_resources
 from ha_report.incident.nodes.fencing import fencings
@@ -43,6 +44,7 @@ def offline_nodes(incident: Incident) -> Iterator[Finding]:
     explained |= {fencing.node for fencing in fencings(incident)}
     explained |= {problem.node for problem in daemon_problems(incident) if problem.restarted is None}
     explained |= {node.name for node in incident.nodes if other_names(incident, node.name)}
+    explained |= {node.name for node in incident.nodes if outside_cluster(incident, node.name)}
     if _has_no_member(incident):
         if not daemon_problems(incident):
             yield _not_formed(incident)

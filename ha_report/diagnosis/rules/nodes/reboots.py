@@ -1,0 +1,168 @@
+"""Machines that rebooted without the other nodes telling why, and those that are up but outside the cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from ha_report.diagnosis.advice import watch
+from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.impact.booted_nodes import (
+    cause_of_end,
+    look_outside,
+    not_enabled,
+    rejoin,
+    silent_end,
+    what_followed,
+    who_asked,
+)
+from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
+from ha_report.diagnosis.rule import Rule
+from ha_report.incident.claim import Claim, Depth, Topic
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.history.boot_ends import BootEnd, Ending, boot_ends
+from ha_report.incident.history.last_state import cluster_nodes, state_before
+from ha_report.incident.history.model import AWAY, Membership
+from ha_report.incident.history.present import Outside, outside_cluster
+from ha_report.incident.history.service_state import down_resources
+from ha_report.incident.nodes.daemon_deaths import causing_death
+from ha_report.incident.phrases import clock
+from ha_report.times import utc
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+
+def node_rebooted(incident: Incident) -> Iterator[Finding]:
+    """Say how a machine went down before a boot, where the finding on its loss or shutdown does not.
+
+    That is so if no other node saw it go, as when it was the only member, or if it had left the cluster before.
+    """
+    for end in boot_ends(incident).values():
+        before, left = state_before(incident, end.boot.node, end.boot.time_us), end.departure
+        was_member = before is not None and (before not in AWAY or before == Membership.CUT_OFF)
+        if left is None and end.request:
+            yield from [_requested(incident, end)] if before else ()
+        elif left is None and end.how is not Ending.FENCING and (was_member or cause_of_end(end)):
+            yield _went_down(incident, end, "error")
+        elif left and cause_of_end(end) and (left.kind != "lost" or causing_death(incident, left)):
+            yield _went_down(incident, end, "error" if end.panic else "warning")
+
+
+def _requested(incident: Incident, end: BootEnd) -> Finding:
+    words, reason = {"node": end.boot.node, "time": clock(end.time_us)}, end.request and end.request.reason
+    is_reboot = end.request and end.request.is_reboot
+    title = Phrase(
+        "{node} was rebooted cleanly at {time}" if is_reboot else "{node} was shut down cleanly at {time}", **words
+    )
+    return Finding(
+        rule="node-rebooted",
+        severity="notice",
+        confidence="certain",
+        title=Phrase("{title}: {why}", title=title, why=reason) if reason else title,
+        cause="",
+        parts=(*(who_asked(end.request) if end.request else ()), what_followed(incident, end.boot)),
+        node=end.boot.node,
+        time=utc(end.time_us),
+        evidence=quotes(incident, end.sources),
+    )
+
+
+def _went_down(incident: Incident, end: BootEnd, severity: str) -> Finding:
+    node, cause = end.boot.node, cause_of_end(end)
+    words = {"node": node, "time": clock(end.boot.time_us)}
+    if cause:
+        title = Phrase("{node} rebooted at {time}: {fault}", fault=cause.clause, **words)
+    elif end.how is Ending.ABRUPT:
+        title = Phrase("{node} rebooted at {time} without a shutdown: it crashed, was reset or lost power", **words)
+    else:
+        title = Phrase("{node} rebooted at {time} while it was running the cluster", **words)
+    return Finding(
+        rule="node-rebooted",
+        severity=severity if end.how is not Ending.UNKNOWN else "warning",
+        confidence=cause.confidence if cause else OPEN_CAUSE,
+        title=title,
+        cause=cause.cause if cause else "",
+        parts=(*(() if cause else silent_end(incident, end)), *_outside(incident, end)),
+        node=node,
+        time=utc(end.time_us),
+        evidence=quotes(incident, [*end.sources, end.boot.source]),
+        remedy=(*(cause.fix if cause else [look_outside(node)]), *rejoin(incident, node)),
+        verify=(watch(incident),),
+        claim=Claim(depth=Depth.CAUSE if cause else Depth.FAILURE),
+    )
+
+
+def _outside(incident: Incident, end: BootEnd) -> Iterator[Part]:
+    if outside_cluster(incident, end.boot.node):
+        yield what_followed(incident, end.boot)
+
+
+def node_outside(incident: Incident) -> Iterator[Finding]:
+    """Say that a machine is up, and Pacemaker has not started there since it booted, and why."""
+    for node in cluster_nodes(incident):
+        outside = outside_cluster(incident, node)
+        if outside and (outside.disabled or not (outside.is_refused or _has_failed_to_start(incident, node, outside))):
+            yield _not_rejoined(incident, node, outside)
+
+
+def _has_failed_to_start(incident: Incident, node: str, outside: Outside) -> bool:
+    since_us = outside.boot.time_us if outside.boot else 0
+    problems = (each for each in daemon_problems(incident) if each.node == node and each.severity == "error")
+    return any((each.last_us or since_us) >= since_us for each in problems)
+
+
+def _not_rejoined(incident: Incident, node: str, outside: Outside) -> Finding:
+    boot = outside.boot
+    why = not_enabled(outside) if outside.disabled else Phrase("Pacemaker has not started there since the boot")
+    unknown = (
+        Phrase("Pacemaker is enabled at boot, so it may still be waiting for other units.")
+        if outside.is_known
+        else Phrase("These files do not show whether it is enabled at boot.")
+    )
+    return Finding(
+        rule="node-outside",
+        severity="error" if outside.disabled and down_resources(incident) else "warning",
+        confidence=OPEN_CAUSE if not outside.disabled else "certain" if boot else "likely",
+        title=Phrase("{node} is up but outside the cluster: {why}", node=node, why=why),
+        cause=Phrase("It booted at {time}.", time=clock(boot.time_us)) if boot else "",
+        parts=(
+            *(() if outside.disabled else [Part(Aspect.OPEN, unknown)]),
+            Part(Aspect.IMPACT, Phrase("It cannot take over any resources until it has joined.")),
+        ),
+        node=node,
+        time=utc(boot.time_us if boot else None),
+        evidence=quotes(incident, [*(unit.source for unit in outside.disabled), boot.source if boot else None]),
+        remedy=tuple(rejoin(incident, node)),
+        verify=(watch(incident),),
+        claim=Claim(depth=Depth.CAUSE if outside.disabled else Depth.STATE),
+    )
+
+
+RULES = (
+    Rule(
+        id="node-rebooted",
+        topic=Topic.LOST_NODE,
+        until_node_returns=True,
+        find=node_rebooted,
+        looks_at=(
+            "boots: the kernel's first line, or the list of boots",
+            "the last lines before each: a shutdown and who asked for it, or what sbd had lost",
+            "what kdump or pstore saved of a panic",
+        ),
+        example="Nov 23 02:05:03 node02 sbd[2107]:    emerg: do_exit: Rebooting system: reboot",
+        repeats=True,
+    ),
+    Rule(
+        id="node-outside",
+        until_node_returns=True,
+        find=node_outside,
+        looks_at=(
+            "a boot after which Pacemaker logged nothing, on a node that is no member at the end",
+            "whether pacemaker.service and corosync.service are enabled",
+        ),
+        example="pacemaker.service                          disabled        enabled",
+    ),
+)

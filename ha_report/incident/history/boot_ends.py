@@ -1,0 +1,259 @@
+"""How the boot before each boot ended: on request, by fencing, by the watchdog, by a panic, or without a word.
+
+Sources: `inquisitor_child()` of sbd, which feeds the watchdog while it has most of its disks or a healthy cluster, and its
+`set_servant_health()`; src/core/job.c and src/shutdown/shutdown.c of systemd.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from enum import Enum
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration_lookups import sbd_settings
+from ha_report.incident.event_lookups import END_OF_TIME, between, written_by
+from ha_report.incident.lines.system_log import lines_between
+from ha_report.incident.model import Event, Source
+from ha_report.incident.nodes.boots import Boot, boots_by_node, next_boot
+from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
+from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.system_facts import Panic
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_CLOCKS = 2 * SECOND
+_JOINING = 10 * SECOND  # a node that started its cluster is a member after this time at the earliest
+_NOTICED = 180 * SECOND  # a machine can be up again before its peers report it lost
+_LAST_WORDS = 60 * SECOND
+_LONGEST_SHUTDOWN = 1800 * SECOND  # TimeoutStopSec of pacemaker.service
+_AT_ONCE, _SCHEDULED = 60 * SECOND, 24 * 3600 * SECOND  # between a request and the shutdown
+_SAVED = 600 * SECOND  # kdump and pstore write a dump within this time of the panic, or of the next boot
+_SHUT_DOWN = when_used(
+    r"systemd(?:\[1\])?: (?:Reached target .*(?:Shutdown|Final Step)|Shutting down\.)|systemd-shutdown|witching to runlevel: [06]"
+)
+_COMMAND = r"(?:\S*/)?(?:(?:systemctl (?:-\S+ )*)?(?:reboot|poweroff|halt|kexec)|(?P<timed>shutdown)|(?:tel)?init [06])(?![\w./-])"
+_REBOOTS = when_used(_COMMAND)
+_OF_CRON = when_used(
+    rf"(?i:crond?)\[\d+\]: \((?P<user>\S+)\) CMD \((?P<command>(?:.{{0,200}}[ ;&|])?{_COMMAND}.{{0,80}})\)"
+)
+_LOGIN = when_used(r"sshd[\w-]*\[\d+\]: Accepted \S+ for (?P<user>\S+) from (?P<address>\S+)")
+_REQUESTERS = {
+    "key pressed": Phrase("its power key was pressed, or its hypervisor sent that signal"),
+    "guest-shutdown": Phrase("its hypervisor requested it through the guest agent"),
+    "request received": Phrase("its hypervisor requested it"),
+    "reboot-required": Phrase("unattended-upgrades requested it after an upgrade"),
+}
+_OF_SBD = {
+    "disk": when_used(
+        r"Opening device \S+ failed|Short IO|Unable to read|No longer found a valid header|Cancelling IO request|read failed"
+        r"|Servant (?:for )?/\S+ (?:is )?outdated|Majority of devices lost"
+    ),
+    "quorum": when_used(r"Quorum lost(?!: Ignore)|requires both nodes present|qdevice is distrusted"),
+    "corosync": when_used(r"Cluster connection terminated|cluster health check: UNHEALTHY|Servant cluster is outdated"),
+    "Pacemaker": when_used(r"(?:pcmk|Pacemaker) health check: UNHEALTHY|(?:Servant pcmk is|Pacemaker state) outdated"),
+    "reset": when_used(r"Rebooting system|No liveness for"),
+    "message": when_used(r"Received command (?:reset|off|crashdump) from"),
+}
+
+
+class Ending(Enum):
+    """How a machine went down."""
+
+    REQUEST = "request"
+    FENCING = "fencing"
+    WATCHDOG = "watchdog"
+    PANIC = "panic"
+    ABRUPT = "abrupt"  # its log just ends
+    UNKNOWN = "unknown"  # no log has its last lines
+
+
+class Request(NamedTuple):
+    """A shutdown of a whole machine."""
+
+    time_us: int
+    is_reboot: bool
+    sources: tuple[Source | Event, ...]
+    reason: str | None = None  # a clause on who asked for it
+    login: str | None = None  # a sentence on who was there, if no line shows who asked
+
+
+class BootEnd(NamedTuple):
+    """The end of the boot before `boot`."""
+
+    boot: Boot
+    how: Ending
+    departure: Departure | None  # as which the other nodes saw it
+    sources: tuple[Source | Event, ...] = ()
+    request: Request | None = None
+    panic: Panic | None = None
+    lacked: tuple[str, ...] = ()  # what sbd missed: "disk", "quorum", "corosync", "Pacemaker"
+    is_stated: bool = True  # False: it follows from the last lines, but none says so
+
+    @property
+    def time_us(self) -> int:
+        """When the shutdown began, or the machine was last heard of."""
+        return self.request.time_us if self.request else self.boot.last_us or self.boot.time_us
+
+
+@per_incident
+def boot_ends(incident: Incident) -> dict[Boot, BootEnd]:
+    """Return for each boot how the one before it ended."""
+    if not boots_by_node(incident):
+        return {}
+    seen = {boot: each for each in departures(incident) if (boot := boot_after(incident, each))}
+    return {boot: _end(incident, boot, seen.get(boot)) for boots in boots_by_node(incident).values() for boot in boots}
+
+
+def boot_after(incident: Incident, departure: Departure) -> Boot | None:
+    """Return the first boot of a node that left, if its cluster has not started in between."""
+    starts = written_by(incident, departure.node, ("stack-started",))
+    joined = between(starts, departure.time_us - _NOTICED, departure.time_us - _JOINING)
+    since_us = max([departure.time_us - _NOTICED, *(start.time_us or 0 for start in joined)])
+    boot = next_boot(incident, departure.node, since_us)
+    if boot is None or boot.time_us > (departure.back_us or END_OF_TIME):
+        return None
+    return None if between(starts, departure.time_us, boot.time_us - 1) else boot
+
+
+def end_of(incident: Incident, departure: Departure) -> BootEnd | None:
+    """Return how the machine of a node that left went down, if it has booted since."""
+    boot = boot_after(incident, departure)
+    return boot_ends(incident)[boot] if boot else None
+
+
+def _end(incident: Incident, boot: Boot, departure: Departure | None) -> BootEnd:
+    last = tuple(Source(line.file, line.line) for line in boot.tail[-1:])
+    end = BootEnd(boot, Ending.ABRUPT if last or _is_end_logged(incident, boot) else Ending.UNKNOWN, departure, last)
+    said = _last_words_of_sbd(incident, boot)
+    panic = panic_of(incident, boot.node, boot.last_us or boot.time_us, boot.time_us)
+    if panic and not ("sysrq" in panic.reason and said.keys() & {"reset", "message"}):  # sbd can crash the kernel
+        return end._replace(how=Ending.PANIC, sources=panic.sources, panic=panic)
+    if "message" in said:
+        return end._replace(how=Ending.FENCING, sources=(said["message"],))
+    if lacked := _lacked_by_sbd(incident, boot, said):
+        return end._replace(how=Ending.WATCHDOG, sources=tuple(said.values()), lacked=lacked, is_stated="reset" in said)
+    request = _request_before(incident, boot)
+    if (fencing := _fencing_alive(incident, boot, departure)) and not (request and _has_shut_down(boot)):
+        return end._replace(how=Ending.FENCING, sources=fencing.results[:1])
+    return end._replace(how=Ending.REQUEST, sources=request.sources, request=request) if request else end
+
+
+def _is_end_logged(incident: Incident, boot: Boot) -> bool:
+    """Say whether a journal of the machine has the last entry that the list of boots gives."""
+    own = (file for file in incident.inputs if file.node == boot.node and file.first_time_us is not None)
+    journals = (file for file in own if "journal" in file.path or file.path.endswith("boot_ends.txt"))
+    last_us = boot.last_us or 0
+    return any((file.first_time_us or 0) - SECOND <= last_us <= (file.last_time_us or 0) for file in journals)
+
+
+def panic_of(incident: Incident, node: str, alive_us: int, down_us: int) -> Panic | None:
+    """Return the panic that was saved after a machine was last seen, and at most shortly after it was down."""
+    later = next_boot(incident, node, down_us + _NOTICED)
+    until_us = min(down_us + _SAVED, (later.last_us or END_OF_TIME) - _LAST_WORDS if later else END_OF_TIME)
+    panics = system_of(incident, node).panics
+    return next((row for row in panics if alive_us - _LAST_WORDS <= (row.saved_us or 0) <= until_us), None)
+
+
+def _fencing_alive(incident: Incident, boot: Boot, departure: Departure | None) -> Fencing | None:
+    """Return the fencing of a machine that still ran when the others lost it, or decided to fence it."""
+    if departure is None:
+        return None
+    if departure.kind not in ("fenced", "cut off") and (boot.last_us or 0) <= departure.time_us + _CLOCKS:
+        return None
+    during = fencings_while_away(incident, departure.time_us - _NOTICED, boot.time_us + _NOTICED)
+    done = (each for each in during if each.node == boot.node and each.done)
+    return next((each for each in done if each.end_us >= (boot.last_us or 0) - _LAST_WORDS), None)
+
+
+@per_incident
+def _of_sbd(incident: Incident, node: str) -> list[Event]:
+    return [event for event in incident.event_rows if event.program == "sbd" and event.writer == node]
+
+
+def _last_words_of_sbd(incident: Incident, boot: Boot) -> dict[str, Event]:
+    """Return sbd's first line on each trouble, of those that it still reported in the last minute of the log."""
+    events = between(_of_sbd(incident, boot.node), boot.previous_us, boot.time_us - 1)
+    recent = between(events, (boot.last_us or boot.time_us - _NOTICED) - _LAST_WORDS, boot.time_us)
+    said = {name: each for name, regex in _OF_SBD.items() for each in reversed(recent) if regex.search(each.text)}
+    if "disk" in said:  # the cluster may have been unhealthy for long, which sbd reports once
+        earlier = between(events, (said["disk"].time_us or 0) - _SAVED, (said["disk"].time_us or 0) - 1)
+        if alone := [each for each in earlier if _OF_SBD["quorum"].search(each.text)]:
+            said.setdefault("quorum", alone[-1])
+        if said.keys() == {"disk"} and any(_OF_SBD["disk"].search(each.text) for each in earlier):
+            return {}  # it had lived without the disk
+    return said
+
+
+def _lacked_by_sbd(incident: Incident, boot: Boot, said: dict[str, Event]) -> tuple[str, ...]:
+    """Return what made sbd stop feeding the watchdog; nothing if it had no reason to."""
+    of_cluster = tuple(name for name in ("quorum", "corosync", "Pacemaker") if name in said)[:1]
+    if "disk" in said:
+        survives = said.keys() == {"disk"} and any("surviving on pacemaker" in line.text for line in boot.tail)
+        return () if survives or _has_shut_down(boot) else ("disk", *of_cluster)
+    if "reset" in said:
+        return of_cluster or ("",)
+    settings = sbd_settings(incident, boot.node)
+    is_diskless = bool(settings) and not ("SBD_DEVICE" in settings and settings["SBD_DEVICE"].value)
+    return of_cluster if is_diskless and not _has_shut_down(boot) else ()
+
+
+def _has_shut_down(boot: Boot) -> Source | None:
+    return next((Source(line.file, line.line) for line in boot.tail if _SHUT_DOWN.search(line.text)), None)
+
+
+def _request_before(incident: Incident, boot: Boot) -> Request | None:
+    since_us = max(boot.previous_us, (boot.last_us - _LONGEST_SHUTDOWN) if boot.last_us else 0)
+    request = shutdown_between(incident, boot.node, since_us, boot.time_us)
+    line = _has_shut_down(boot)
+    if request is None and line and boot.last_us:
+        is_reboot = any("eboot" in each.text for each in boot.tail[-20:])
+        return _with_requester(incident, boot.node, Request(boot.last_us, is_reboot, (line,)), since_us)
+    return request
+
+
+def shutdown_between(incident: Incident, node: str, begin_us: int, end_us: int) -> Request | None:
+    """Return the last shutdown of a machine that began in a period, with who asked for it."""
+    stops = between(written_by(incident, node, ("machine-stopping",)), begin_us, end_us)
+    if not stops:
+        return None
+    time_us = stops[-1].time_us or 0
+    earlier = [boot.time_us for boot in boots_by_node(incident).get(node, ()) if boot.time_us < time_us]
+    request = Request(time_us, "reboot" in (stops[-1].value or ""), (stops[-1],))
+    return _with_requester(incident, node, request, max(earlier, default=0))
+
+
+def _with_requester(incident: Incident, node: str, request: Request, booted_us: int) -> Request:
+    lines = lines_between(incident, node, max(request.time_us - _AT_ONCE, booted_us), request.time_us)
+    found = [*_requests(incident, node, booted_us, request.time_us)]
+    for time_us, line in lines:
+        if job := _OF_CRON.search(line.text):
+            reason = Phrase("a cron job of {user} ran {command}", user=job["user"], command=job["command"].strip())
+            found.append((time_us, reason, Source(line.file, line.line)))
+    if found:
+        _, reason, source = max(found, key=lambda each: each[0])
+        return request._replace(reason=reason, sources=(source, *request.sources))
+    for _, line in reversed(lines):
+        if login := _LOGIN.search(line.text):
+            sentence = Phrase("{user} had logged in from {address} within the last minute.", **login.groupdict())
+            return request._replace(login=sentence, sources=(*request.sources, Source(line.file, line.line)))
+    return request
+
+
+def _requests(incident: Incident, node: str, booted_us: int, time_us: int) -> Iterator[tuple[int, Phrase, Source]]:
+    """Yield the requests that can have led to a shutdown at a time; shutdown(8) and an upgrade can schedule one."""
+    since_us = max(booted_us, time_us - _SCHEDULED)
+    for event in between(written_by(incident, node, ("shutdown-asked",)), since_us, time_us + SECOND):
+        at = event.time_us or 0
+        if at >= time_us - _AT_ONCE or event.value == "reboot-required":
+            yield at, _REQUESTERS[event.value or ""], Source(event.file, event.line)
+    for row in system_of(incident, node).sudo_commands:
+        match = _REBOOTS.match(row.command) if since_us <= (row.time_us or 0) <= time_us + SECOND else None
+        if match and ((row.time_us or 0) >= time_us - _AT_ONCE or (match["timed"] and " -c" not in row.command)):
+            command = row.command.partition(" ")[0].rpartition("/")[2] + "".join(row.command.partition(" ")[1:])
+            yield row.time_us or 0, Phrase("{user} ran {command}", user=row.user, command=command), row.source

@@ -1,0 +1,142 @@
+"""When each machine was booted, and the last lines that it wrote before.
+
+The kernel logs its version first.  A container has no kernel log: there the journal's list of boots counts, or that the
+journal starts again after a shutdown.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from ha_report.incident.cache import per_incident
+from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, written_by
+from ha_report.incident.lines.stamps import DAY_S, clock_of
+from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.system_facts import ListedBoot, SystemFacts
+from ha_report.times import SECOND
+
+if TYPE_CHECKING:
+    from ha_report.incident.incident import Incident
+
+_SAME_BOOT = 120 * SECOND  # dmesg, wtmp, the journal and a syslog date the start of the kernel differently
+_REPLAYED = 20 * SECOND  # a log can get the kernel's first messages twice
+_BEFORE_BANNER_S = 5  # a logger writes its own start, and the kernel some lines, before the kernel's version
+_TAIL = 120  # lines
+_HOUR_S = 3600
+
+
+class Boot(NamedTuple):
+    """A start of a machine."""
+
+    node: str
+    time_us: int
+    source: Source
+    kernel: str | None
+    previous_us: int = 0  # of the boot before it; 0: that is older than the files
+    last_us: int | None = None  # of the last line before it
+    tail: tuple[Evidence, ...] = ()  # the last lines before it, if one log has both
+    until_us: int = 0  # until when the machine is known to have run on
+
+
+@per_incident
+def boots_by_node(incident: Incident) -> dict[str, list[Boot]]:
+    """Return the boots of each machine in the time of the logs, in order."""
+    nodes = [event.writer for event in events_of(incident, "booted", "machine-stopping")]
+    nodes += [file.node for file in incident.facts if isinstance(file.facts, SystemFacts) and file.facts.boots]
+    found = {node: _boots(incident, node) for node in dict.fromkeys(nodes) if node}
+    return {node: boots for node, boots in found.items() if boots}
+
+
+def next_boot(incident: Incident, node: str, time_us: int) -> Boot | None:
+    """Return the first boot of a node from a time on."""
+    boots = boots_by_node(incident).get(node, [])
+    place = bisect_left(boots, time_us, key=lambda boot: boot.time_us)
+    return boots[place] if place < len(boots) else None
+
+
+def _boots(incident: Incident, node: str) -> list[Boot]:
+    listed = sorted(system_of(incident, node).boots, key=lambda row: row.first_us)
+    starts = sorted(_starts(incident, node, listed), key=lambda start: start.time_us)
+    boots: list[Boot] = []
+    for same in _same_boots(starts):
+        previous_us = boots[-1].time_us if boots else 0
+        read = [_with_tail(incident, start._replace(previous_us=previous_us)) for start in same]
+        boot = max(read, key=lambda each: (bool(each.tail), each.kernel is not None))
+        boot = boot._replace(
+            kernel=next((each.kernel for each in same if each.kernel), None),
+            last_us=boot.last_us or max(each.last_us or 0 for each in same) or None,
+        )
+        if boots:
+            boots[-1] = boots[-1]._replace(until_us=boot.last_us or 0)
+        boots.append(boot._replace(until_us=_last_sign_us(incident, node)))
+    return boots
+
+
+def _starts(incident: Incident, node: str, listed: list[ListedBoot]) -> Iterator[Boot]:
+    """Yield each line that shows a boot."""
+    kernels, journals = (written_by(incident, node, (kind,)) for kind in ("booted", "journal-started"))
+    marks = between(kernels, 0, END_OF_TIME - 1)
+    for stop in between(written_by(incident, node, ("machine-stopping",)), 0, END_OF_TIME - 1) if not marks else ():
+        marks += between(journals, stop.time_us or 0, END_OF_TIME - 1)[:1]
+    begin_us, end_us = incident.window_us
+    for before, row in zip([None, *listed], listed, strict=False):
+        if (before or kernels) and (begin_us or END_OF_TIME) <= row.first_us <= (end_us or 0) + _SAME_BOOT:
+            yield Boot(node, row.first_us, row.source, None, last_us=before.last_us if before else None)
+            marks += [] if kernels else between(journals, row.first_us, row.first_us + _REPLAYED)[:1]
+    for mark in dict.fromkeys(marks):
+        if not _has_wrong_clock(incident, mark):
+            yield Boot(node, mark.time_us or 0, Source(mark.file, mark.line), mark.value)
+
+
+def _has_wrong_clock(incident: Incident, mark: Event) -> bool:
+    """Say whether a machine booted with a clock that was behind: its log has later times in earlier lines."""
+    events = written_by(incident, mark.writer or "")
+    place = bisect_left(events, (mark.time_us or 0) + SECOND, key=lambda event: event.time_us or END_OF_TIME)
+    return any(each.file == mark.file and each.line < mark.line for each in events[place : place + _TAIL])
+
+
+def _same_boots(starts: list[Boot]) -> list[list[Boot]]:
+    groups: list[list[Boot]] = []
+    for start in starts:
+        last = groups[-1] if groups else []
+        in_file = [each for each in last if each.source.file == start.source.file]
+        reach_us = _SAME_BOOT if not in_file else _REPLAYED if start.kernel else 0
+        if last and start.time_us - (in_file or last)[0].time_us <= reach_us:
+            last.append(start)
+        else:
+            groups.append([start])
+    return groups
+
+
+def _with_tail(incident: Incident, boot: Boot) -> Boot:
+    """Return a boot with the lines of its machine that stand before it in its log."""
+    file, line = boot.source
+    if not incident.quotes.length(file):
+        return boot
+    *lines, first = incident.quotes.stretch(file, max(line - _TAIL, 1), line) or [Evidence(file, line, "")]
+    host, booted_s = incident.fields_of(first.text).node, clock_of(first.text)
+    lines = [each for each in lines if clock_of(each.text) is not None and incident.fields_of(each.text).node == host]
+    while lines and booted_s is not None:
+        silence_s = (booted_s - (clock_of(lines[-1].text) or 0)) % DAY_S
+        if not (boot.kernel and (silence_s <= _BEFORE_BANNER_S or silence_s > DAY_S - _BEFORE_BANNER_S)):
+            is_dated = _day(lines[-1]) == _day(first) or booted_s < silence_s < _HOUR_S
+            last_us = (boot.time_us // SECOND - silence_s) * SECOND
+            return boot._replace(tail=tuple(lines), last_us=last_us if is_dated else None)
+        lines.pop()
+    return boot
+
+
+def _day(line: Evidence) -> str:
+    return line.text.partition(":")[0][:-2]
+
+
+@per_incident
+def _last_sign_us(incident: Incident, node: str) -> int:
+    """Return until when the files show a machine to be up; a collector that found its cluster stopped came last."""
+    own = [file for file in incident.inputs if file.node == node]
+    if any(file.marks_stopped_cluster for file in own):
+        return END_OF_TIME
+    return max((file.last_time_us or 0 for file in own if incident.quotes.length(file.path)), default=0)

@@ -1,0 +1,36 @@
+"""Messages that remain in the slots of the sbd disk, and whether they keep a node from starting.
+
+Sources: sbd(8), SBD_STARTMODE; servant_md() in src/sbd-md.c.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.configuration_lookups import machine_facts, sbd_settings
+
+if TYPE_CHECKING:
+    from ha_report.incident.configuration import SbdSlot
+    from ha_report.incident.incident import Incident
+
+_HARMLESS = ("clear", "test", "exit")
+_START_MODE = when_used(r"(?:^|\s)-S\s*(\d)")  # in SBD_OPTS
+
+
+def held_slots(incident: Incident) -> dict[str, list[SbdSlot]]:
+    """Return by node the slots that still hold the message that fenced it."""
+    slots: dict[str, list[SbdSlot]] = {}
+    for _, facts in machine_facts(incident):
+        for slot in facts.sbd_slots:
+            if slot.message not in _HARMLESS:
+                slots.setdefault(slot.node, []).append(slot)
+    return slots
+
+
+def sbd_refuses(incident: Incident, node: str) -> bool | None:
+    """Say whether sbd refuses to start while its slot holds a message; None if its settings are not known."""
+    values = {name: setting.value for name, setting in sbd_settings(incident, node).items()}
+    if option := _START_MODE.search(values.get("SBD_OPTS", "")):
+        return option[1] != "0"
+    return values.get("SBD_STARTMODE") == "clean" if values else None

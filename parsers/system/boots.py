@@ -1,0 +1,81 @@
+"""Reads when a machine was booted, and the kernel's last messages before a panic.
+
+    -1 cab8f8d36ae644ba989986472f0ad271 Mon 2026-11-23 01:38:53 UTC Mon 2026-11-23 02:03:36 UTC
+    reboot   system boot  6.1.0-18-amd64   Mon Nov 23 01:38:53 2026 - Mon Nov 23 02:03:36 2026  (00:24)
+
+Sources: --list-boots of journalctl(1); last(1); kernel/panic.c of Linux.  kdump names its folder after the time of the dump.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from datetime import datetime, timezone
+from itertools import pairwise
+
+from dateutil.parser import parse
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.model import Source
+from ha_report.incident.system_facts import ListedBoot, Panic, SystemFacts
+from ha_report.times import microseconds
+from parsers.system.local_times import NodeTime
+
+_TIME = r"(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d) ([A-Z]{2,5}|[+-]\d{2,4})"
+_OF_JOURNAL = when_used(rf" *-?\d+ [0-9a-f]{{32}} \S+ {_TIME}\W+\S+ {_TIME}")
+_OF_WTMP = when_used(r"reboot +system boot +\S+ +\w{3} (\w{3} +\d+ \d\d:\d\d:\d\d \d{4})")
+_WRITTEN = "# written at "  # before each file that our collector prints
+_FOLDER = when_used(r"(\d{4})-?(\d\d)-?(\d\d)-?(\d\d)[:-]?(\d\d)(?:[:-](\d\d))?/[^/]+$")
+_PANIC = when_used(r"Kernel panic - not syncing: (.{1,200})")
+_FAULT = when_used(
+    r"(?:\] |^)((?:watchdog: )?BUG: .{1,120}|kernel BUG at \S+|general protection fault|Unable to handle kernel .{1,80})"
+)
+_MODULE = when_used(r"\b(?:RIP|pc) ?:.{0,60}\+0x[0-9a-f]+/0x[0-9a-f]+ \[(\w+)\]")
+_REPORT = 150  # lines of the kernel's report on the fault that led to a panic
+
+
+def listed(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
+    """Return the boots that the journal or wtmp lists."""
+    found = []
+    for number, line in enumerate(lines, start=1):
+        first_us = last_us = None
+        if match := _OF_JOURNAL.match(line):
+            first_us, last_us = _instant(match[1], time, match[2]), _instant(match[3], time, match[4])
+        elif match := _OF_WTMP.match(line):
+            first_us = _instant(match[1], time)
+        if first_us is not None:
+            found.append(ListedBoot(first_us, last_us, Source(file, number)))
+    return SystemFacts(boots=tuple(found))
+
+
+def _instant(text: str, time: NodeTime, zone: str = "") -> int | None:
+    try:
+        written: datetime = parse(text)
+        return microseconds(written.replace(tzinfo=written.tzinfo or (timezone.utc if zone == "UTC" else time.zone)))
+    except (ValueError, OverflowError):
+        return None
+
+
+def panics(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
+    """Return the panics in what kdump or pstore saved."""
+    begins = [place for place, line in enumerate(lines) if not place or line.startswith(_WRITTEN)]
+    found = (panic for begin, end in pairwise([*begins, len(lines)]) for panic in _panic(lines, begin, end, file, time))
+    return SystemFacts(panics=tuple(found))
+
+
+def _panic(lines: Sequence[str], begin: int, end: int, file: str, time: NodeTime) -> Iterator[Panic]:
+    """Yield the panic of one dump.  With kdump, an oops starts the dump before the kernel has printed that it panics."""
+    places = range(max(begin, end - _REPORT), end)
+    stated, fault, module = (
+        next(((match[1].strip(), Source(file, at + 1)) for at in within if (match := regex.search(lines[at]))), None)
+        for regex, within in ((_PANIC, range(begin, end)), (_FAULT, places), (_MODULE, places))
+    )
+    if reason := stated or fault:
+        sources = tuple(dict.fromkeys(each[1] for each in (stated, fault, module) if each))
+        yield Panic(_saved_us(lines[begin], file, time), reason[0], module[0] if module else None, sources)
+
+
+def _saved_us(first_line: str, file: str, time: NodeTime) -> int | None:
+    if first_line.startswith(_WRITTEN):
+        return _instant(first_line.removeprefix(_WRITTEN)[:40], time)
+    folder = _FOLDER.search(file)
+    return _instant("{}-{}-{} {}:{}:{}".format(*folder.groups("00")), time) if folder else None
