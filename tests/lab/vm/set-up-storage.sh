@@ -1,5 +1,6 @@
 #!/bin/bash
-# After set-up-web.sh: PostgreSQL on XFS on shared LVM on node1, and NFS on ext4 on DRBD on node2.
+# After set-up-web.sh: PostgreSQL on XFS on shared LVM on node1, and ext4 on DRBD on node2.
+# There is no NFS server on it: under emulation, its unit needs longer to start than Pacemaker waits for it.
 # Emulated nodes need a whole core each for this, or operations time out.
 # shellcheck source=tests/lab/vm/lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -50,8 +51,6 @@ $(nv cl-drbd-nfs-meta promotable=true promoted-max=1 clone-max=2 notify=true int
 $(primitive drbd-nfs ocf:linbit:drbd 61s drbd_resource=nfs)
 </clone><group id='g-nfs'>
 $(primitive fs-nfs $ocf:Filesystem 120s device=/dev/drbd0 directory=/srv/nfs fstype=ext4)
-$(primitive nfsd systemd::nfs-server 60s)
-$(primitive export-nfs $ocf:exportfs 120s directory=/srv/nfs/share clientspec=10.77.0.0/24 options=rw,no_root_squash fsid=1)
 </group></resources><constraints>
 <rsc_colocation id='nfs-with-drbd' score='INFINITY' rsc='g-nfs' with-rsc='cl-drbd-nfs' with-rsc-role='Promoted'/>
 <rsc_order id='drbd-before-nfs' first='cl-drbd-nfs' first-action='promote' then='g-nfs' then-action='start'/>

@@ -1,5 +1,5 @@
 #!/bin/bash
-# After set-up-storage.sh. DRBD's I/O is suspended where the NFS export runs. A move cannot stop the service, and the
+# After set-up-storage.sh. DRBD's I/O is suspended where its file system is mounted. A move cannot stop the service, and the
 # node is fenced.
 # shellcheck source=tests/lab/vm/lib.sh
 . "$(dirname "$0")/lib.sh"
