@@ -14,8 +14,8 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import sbd_settings
 from ha_report.incident.event_lookups import END_OF_TIME, between, written_by
-from ha_report.incident.lines.system_log import lines_between
-from ha_report.incident.model import Event, Source
+from ha_report.incident.lines.stamps import DAY_S, clock_of
+from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.nodes.boots import Boot, boots_by_node, next_boot
 from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
 from ha_report.incident.nodes.lost_nodes import Departure, departures
@@ -33,6 +33,7 @@ _NOTICED = 180 * SECOND  # a machine can be up again before its peers report it 
 _LAST_WORDS = 60 * SECOND
 _LONGEST_SHUTDOWN = 1800 * SECOND  # TimeoutStopSec of pacemaker.service
 _AT_ONCE, _SCHEDULED = 60 * SECOND, 24 * 3600 * SECOND  # between a request and the shutdown
+_LINES_BEFORE = 200
 _SAVED = 600 * SECOND  # kdump and pstore write a dump within this time of the panic, or of the next boot
 _SHUT_DOWN = when_used(
     r"systemd(?:\[1\])?: (?:Reached target .*(?:Shutdown|Final Step)|Shutting down\.)|systemd-shutdown|witching to runlevel: [06]"
@@ -229,7 +230,7 @@ def shutdown_between(incident: Incident, node: str, begin_us: int, end_us: int) 
 
 
 def _with_requester(incident: Incident, node: str, request: Request, booted_us: int) -> Request:
-    lines = lines_between(incident, node, max(request.time_us - _AT_ONCE, booted_us), request.time_us)
+    lines = [*_lines_before(incident, request, booted_us)]
     found = [*_requests(incident, node, booted_us, request.time_us)]
     for time_us, line in lines:
         if job := _OF_CRON.search(line.text):
@@ -243,6 +244,18 @@ def _with_requester(incident: Incident, node: str, request: Request, booted_us: 
             sentence = Phrase("{user} had logged in from {address} within the last minute.", **login.groupdict())
             return request._replace(login=sentence, sources=(*request.sources, Source(line.file, line.line)))
     return request
+
+
+def _lines_before(incident: Incident, request: Request, booted_us: int) -> Iterator[tuple[int, Evidence]]:
+    """Yield the lines of the last minute before a shutdown with their times, routine ones such as those of cron included."""
+    stop = request.sources[0]
+    lines = incident.quotes.stretch(stop.file, max(stop.line - _LINES_BEFORE, 1), stop.line)
+    dated = [(second, line) for line in lines if (second := clock_of(line.text)) is not None]
+    for second, line in dated:
+        time_us = request.time_us - (dated[-1][0] - second) % DAY_S * SECOND
+        is_own = incident.fields_of(line.text).node == incident.fields_of(dated[-1][1].text).node
+        if time_us >= max(request.time_us - _AT_ONCE, booted_us) and is_own:
+            yield time_us, line
 
 
 def _requests(incident: Incident, node: str, booted_us: int, time_us: int) -> Iterator[tuple[int, Phrase, Source]]:

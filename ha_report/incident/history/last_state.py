@@ -125,7 +125,7 @@ def state_before(incident: Incident, node: str, time_us: int) -> Membership | No
     """Return the state of a node just before a time; None if the files begin later."""
     periods = history_of(incident).nodes.get(node, ())
     place = bisect_left(periods, time_us, key=lambda period: period.begin_us or 0)
-    return periods[place - 1].state if place else None
+    return periods[place - 1].state if place and periods[place - 1].begin_us else None
 
 
 def has_stopped_cluster(incident: Incident, node: str) -> bool:

@@ -95,7 +95,7 @@ def _goings(incident: Incident) -> Iterator[tuple[list[Event], int | None]]:
         starts = written_by(incident, node, ("stack-started",))
         reports: list[Event] = []
         for event in events:
-            if event.value in _GONE and _is_of_one_daemon(event, events):
+            if event.value in _GONE and _is_of_one_daemon(incident, event, events):
                 continue
             if event.value in _GONE and "previous=unknown" not in event.text:
                 if reports and _is_another(reports, event, starts):
@@ -109,11 +109,13 @@ def _goings(incident: Incident) -> Iterator[tuple[list[Event], int | None]]:
             yield reports, None
 
 
-def _is_of_one_daemon(report: Event, states: list[Event]) -> bool:
+def _is_of_one_daemon(incident: Incident, report: Event, states: list[Event]) -> bool:
     """Say whether only one daemon of a node was gone for a moment: each of these calls a node lost if its own peer exits."""
     if report.program not in _WITH_OWN_PEERS:
         return False
     time_us = report.time_us or 0
+    if between(events_of(incident, "membership"), time_us - _RECENT, time_us + SECOND):
+        return False
     near = between(states, time_us - _RECENT, time_us + _TOGETHER)
     is_alone = all(event.program == report.program for event in near if event.value in _GONE)
     later = (event for event in between(near, time_us, END_OF_TIME) if event.value in _THERE)
