@@ -13,6 +13,7 @@ from benchmarks.incidents.faults import FAULTS
 from benchmarks.incidents.lab import LabError
 from benchmarks.incidents.make import answers, lab_of, make, still_broken
 from benchmarks.incidents.plan import CONTROL, SERVICES, Plan, plan_of
+from benchmarks.incidents.predict import ON_THE_SPARE, missed
 from benchmarks.incidents.score import Score, report_on, score_of, without_rows_for
 from benchmarks.incidents.truth import Truth, truth_in
 
@@ -110,6 +111,20 @@ def score_command(folders: tuple[Path, ...], rows_off: bool, verbose: bool) -> N
         f"false or misleading {sum(bool(score.false) for score in incidents)},",
         f"quiet controls {sum(not score.false for score in controls)} of {len(controls)}",
     )
+
+
+@main.command("predict")
+@click.argument("seeds", nargs=-1, required=True)
+def predict_command(seeds: tuple[str, ...]) -> None:
+    """Say whether `ha-report audit` names the fault of each seed while it waits on the spare node."""
+    plans = [plan for plan in _plans(seeds, None, None, systemd=True) if plan.fault_name in ON_THE_SPARE]
+    named = 0
+    for plan in plans:
+        said = missed(plan, [[plan.fault] if plan.fault else []])
+        print(f"{'missed' if said else 'named':7}{plan.name:30}{said or ''}".rstrip(), flush=True)
+        named += not said
+    print(f"named {named} of {len(plans)}")
+    sys.exit(named < len(plans))
 
 
 @main.command("cured")

@@ -82,7 +82,10 @@ needs_of_unit() {
             EnvironmentFiles:/*'(ignore_errors=no)' | WorkingDirectory:/*)
                 case $unit_value in *[*?[]*) ;; *) printf 'required %s\n' "${unit_value% (*}" ;; esac ;;
             Exec*:*'path=/'*'ignore_errors=no'*) unit_value=${unit_value#*path=}; printf 'program %s\n' "${unit_value%% ;*}" ;;
-            FragmentPath:* | DropInPaths:*) for unit_word in $unit_value; do [ ! -f "$unit_word" ] || echo "file $unit_word"; done ;;
+            FragmentPath:* | DropInPaths:*)  # Pacemaker adds one of its own while the unit runs
+                for unit_word in $unit_value; do
+                    case $unit_word in */50-pacemaker.conf) ;; *) [ ! -f "$unit_word" ] || echo "file $unit_word" ;; esac
+                done ;;
             Requires:* | Requisite:* | BindsTo:*)
                 for unit_word in $unit_value; do
                     case ${2-}:$unit_word in :*.service | :[!-]*.mount | :*.socket) (set +f; needs_of_unit "$unit_word" "$unit_key" </dev/null) ;; esac
@@ -110,7 +113,10 @@ existing_files() {
         /*/*) ;;
         *) continue ;;
         esac
-        ! is_remote "$existing" && [ -e "$existing" ] || continue
+        ! is_remote "$existing" || continue
+        # The folder of a log or a pid file must exist before the file does.
+        case $existing in /var/log/*/* | /run/*/* | /var/run/*/*) [ -e "$existing" ] || existing=${existing%/*} ;; esac
+        [ -e "$existing" ] || continue
         printf 'file %s\n' "$existing"
         case $existing in /opt/* | /usr/local/*) for existing_too in "$existing".*; do [ ! -f "$existing_too" ] || echo "file $existing_too"; done ;; esac
         case $existing in

@@ -29,7 +29,7 @@ from reports.audit import json_audit, monitoring, terminal, words
 from reports.language import language_of
 
 # An audit looks at many more paths than a report, and nobody waits for it during an outage.
-_GATHERING = ("--service-config", "readable", "--item-timeout", "40")
+_GATHERING = ("--service-config", "readable", "--item-timeout", "100")
 _NOT_REHEARSED = "no failover was rehearsed, as the files have no CIB with a service that runs"
 
 

@@ -1,8 +1,16 @@
 """`ha-report audit` without a source gathers from a real cluster."""
 
+import json
 import sys
+from pathlib import Path
+from random import Random
 
 import pytest
+
+from benchmarks.incidents.faults import FAULTS
+from benchmarks.incidents.plan import plan_of
+from benchmarks.incidents.predict import ON_THE_SPARE, missed
+from tests.lab import live
 
 pytestmark = pytest.mark.cluster
 
@@ -27,3 +35,44 @@ def test_on_a_workstation_the_audit_asks_for_a_source(pair):
     assert "Run the audit on a node, or give a SOURCE" in pair(
         "exec", "ws", "sh", "-c", script, sys.executable, check=False
     )
+
+
+STALE = {  # the units of spares.sh
+    "interpreter": ("will fail", "/usr/local/bin/ash"),
+    "envfile": ("will fail", "/etc/app/env"),
+    "port": ("will fail", "port 7001"),
+    "setting": ("at risk", '"workers = 0" on node02', "ledger is in /etc/hosts on node01"),
+    "folder": ("at risk", "/var/log/folder", "/var/spool/folder is root:"),
+    "dropin": ("at risk", "hard.conf"),
+    "tls": ("at risk", "/etc/tls/site.crt"),
+}
+
+
+def test_on_nodes_with_systemd_it_names_what_is_stale_on_the_spare_and_a_refused_fence_login():
+    units = "".join(f'<primitive id="{name}" class="systemd" type="{name}"/>' for name in ("sound", *STALE))
+    home = '<rsc_location id="home" rsc-pattern=".*" node="node01" score="50"/>'
+    configuration = f"<configuration><resources>{units}</resources><constraints>{home}</constraints></configuration>"
+    with live.cluster("spares", 2, live.UNITLAB) as lab:
+        for node in ("node01", "node02"):
+            lab("exec", node, "sh", data=Path(__file__).with_name("spares.sh").read_bytes())
+        lab("exec", "node01", "cibadmin", "--modify", "--allow-create", "--scope", "configuration", "--xml-text", configuration)
+        lab("wait", 200)
+        lab("exec", "node02", "touch", "/run/bmc/broken")
+        audit = json.loads(lab.run_on("node01", "audit", "--try-fencing", "--format", "json").stdout)
+    assert {(row["target"], row["node"], row["answer"]) for row in audit["fencing_trials"]} == {
+        ("node01", "node02", "failed"),
+        ("node02", "node01", "failed"),
+    }
+    stale = [row for row in audit["problems"] if row["check"] in ("failover-start", "certificates")]
+    found = {name: row for row in stale for name in row["resources"]}
+    assert {name: row["level"] for name, row in found.items()} == {name: level for name, (level, *_) in STALE.items()}
+    assert [text for name, (_, *texts) in STALE.items() for text in texts if text not in found[name]["title"] + found[name]["why"]] == []
+
+
+@pytest.mark.long
+def test_it_names_each_fault_of_the_generator_that_waits_on_the_spare():
+    """Faults that do not hide each other share a round; `python -m benchmarks.incidents predict` takes one at a time."""
+    plan = plan_of(1, "inhouse", "file")
+    faults = {name: FAULTS[name](plan.service, plan.names, Random(1)) for name in ON_THE_SPARE}  # noqa: S311 - a seed
+    later = [faults.pop(name) for name in ("file", "permission", "inodes", "route", "package")]
+    assert missed(plan, [[*faults.values()], later]) == {}

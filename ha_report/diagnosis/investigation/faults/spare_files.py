@@ -111,6 +111,8 @@ def _is_made_at_start(inquiry: Inquiry, good: PathStatus) -> bool:
         return is_volatile(good.path) and not (
             is_unit and needs_of(inquiry.incident, inquiry.node, inquiry.resource, "user")
         )
+    if is_volatile(good.path) or is_log(good.path):
+        return True
     stays = stays_of(inquiry.incident, inquiry.resource)
     return not stays or good.modified_us is None or good.modified_us >= stays[0].begin_us - _START_US
 

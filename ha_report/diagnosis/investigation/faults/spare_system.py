@@ -45,6 +45,7 @@ _OF_ADDRESSES = {
 }
 _WITHOUT_PROGRAM = {*_SHARED_DATA, "Dummy", "Stateful", "symlink", "Route", "IPsrcaddr", "ping", "attribute", "Delay"}
 _FEW_PACKAGES = 3
+_SET_BY_PACEMAKER = ("Restart",)  # in its drop-in: lib/services/systemd.c
 _UNUSABLE = ("masked", "not-found", "bad-setting", "error")  # states in which systemd cannot load a unit
 
 
@@ -136,7 +137,8 @@ def _unit_settings(inquiry: Inquiry) -> Iterator[Fault]:
         {row.name: row for row in system_of(inquiry.incident, node).unit_settings if row.name.startswith(f"{unit} ")}
         for node in (inquiry.node, inquiry.peers[0])
     )
-    different = [name for name in own if name in good and own[name].value != good[name].value]
+    compared = (name for name in own if name in good and name.partition(" ")[2] not in _SET_BY_PACEMAKER)
+    different = [name for name in compared if _plain(own[name]) != _plain(good[name])]
     if different:
         step = Phrase("Compare the unit and its drop-ins on both nodes:")
         parts = [_other_setting(inquiry, own[name], good[name]) for name in different[:3]]
@@ -147,9 +149,14 @@ def _unit_settings(inquiry: Inquiry) -> Iterator[Fault]:
         )
 
 
+def _plain(setting: Setting) -> str:
+    """Return a setting of a unit without the drop-in that Pacemaker adds where it runs the unit."""
+    return " ".join(word for word in setting.value.split() if word != "-" and not word.endswith("/50-pacemaker.conf"))
+
+
 def _other_setting(inquiry: Inquiry, own: Setting, good: Setting) -> str:
-    values = {"own": own.value, "good": good.value}
-    words = {key: Phrase("not set") if value in ("", "-") else value for key, value in values.items()}
+    values = {"own": _plain(own), "good": _plain(good)}
+    words = {key: value or Phrase("not set") for key, value in values.items()}
     return Phrase(
         "{path} is {own} on {node}, and {good} on {peer}.",
         path=own.name,

@@ -1,0 +1,115 @@
+"""An audit says what nobody tried, when it last worked, and what the fence devices answered."""
+
+import os
+import re
+import shutil
+
+import pytest
+from click.testing import CliRunner
+
+from collectors import fence_trial
+from collectors.node.ssh import Access
+from ha_report.audit.audit import audit_of
+from ha_report.audit.trials import questions_of
+from ha_report.commands.main import main
+from ha_report.incident.audit_result import Answer, Holds, Trial
+from ha_report.reading import read_incident
+from reports.audit import page, words
+from tests.audit.clusters import ban, bundle, cib, corosync_conf, device, rehearsed, told
+
+LISTED = cib(devices=device(pcmk_host_map="node01:1;node02:2", pcmk_delay_max="5"))
+RESULT = "2026-03-0{}T10:00:00+00:00 {node} pacemaker-controld[7]: notice: Result of {} operation for app on {node}: ok\n"
+
+
+def reading(folder, text=LISTED, files=None):
+    files = {"node01/corosync.conf": corosync_conf(), **(files or {})}
+    return read_incident([bundle(folder, text, files)], None, lambda _line: None)
+
+
+def audit_after(folder, answer=None, detail=""):
+    trials = [Trial("st", "node01", "node02", answer, detail)] if answer else []
+    with reading(folder) as (incident, _):
+        return audit_of(incident, trials=trials)
+
+
+def ticks(audit):
+    return re.findall(r"✓</span> ([^<]*)", page.render(audit))
+
+
+def test_only_what_was_checked_gets_a_tick(tmp_path):
+    untried, tried = audit_after(tmp_path / "a"), audit_after(tmp_path / "b", Answer.ON)
+    assert words.untried(untried).startswith("Not tried: the fence devices")
+    assert set(ticks(untried)) == {"1 of 2 votes remain, and quorum needs 1."}
+    assert set(ticks(tried)) - set(ticks(untried)) == {"st has just reported the power state of node01. Nothing was switched."}
+
+
+@pytest.mark.parametrize(
+    ("answer", "level", "said"),
+    [(Answer.FAILED, "will fail", 'st failed: "Login denied"'), (Answer.OFF, "at risk", "node01 is off, although it runs")],
+)
+def test_a_wrong_answer_of_a_device_is_a_problem(answer, level, said, tmp_path):
+    [problem] = audit_after(tmp_path, answer, "Login denied").problems
+    assert (problem.rule, problem.level.value, said in problem.why) == ("failover-fencing", level, True)
+
+
+def test_a_device_that_was_not_asked_stays_untried(tmp_path):
+    audit = audit_after(tmp_path, Answer.NOT_ASKED, "its agent is unknown")
+    assert (audit.problems, audit.scenarios[0].fencing.is_tried) == ((), False)
+    assert words.untried(audit).startswith("Not tried: st,")
+
+
+def test_a_device_is_asked_on_another_node_that_may_use_it(tmp_path):
+    text = cib(constraints=ban("node02", "st"), devices=device(pcmk_host_map="node01:7;node02:8"), count=3)
+    with reading(tmp_path, text) as (incident, _):
+        asked = {(row.target, row.plug, row.node) for row in questions_of(incident)}
+    assert asked == {("node01", "7", "node03"), ("node02", "8", "node03")}
+
+
+def test_a_move_has_the_age_of_the_last_run_on_the_spare(tmp_path):
+    logs = {
+        "node02/syslog": RESULT.format(1, "start", node="node02") + RESULT.format(2, "stop", node="node02"),
+        "node01/syslog": RESULT.format(7, "start", node="node01"),
+    }
+    proofs = [rehearsed(tmp_path / str(at), cib(), dict([*logs.items()][at:])).scenarios[0].fates[0].proof for at in (0, 1)]
+    assert proofs == ["It last ran there 5 days before these files end.", "It has never run there in these files."]
+
+
+def test_kdump_fences_only_together_with_a_second_level(tmp_path):
+    kdump = device("dump", pcmk_host_check="none").replace("fence_ipmilan", "fence_kdump")
+    [problem] = told(rehearsed(tmp_path / "alone", cib(devices=kdump)))
+    assert problem.startswith("will fail: If one of node01 and node02 is lost, it cannot be fenced")
+    assert told(rehearsed(tmp_path / "both", cib(devices=kdump + device(pcmk_host_check="none")))) == []
+
+
+def test_the_slots_of_sbd_tell_which_nodes_it_can_fence(tmp_path):
+    text = cib(devices=device().replace("fence_ipmilan", "fence_sbd"))
+    slots = "==> /dev/sdb\n==Dumping header on disk /dev/sdb\nTimeout (watchdog) : 5\nTimeout (msgwait)  : 10\n0\tnode01\tclear\t\n"
+    losses = rehearsed(tmp_path, text, {"node01/sbd.txt": slots}).scenarios[:2]
+    assert [loss.fencing.holds for loss in losses] == [Holds.YES, Holds.NOT_KNOWN]
+
+
+def test_fencing_is_tried_only_on_a_running_cluster(tmp_path):
+    result = CliRunner().invoke(main, ["audit", "--try-fencing", bundle(tmp_path, LISTED)])
+    assert (result.exit_code, "needs the running cluster" in result.output) == (2, True)
+
+
+def test_an_agent_whose_source_we_do_not_know_is_not_run():
+    status, why = fence_trial.ask(Access(), None, "st", "fence_site", "node01", plug="1", parameters=())
+    assert (status, "fence_site" in why) == (None, True)
+
+
+@pytest.mark.commands
+@pytest.mark.skipif(not shutil.which("fence_dummy", path="/usr/sbin") or os.geteuid() != 0, reason="needs root and fence-agents")
+def test_a_real_agent_only_reports_the_state_whatever_action_the_configuration_names(tmp_path, monkeypatch):
+    power = tmp_path / "power"
+    power.write_text("on")
+    parameters = {"status_file": str(power), "action": "off", "pcmk_status_action": "off"}
+    pairs = "".join(f'<nvpair id="{name}" name="{name}" value="{value}"/>' for name, value in parameters.items())
+    (tmp_path / "cib.xml").write_text(
+        '<cib validate-with="pacemaker-3.0" epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config/><nodes/>'
+        f'<resources><primitive id="st" class="stonith" type="fence_dummy"><instance_attributes id="p">{pairs}'
+        "</instance_attributes></primitive></resources><constraints/></configuration><status/></cib>"
+    )
+    monkeypatch.setenv("CIB_file", str(tmp_path / "cib.xml"))
+    answer = fence_trial.ask(Access(), None, "st", "fence_dummy", "node01", plug="1", parameters=parameters)
+    assert (answer, power.read_text()) == ((fence_trial.ON, "Status: ON"), "on")
