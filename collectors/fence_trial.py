@@ -101,6 +101,5 @@ def ask(
     if not re.fullmatch(r"exit \d{1,3}", last):
         return None, last
     said = [_TIME_AND_LEVEL.sub("", line).strip() for line in lines if not _NOISE.search(line)]
-    return int(last.removeprefix("exit ")), said[-1] if said else f"{last} without a message".replace(
-        "exit", "exit status"
-    )
+    status = int(last.removeprefix("exit "))
+    return status, said[-1] if said else f"exit status {status}, without a message"

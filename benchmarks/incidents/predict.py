@@ -13,7 +13,20 @@ from benchmarks.incidents.plan import Plan
 from tests.lab import live
 
 # Those of the generator's faults that can wait on a node; the others are made in the CIB or to the running service.
-ON_THE_SPARE = ("file", "permission", "owner", "library", "package", "syntax", "port", "space", "inodes", "name", "route", "limit")
+ON_THE_SPARE = (
+    "file",
+    "permission",
+    "owner",
+    "library",
+    "package",
+    "syntax",
+    "port",
+    "space",
+    "inodes",
+    "name",
+    "route",
+    "limit",
+)
 
 
 def is_named(fault: Fault, problems: str) -> bool:

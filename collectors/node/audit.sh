@@ -75,7 +75,8 @@ needs_of_unit() {
             LoadState:loaded) ;;
             LoadState:* | ActiveState:failed) [ -z "${2-}" ] || echo "dependency $1 $unit_value" ;;
             ActiveState:inactive) [ "${2-}" != Requisite ] || echo "dependency $1 $unit_value" ;;
-            User:* | Group:*) echo "$(echo "$unit_key" | tr UG ug) $unit_value" ;;
+            User:*) echo "user $unit_value" ;;
+            Group:*[!0-9]*) getent group "$unit_value" >/dev/null || [ $? != 2 ] || echo "no-group $unit_value" ;;
             RuntimeDirectory:* | StateDirectory:* | LogsDirectory:* | CacheDirectory:*)
                 case $unit_key in R*) unit_top=/run ;; S*) unit_top=/var/lib ;; L*) unit_top=/var/log ;; *) unit_top=/var/cache ;; esac
                 for unit_word in $unit_value; do echo "made $unit_top/${unit_word%%:*}"; done ;;

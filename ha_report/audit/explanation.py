@@ -98,7 +98,7 @@ class Explanation:
         yield self._by_attribute(cause, reason) if reason.kind == "location" else cause
 
     def _by_attribute(self, cause: Cause, reason: Reason) -> Cause:
-        """Return a ban as what it is if its rule follows an attribute that an agent sets: a state, and no decision."""
+        """Return a ban as what it is if its rule follows an attribute of the node: that may be a state, and no decision."""
         incident, node = self._incident, self._played.after.moment.node(reason.node or "")
         rows = (row for row in constraints(incident, "location") if row.id == reason.element)
         named = {word for row in rows for word in re.findall(r"[\w.-]+", row.text) if word not in row.resources}
@@ -142,7 +142,8 @@ class Explanation:
             )
             sources = (*in_cib(self._file, line_of(value)), *cause.sources)
             return cause._replace(kind="no-connectivity", sentence=sentence, sources=sources, fix=fix)
-        return cause
+        attributes = (name for other in self._played.after.moment.nodes for name in other.attributes)
+        return cause if named.isdisjoint(attributes) else cause._replace(kind="node-attribute", is_certain=False)
 
 
 def absent_nodes(incident: Incident, file: str, moment: Moment) -> list[Cause]:

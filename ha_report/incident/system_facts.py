@@ -192,7 +192,7 @@ class Need(NamedTuple):
     """Something that a resource uses on a node.
 
     The kinds, with their things: "program" and "required" (a path without which it does not start), "file" (a path that it
-    names), "made" (a directory that systemd makes), "no-library", "user" and "group" (of its unit), "account" (in its
+    names), "made" (a directory that systemd makes), "no-library", "user" and "no-group" (of its unit), "account" (in its
     configuration), "host" (NAME[:PORT]), "dependency" (UNIT STATE), "process" (PID NAME), "certificate" (END_S PATH).
     """
 

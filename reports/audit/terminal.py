@@ -57,7 +57,7 @@ def _problem(audit: Audit, problem: Problem, terminal: Terminal) -> Iterator[str
     for line in problem.proof:
         yield from quoted_line(line._replace(text=line.text.strip()), (), terminal)
     for number, step in enumerate(remedy_steps(problem.fix, audit.nodes, problem.place), 1):
-        yield from step_lines(number, step, terminal)
+        yield from step_lines(step._replace(number=number), terminal)
 
 
 def _accepted(audit: Audit, terminal: Terminal) -> Iterator[str]:

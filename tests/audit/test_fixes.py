@@ -14,7 +14,9 @@ from tests.checks.healthy import cib, edit, incident_with
 
 SUBJECT_OF = {check: subject for subject in SUBJECTS for check in checks_in(subject)}
 NO_MONITORS = [edit("cib.xml", f'<op id="{name}-monitor" name="monitor" interval="10s"', f'<op id="{name}-start" name="start" interval="0"') for name in ("vip", "web")]  # fmt: skip
-THRESHOLDS = [cluster.meta(kind, **{"migration-threshold": 2}) for kind in (cluster.WEB, 'type="IPaddr2" provider="heartbeat">')]
+THRESHOLDS = [
+    cluster.meta(kind, **{"migration-threshold": 2}) for kind in (cluster.WEB, 'type="IPaddr2" provider="heartbeat">')
+]
 CASES = [
     ("monitors", NO_MONITORS),
     ("failures-expire", THRESHOLDS),
@@ -31,7 +33,11 @@ def fixes(folder, check, changes):
 
 def form_of(command):
     words = command.split()[1:]
-    return *words[:2], *(word for word in words[2:4] if word in ("op", "meta", "param", "set", "add")), words[1] == "configure" and words[2]
+    return (
+        *words[:2],
+        *(word for word in words[2:4] if word in ("op", "meta", "param", "set", "add")),
+        words[1] == "configure" and words[2],
+    )
 
 
 def made_valid(path):
@@ -49,7 +55,9 @@ def test_each_form_of_command_works_and_the_fault_is_gone(shell, tmp_path):
     tried, wrong = set(), {}
     for number, (check, changes) in enumerate(CASES):
         folder = tmp_path / str(number)
-        commands = [step for step in fixes(folder, check, changes) if step.startswith(f"$ {shell} ") and step.effect != "reads"]
+        commands = [
+            step for step in fixes(folder, check, changes) if step.startswith(f"$ {shell} ") and step.effect != "reads"
+        ]
         if set(map(form_of, commands)) <= tried or any(map(NEEDS_A_PERSON.search, commands)):
             continue
         tried.update(map(form_of, commands))
@@ -61,7 +69,9 @@ def test_each_form_of_command_works_and_the_fault_is_gone(shell, tmp_path):
             done = subprocess.run(["unshare", "--net", *words], env=environment, text=True, capture_output=True, check=False, stdin=subprocess.DEVNULL)  # fmt: skip
             if done.returncode:
                 wrong[command] = done.stdout + done.stderr
-        left = fixes(folder, check, [*changes, lambda files, scratch=scratch: files | {"node01/cib.xml": scratch.read_text()}])
+        left = fixes(
+            folder, check, [*changes, lambda files, scratch=scratch: files | {"node01/cib.xml": scratch.read_text()}]
+        )
         wrong |= {command: wrong.get(command, "it is still advised") for command in commands if command in left}
     assert len(tried) > 5
     assert wrong == {}

@@ -18,7 +18,9 @@ from reports.audit import page, words
 from tests.audit.clusters import ban, bundle, cib, corosync_conf, device, rehearsed, told
 
 LISTED = cib(devices=device(pcmk_host_map="node01:1;node02:2", pcmk_delay_max="5"))
-RESULT = "2026-03-0{}T10:00:00+00:00 {node} pacemaker-controld[7]: notice: Result of {} operation for app on {node}: ok\n"
+RESULT = (
+    "2026-03-0{}T10:00:00+00:00 {node} pacemaker-controld[7]: notice: Result of {} operation for app on {node}: ok\n"
+)
 
 
 def reading(folder, text=LISTED, files=None):
@@ -40,12 +42,17 @@ def test_only_what_was_checked_gets_a_tick(tmp_path):
     untried, tried = audit_after(tmp_path / "a"), audit_after(tmp_path / "b", Answer.ON)
     assert words.untried(untried).startswith("Not tried: the fence devices")
     assert set(ticks(untried)) == {"1 of 2 votes remain, and quorum needs 1."}
-    assert set(ticks(tried)) - set(ticks(untried)) == {"st has just reported the power state of node01. Nothing was switched."}
+    assert set(ticks(tried)) - set(ticks(untried)) == {
+        "st has just reported the power state of node01. Nothing was switched."
+    }
 
 
 @pytest.mark.parametrize(
     ("answer", "level", "said"),
-    [(Answer.FAILED, "will fail", 'st failed: "Login denied"'), (Answer.OFF, "at risk", "node01 is off, although it runs")],
+    [
+        (Answer.FAILED, "will fail", 'st failed: "Login denied"'),
+        (Answer.OFF, "at risk", "node01 is off, although it runs"),
+    ],
 )
 def test_a_wrong_answer_of_a_device_is_a_problem(answer, level, said, tmp_path):
     [problem] = audit_after(tmp_path, answer, "Login denied").problems
@@ -70,7 +77,9 @@ def test_a_move_has_the_age_of_the_last_run_on_the_spare(tmp_path):
         "node02/syslog": RESULT.format(1, "start", node="node02") + RESULT.format(2, "stop", node="node02"),
         "node01/syslog": RESULT.format(7, "start", node="node01"),
     }
-    proofs = [rehearsed(tmp_path / str(at), cib(), dict([*logs.items()][at:])).scenarios[0].fates[0].proof for at in (0, 1)]
+    proofs = [
+        rehearsed(tmp_path / str(at), cib(), dict([*logs.items()][at:])).scenarios[0].fates[0].proof for at in (0, 1)
+    ]
     assert proofs == ["It last ran there 5 days before these files end.", "It has never run there in these files."]
 
 
@@ -99,7 +108,9 @@ def test_an_agent_whose_source_we_do_not_know_is_not_run():
 
 
 @pytest.mark.commands
-@pytest.mark.skipif(not shutil.which("fence_dummy", path="/usr/sbin") or os.geteuid() != 0, reason="needs root and fence-agents")
+@pytest.mark.skipif(
+    not shutil.which("fence_dummy", path="/usr/sbin") or os.geteuid() != 0, reason="needs root and fence-agents"
+)
 def test_a_real_agent_only_reports_the_state_whatever_action_the_configuration_names(tmp_path, monkeypatch):
     power = tmp_path / "power"
     power.write_text("on")

@@ -29,7 +29,8 @@ NEEDS = (
 
 def files_of(number):
     return {
-        "needs.txt": "# ha-report: needs\n" + "".join(row.replace(" ", "\tapp\t", 1) + "\n" for row in NEEDS.split(", ")),
+        "needs.txt": "# ha-report: needs\n"
+        + "".join(row.replace(" ", "\tapp\t", 1) + "\n" for row in NEEDS.split(", ")),
         "paths.txt": f"# ha-report: paths\n{PROGRAM}{CONFIG}{KEY}{CERTIFICATE}{LOGS}missing\t/etc/shop.d/x.conf\n",
         "service_config.txt": f"# ha-report: service-config\n==> /etc/shop.conf\nname = node0{number}\nworkers = 4\n\n",
         "agents.txt": "# ha-report: agents\nsystemd:shop installed\n",
@@ -56,6 +57,8 @@ STALE = {
     "another line": ([EDITED, ("service_config.txt", "= 4", "= 0")], 'at risk.*"workers = 0" on node02, and "workers = 4"'),
     "a further file": ([("paths.txt", "missing\t/etc/shop.d/x.conf\n", path("/etc/shop.d/x.conf"))], "at risk.*node02 has /etc/shop.d/x.conf"),
     "half of a pair": ([OTHER_KEY], "at risk.*/etc/shop.key differs"),
+    "a lock": ([("needs.txt", "user\t", "file\tapp\t/var/lib/shop.lock\nuser\t"), ("paths.txt", LOGS, LOGS + path("/var/lib/shop.lock"))], "at risk.*has the lock file"),
+    "no group of the unit": ([("needs.txt", "user\t", "no-group\tapp\tweb\nuser\t")], "at risk.*group web, which node02 lacks"),
     "no library": ([("needs.txt", "user\t", "no-library\tapp\tlibz.so.1\nuser\t")], "at risk.*needs the library libz.so.1"),
     "a masked dependency": ([("needs.txt", "user\t", "dependency\tapp\tdb.service masked\nuser\t")], "will fail.*requires db.service"),
     "another uid": ([("accounts.txt", "uid=900", "uid=901")], "at risk.*user ID 901 on node02, and 900"),
@@ -77,7 +80,9 @@ def rehearsal_with(folder, *changes):
     for name, old, new in changes:
         assert old in spare[name]
         spare[name] = spare[name].replace(old, new)
-    files = {f"{node}/{name}": text for node, own in (("node01", HOME), ("node02", spare)) for name, text in own.items()}
+    files = {
+        f"{node}/{name}": text for node, own in (("node01", HOME), ("node02", spare)) for name, text in own.items()
+    }
     return rehearsed(folder, CIB, files)
 
 

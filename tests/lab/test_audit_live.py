@@ -55,7 +55,17 @@ def test_on_nodes_with_systemd_it_names_what_is_stale_on_the_spare_and_a_refused
     with live.cluster("spares", 2, live.UNITLAB) as lab:
         for node in ("node01", "node02"):
             lab("exec", node, "sh", data=Path(__file__).with_name("spares.sh").read_bytes())
-        lab("exec", "node01", "cibadmin", "--modify", "--allow-create", "--scope", "configuration", "--xml-text", configuration)
+        lab(
+            "exec",
+            "node01",
+            "cibadmin",
+            "--modify",
+            "--allow-create",
+            "--scope",
+            "configuration",
+            "--xml-text",
+            configuration,
+        )
         lab("wait", 200)
         lab("exec", "node02", "touch", "/run/bmc/broken")
         audit = json.loads(lab.run_on("node01", "audit", "--try-fencing", "--format", "json").stdout)
@@ -66,7 +76,12 @@ def test_on_nodes_with_systemd_it_names_what_is_stale_on_the_spare_and_a_refused
     stale = [row for row in audit["problems"] if row["check"] in ("failover-start", "certificates")]
     found = {name: row for row in stale for name in row["resources"]}
     assert {name: row["level"] for name, row in found.items()} == {name: level for name, (level, *_) in STALE.items()}
-    assert [text for name, (_, *texts) in STALE.items() for text in texts if text not in found[name]["title"] + found[name]["why"]] == []
+    assert [
+        text
+        for name, (_, *texts) in STALE.items()
+        for text in texts
+        if text not in found[name]["title"] + found[name]["why"]
+    ] == []
 
 
 @pytest.mark.long

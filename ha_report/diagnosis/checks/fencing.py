@@ -63,6 +63,8 @@ if TYPE_CHECKING:
 _NAME = re.compile(r"[^\s,;]+")
 HOST_LISTS = {"pcmk_host_list": _NAME, "pcmk_host_map": re.compile(r"(?:^|[\s;])([^\s;:=]+)[:=]")}
 _PLUGIN_LISTS = {"hostname": _NAME}  # the node of a management board, for the plugins of cluster-glue
+_DEFAULT_FENCING_MS = 60_000
+_SHORTEST_FENCING_MS = 5000  # to log in, switch, and see the new state
 _RANDOM_DELAY = "15s"
 # Agents that switch nothing: one waits for a message of the crash kernel, the other decides whether its level goes on.
 NO_SWITCHES = ("fence_kdump", "fence_heuristics_ping")
@@ -282,6 +284,24 @@ def _fence_delay(incident: Incident) -> Verdicts:
         yield Fault("none", [device.source for device in switches], steps, devices=listed(row.id for row in switches))
 
 
+@needs_configuration
+def _fence_timeout(incident: Incident) -> Verdicts:
+    own = "pcmk_reboot_timeout" if fencing_option(incident, "action")[1] in (None, "reboot") else "pcmk_off_timeout"
+    for device in devices(incident) if not fencing_is_off(incident) else ():
+        name, value = (own, device.parameters[own]) if own in device.parameters else fencing_option(incident, "timeout")
+        least_ms = milliseconds(device.parameters.get("delay")) + _SHORTEST_FENCING_MS
+        if (milliseconds(value) or _DEFAULT_FENCING_MS) >= least_ms:
+            yield PASSED
+            continue
+        enough = f"{(least_ms + _DEFAULT_FENCING_MS) // 1000}s"
+        steps = set_parameter(incident, device.id, own, enough) if name == own else set_property(incident, name, enough)
+        sources = [
+            device.parameter_sources.get(own) or property_source(incident, name),
+            device.parameter_sources.get("delay"),
+        ]
+        yield Fault("short", sources, steps, resource=device.id, setting=f"{name}={value or '60s'}")
+
+
 def _has_priorities(incident: Incident) -> bool:
     configuration = configuration_of(incident)
     priorities = [configuration.rsc_defaults, *(resource.meta for resource in configuration.resources)]
@@ -307,6 +327,7 @@ CHECKS = {
     "device-placement": _device_placement,
     "device-targets": _device_targets,
     "fence-delay": _fence_delay,
+    "fence-timeout": _fence_timeout,
     "startup-fencing": _startup_fencing,
     "fencing-action": _fencing_action,
 }

@@ -65,11 +65,16 @@ def stale_files(inquiry: Inquiry) -> Iterator[Fault | None]:
         own, good = status_of(incident, node, path), status_of(incident, home, path)
         if good is not None and good.exists:
             yield _missing(inquiry, good, is_certain=path in certain)
-        if own is not None and good is not None and own.exists:
+        if own is not None and own.exists and own.kind == "file" and path.endswith(".lock"):
+            yield _left_lock(inquiry, own)
+        elif own is not None and good is not None and own.exists:
             yield _other_content(inquiry, own, good, paths) if good.exists else _only_here(inquiry, own, good)
             yield _on_other_storage(inquiry, own) if good.exists else None
     for part in dict.fromkeys(part for path in paths for part in from_the_top(path)):
         yield _other_rights(inquiry, part, is_run=part in certain)
+    yield from (
+        full_disk(inquiry, need.thing, Bearing.NEARBY) for need in needs_of(incident, node, inquiry.resource, "made")
+    )
     yield from _libraries(inquiry)
     yield from _expired(inquiry)
 
@@ -84,7 +89,7 @@ def _paths_of(inquiry: Inquiry) -> list[str]:
         found = [path for path in statuses_of(incident, nodes[0]) if not names.isdisjoint(path.split("/"))]
     found += [value for value in inquiry.trouble.named.values() if value.startswith("/") and has_fixed_content(value)]
     made = [need.thing for node in nodes for need in needs_of(incident, node, inquiry.resource, "made")]
-    provided = (*cluster_mounts(incident), *cluster_links(incident), *made, "/dev")
+    provided = (*cluster_mounts(incident), *cluster_links(incident), *made, "/dev", "/run/systemd")
     folders = (posixpath.dirname(path) for path in found if is_log(path) or is_volatile(path))
     paths = dict.fromkeys((*found, *(folder for folder in folders if folder.count("/") > 1)))
     return [path for path in paths if not is_below(path, *provided) and not path.endswith(_LEFT_OVER)]
@@ -118,11 +123,11 @@ def _is_made_at_start(inquiry: Inquiry, good: PathStatus) -> bool:
 
 
 def _only_here(inquiry: Inquiry, own: PathStatus, absent: PathStatus) -> Fault | None:
-    """Return a file that the service would read or trip over on this node only: a drop-in, a setting, a lock."""
+    """Return a file that the service would read on this node only, such as a drop-in."""
     is_read = (
         has_fixed_content(own.path) and not is_below(own.path, *_OF_PACKAGES) and not own.path.endswith(_OF_ONE_NODE)
     )
-    if own.kind != "file" or inquiry.node in own.path or not (is_read or own.path.endswith(".lock")):
+    if own.kind != "file" or inquiry.node in own.path or not is_read:
         return None
     words = {"path": own.path, "peer": inquiry.node, "node": inquiry.peers[0]}
     differs = inquiry.difference(Phrase("{peer} has {path}; {node} does not.", **words), own.source, absent.source)
@@ -134,6 +139,17 @@ def _only_here(inquiry: Inquiry, own: PathStatus, absent: PathStatus) -> Fault |
         (differs,),
         inquiry.here(step, system.FILE.given(file=own.path)),
         kind="other-content",
+    )
+
+
+def _left_lock(inquiry: Inquiry, own: PathStatus) -> Fault:
+    words = {"path": own.path, "node": inquiry.node, "resource": inquiry.resource}
+    fact = inquiry.fact(
+        Phrase("{node} has the lock file {path}, although {resource} does not run there.", **words), own.source
+    )
+    step = Phrase("Unless {peer} needs {path}, remove it there. Look at it first:", peer=inquiry.node, **words)
+    return Fault(
+        Bearing.NEARBY, own.path, "", (fact,), inquiry.here(step, system.FILE.given(file=own.path)), kind="locked"
     )
 
 
@@ -149,7 +165,9 @@ def _differs(inquiry: Inquiry, path: str) -> bool:
 def _other_content(inquiry: Inquiry, own: PathStatus, good: PathStatus, paths: list[str]) -> Fault | None:
     path, peer = own.path, inquiry.peers[0]
     is_of_package = is_below(path, *_OF_PACKAGES) and not is_below(path, "/usr/lib/ocf") and "/systemd/" not in path
-    if not has_fixed_content(path) or not _differs(inquiry, path) or (is_of_package and own.size != 0):
+    is_run = any(need.thing == path for need in needs_of(inquiry.incident, peer, inquiry.resource, "program"))
+    is_own = not is_of_package or own.size == 0 or (is_run and own.checksum is not None)
+    if not has_fixed_content(path) or not is_own or not _differs(inquiry, path):
         return None
     if path.endswith(_OF_ONE_NODE):  # each node may have its own pair, but not half of one
         halves = _CERTIFICATES if path.endswith(_KEYS) else _KEYS

@@ -55,6 +55,7 @@ def stale_system(inquiry: Inquiry) -> Iterator[Fault | None]:
         yield from _sysctls(inquiry, _OF_ADDRESSES)
     elif inquiry.trouble.agent_type not in _WITHOUT_PROGRAM:
         yield from _accounts(inquiry)
+        yield from _missing_groups(inquiry)
         yield from _dependencies(inquiry)
         yield from _unit_settings(inquiry)
         yield from _packages(inquiry)
@@ -113,6 +114,17 @@ def _fewer_groups(inquiry: Inquiry, own: Account, good: Account) -> Fault | None
     return Fault(
         Bearing.NEARBY, own.name, "", (inquiry.difference(differs, own.source, good.source),), fix, kind="no-group"
     )
+
+
+def _missing_groups(inquiry: Inquiry) -> Iterator[Fault]:
+    for need in needs_of(inquiry.incident, inquiry.node, inquiry.resource, "no-group"):
+        words = {"group": need.thing, "node": inquiry.node, "resource": inquiry.resource}
+        fact = inquiry.fact(
+            Phrase("The unit of {resource} runs in the group {group}, which {node} lacks.", **words), need.source
+        )
+        step = Phrase("Create the group {group} on {node}, with the same ID as on the other nodes:", **words)
+        fix = step, system.GROUP.given(name=need.thing).on(inquiry.peers[0])
+        yield Fault(Bearing.NEARBY, f"group {need.thing}", "", (fact,), fix, kind="no-group")
 
 
 def _dependencies(inquiry: Inquiry) -> Iterator[Fault]:
