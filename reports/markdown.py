@@ -1,6 +1,6 @@
 """`report.md`, which "Copy for ticket" gives, too: Markdown that GitHub and GitLab take whole.
 
-The answer, the headline, a chart, three lines of proof and the remedy are visible; the rest is folded.
+It is meant to end a ticket: the answer, the cause, the steps and the evidence are visible; the story is folded.
 """
 
 from __future__ import annotations
@@ -8,39 +8,73 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
+from reports import markdown_details as details
+from reports import markdown_evidence as evidence
 from reports.finding_parts import short_title
 from reports.formatting import window_text
 from reports.html.short_paths import common_folder
 from reports.language import Language, language_of
 from reports.local_times import in_local_time
-from reports.markdown_details import folds
-from reports.markdown_finding import certainty, finding_lines, parts, proof, prose, references, remedy
-from reports.markdown_text import fenced
+from reports.markdown_finding import certainty, finding_lines, parts, prose, references, remedy
+from reports.markdown_text import Section, fenced, size
 from reports.mermaid_gantt import gantt
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
+    from collections.abc import Iterable, Iterator, Sequence
 
     from reports.report_data import Report
 
 __all__ = ("finding_lines", "render")
 
-LONGEST = 60_000  # characters; GitHub refuses more than 65,536 ("Body is too long (maximum is 65536 characters)")
-LONGEST_TOP = 40_000  # characters that are not folded
+LONGEST = 60_000  # bytes; GitHub refuses more than 65,536 ("Body is too long (maximum is 65536 characters)")
+LONGEST_TOP = 40_000  # characters of the answer, the explanation and the steps
+FOR_ONE_CAUSE, FOR_EACH_OTHER = 12_000, 4_000  # bytes
+LEAST_EVIDENCE = 4_000  # bytes that are left for the sections, however long the top is
 
 
 def render(report: Report, language: str = "en") -> str:
     """Return the text of report.md."""
     report, say = in_local_time(report), language_of(language)
-    window = window_text(report.window)
-    footer = say("Window: {window}. Made by ha-report {version}.", window=window, version=report.version)
+    folder = common_folder([entry.path for entry in report.inputs])
+    made = say(
+        "Window: {window}. Made by ha-report {version}.", window=window_text(report.window), version=report.version
+    )
+    footer = "\n\n".join(filter(None, (details.versions(report, say), made))) + "\n"
     printed = set[str]()  # sentences and commands, to print each once
-    parts = [fitting([*headline(report, say), *explanation(report, say, printed)], say)]
-    room = LONGEST - len(parts[0]) - len(footer) - 1
-    for fold in folds(report, report.proof(report.verdict.evidence).rest, say, printed):
-        parts.append(fold.within(room // 2, say))  # half, so that the last parts get some room, too
-        room -= len(parts[-1])
-    return f"{without_folder(''.join(parts), common_folder([entry.path for entry in report.inputs]))}{footer}\n"
+    top = fitting([*headline(report, say), *explanation(report, say, printed)], say)
+    others = sum(finding.severity == "error" for finding in report.other_findings)
+    room = max(min(FOR_ONE_CAUSE + others * FOR_EACH_OTHER, LONGEST) - size(top + footer), LEAST_EVIDENCE)
+    chart = gantt(report, say)
+    sections = [
+        evidence.evidence(report, say),
+        evidence.differences(report, say),
+        evidence.changes(report, say),
+        evidence.configuration(report, say),
+        details.other_findings(report, say, printed),
+        details.story(report, say),
+        Section(
+            say("Timeline ({zone})", zone=report.zone_name),
+            ["\n".join(fenced(chart, "mermaid"))] if chart else [],
+            is_folded=True,
+        ),
+        details.failures(report, say),
+        details.cluster(report, say),
+        details.not_read(report, folder, say),
+    ]
+    sections = [
+        section._replace(pieces=[without_folder(piece, folder) for piece in section.pieces]) for section in sections
+    ]
+    return "".join((without_folder(top, folder), *shared(sections, room, say), footer))
+
+
+def shared(sections: Sequence[Section], room: int, say: Language) -> list[str]:
+    """Return the sections in `room` bytes, shared by weight; what the short ones do not need goes to the long ones."""
+    needs = [size(section.within(room, say)) / section.weight for section in sections]
+    weights, texts = sum(section.weight for section in sections), [""] * len(sections)
+    for number in sorted(range(len(sections)), key=needs.__getitem__):
+        texts[number] = sections[number].within(room * sections[number].weight // weights, say)
+        room, weights = room - size(texts[number]), weights - sections[number].weight
+    return texts
 
 
 def without_folder(text: str, folder: str) -> str:
@@ -63,28 +97,21 @@ def fitting(pieces: Iterable[list[str]], say: Language) -> str:
 
 
 def headline(report: Report, say: Language) -> Iterator[list[str]]:
-    """Yield what is down now, in one line, and the headline, which comes first where all is well."""
+    """Yield what is down now, in one line, and the headline."""
     texts = [(part.label, prose(part.whole, say)) for part in report.answer]
     answer = [" · ".join(f"**{text}**" if label else text for label, text in texts), ""] if texts else []
     sentence = [f"# {prose(short_title(report.verdict.sentence), say)}", ""]
-    yield from (sentence, answer) if report.verdict.is_healthy else (answer, sentence)
+    yield from (answer, sentence)
 
 
 def explanation(report: Report, say: Language, printed: set[str]) -> Iterator[list[str]]:
-    """Yield the cause, the chart, the first lines of the proof, and the remedy."""
+    """Yield the cause, which files would decide an open one, and the steps."""
     found = report.verdict
     if found.finding:
         yield [certainty(found.finding, say), ""]
     yield from parts(found, say, printed)
-    chart = gantt(report, say)
-    if chart:
-        yield [*fenced(chart, "mermaid")]
-    if found.evidence:
-        yield [
-            f"**{say('Proof') if found.finding else say('Log lines about it')}**",
-            "",
-            *proof(report.proof(found.evidence).first),
-        ]
+    if deciding := evidence.deciding_files(report):
+        yield [prose(deciding, say), ""]
     if advised := found.finding or found.reminder:
         yield from remedy(advised, report.node_names, say, printed)
         yield [*references(advised, say)]

@@ -24,15 +24,20 @@ _BETWEEN_SENTENCES = when_used(r"(?<=[\w)`\"][\w)`\"][.]) +|(?<=。)")
 _LINK = when_used(r"(?:^|(?<=: ))https://[^\s<>`]+$")
 
 
-def finding_lines(finding: Finding, report: Report, say: Language, printed: set[str] | None = None) -> Iterator[str]:
-    """Yield one finding; sentences and commands that are in `printed` are left out, the others are added to it."""
+def finding_lines(
+    finding: Finding, report: Report, say: Language, printed: set[str] | None = None, *, is_short: bool = False
+) -> Iterator[str]:
+    """Yield one finding; sentences and commands that are in `printed` are left out, the others are added to it.
+
+    A short one has only the first lines of its proof.
+    """
     printed = set() if printed is None else printed
     yield from (f"## {prose(short_title(finding.title), say)}", "")
     yield from (certainty(finding, say), "")
     for part in parts(finding, say, printed):
         yield from part
     lines = report.proof(finding.evidence)
-    yield from proof((*lines.first, *lines.rest))
+    yield from proof(lines.first if is_short else (*lines.first, *lines.rest))
     for step in remedy(finding, report.node_names, say, printed):
         yield from step
     yield from references(finding, say)
@@ -70,12 +75,12 @@ def certainty(finding: Finding, say: Language) -> str:
     return f"{say(finding.severity)}, {say(confidence)} ({say('rule {rule}', rule=escaped(finding.rule))})."
 
 
-def proof(evidence: Iterable[Evidence]) -> Iterator[str]:
+def proof(evidence: Iterable[Evidence], longest: int = LONGEST) -> Iterator[str]:
     """Yield log lines in a fence, each below its file and line number."""
     lines = [
         text
         for line in evidence
-        for text in (f"{one_line(line.file)}:{line.line}", f"    {one_line(shortened(line.text, LONGEST))}")
+        for text in (f"{one_line(line.file)}:{line.line}", f"    {one_line(shortened(line.text, longest))}")
     ]
     if lines:
         yield from fenced(lines)

@@ -8,13 +8,15 @@ from __future__ import annotations
 
 import re
 from functools import lru_cache
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from reports.control_characters import one_line, visible
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
+
+    from reports.language import Language
 
 # Characters with a meaning in GitHub Flavored Markdown; "_" has none inside of a word.
 _SPECIAL = when_used(r"[\\*\[\]<>~#$]|(?<![^\W_])_|_(?![^\W_])|&(?=#?\w+;)")
@@ -23,6 +25,47 @@ _QUOTED = when_used(r"(?<!`)`([^`\n]+)`(?!`)")
 _GAPS = when_used(r"([^\x21-\x7e]+|[\"'(),;<>|]+)")
 # @person, #12, GH-12, :heart:, addresses of pages, and a backtick without a partner
 _CHANGED = when_used(r"@\w|#\d|\bGH-\d|:(?!\d\d:)[\w+-]+:|://|^www\.|`", re.IGNORECASE)
+
+
+class Section(NamedTuple):
+    """A part of `report.md`; of its pieces, as many are printed as there is room for."""
+
+    title: str  # without words from logs, as no Markdown is read in a <summary>
+    pieces: Sequence[str]  # each complete in itself: a row, an item of a list, a finding
+    head: str = ""  # before the pieces
+    unmade: int = 0  # further pieces, for which there can be no room
+    weight: int = 1  # its share of the room
+    is_folded: bool = False
+
+    def within(self, room: int, say: Language) -> str:
+        """Return the section in at most `room` bytes; "" if that is too little for a piece."""
+        used, count = size(self._text(0, say)) + 2, 0
+        for piece in self.pieces:
+            used += size(piece) + 1
+            if used > room:
+                break
+            count += 1
+        return self._text(count, say) if count else ""
+
+    def _text(self, count: int, say: Language) -> str:
+        missing = len(self.pieces) + self.unmade - count
+        lines = [*([self.head] if self.head else []), *self.pieces[:count]]
+        if missing:
+            lines += ["", say.counted("{count} more is in report.json.", "{count} more are in report.json.", missing)]
+        body = "\n".join(lines).strip("\n")
+        if self.is_folded:
+            return f"<details>\n<summary>{self.title}</summary>\n\n{body}\n\n</details>\n\n"
+        return f"**{self.title}**\n\n{body}\n\n"
+
+
+def size(text: str) -> int:
+    """Return the bytes of a text."""
+    return len(text.encode(errors="replace"))
+
+
+def table(title: str, names: Sequence[str], rows: Iterable[Sequence[str]]) -> Section:
+    """Return a section that is a table."""
+    return Section(title, [row(cells) for cells in rows], "\n".join(header(names)))
 
 
 @lru_cache(maxsize=1024)  # findings of one rule share most of their sentences

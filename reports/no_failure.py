@@ -8,12 +8,14 @@ from typing import TYPE_CHECKING
 
 from ha_report.incident.claim import Topic
 from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.finding import Aspect
 from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.history.periods import history_of
 from ha_report.times import local
 from ha_report.translation import Phrase
 from reports.answer import count_parts
 from reports.event_table import EventTable
+from reports.finding_parts import labelled_parts
 from reports.formatting import list_text, window_text
 from reports.report_data import Verdict
 
@@ -84,10 +86,9 @@ def healthy_verdict(
     ]
     cause = Phrase.joined(
         [
-            *(Phrase("{title}. {cause}", title=finding.title, cause=finding.cause) for finding in changes[:1]),
+            *(Phrase("{title}. {cause}", title=each.title, cause=_in_short(each)) for each in changes[:1]),
             *disabled_resources(incident),
-            next(coverage(incident, read)),
-            LIMIT,
+            *coverage(incident, read),
         ]
     )
     sentence = (
@@ -102,34 +103,32 @@ def healthy_verdict(
     return Verdict(sentence, "notice", None, cause, None, is_healthy=True, reminder=reminder)
 
 
+def _in_short(finding: Finding) -> str:
+    """Return the cause of a finding, and the end of what followed."""
+    parts = [part for group in labelled_parts(finding) for part in group.parts]
+    causes = [part.sentence for part in parts if part.aspect is Aspect.CAUSE]
+    return Phrase.joined([*causes, *[part.sentence for part in parts if part.aspect is Aspect.IMPACT][-1:]])
+
+
 def has_logs(incident: Incident) -> bool:
     """Return whether a log of the cluster covers any of the period; a status forgets failures at a clean-up."""
     return any(entry.logs(*incident.window_us) for entry in incident.inputs)
 
 
 def coverage(incident: Incident, read: Sequence[InputFile]) -> Iterator[str]:
-    """Yield how much was read, which shows how far "no failure" can be trusted."""
+    """Yield which nodes and times the files cover, which shows how far "no failure" can be trusted."""
     begin, end = incident.window_us
     names = {entry.node for entry in read if entry.node}
     nodes = sorted(names & {node.name for node in incident.nodes} or names)  # not the name of an archive
-    skipped = len(incident.inputs) - len(read)
-    undecoded = sum(entry.undecoded_count for entry in read)
-    messages = Phrase.counted(
-        "{count} cluster message understood", "{count} cluster messages understood", len(incident.event_rows)
-    )
-    if nodes:
-        messages = Phrase("{messages} from {nodes}", messages=messages, nodes=list_text(nodes))
-    window = window_text((local(begin, incident.zone), local(end, incident.zone)))
     if not incident.event_rows:
         yield Phrase("The files contain no cluster messages.")
-    elif end is None:
-        yield Phrase("{messages}, without a known time.", messages=messages)
-    else:
-        yield Phrase("{messages}, {window}.", messages=messages, window=window)
-    if undecoded:
-        yield Phrase("Cluster log lines that were not understood: {count}.", count=f"{undecoded:,}")
-    if skipped:
-        yield Phrase.counted("Not read: {count} file.", "Not read: {count} files.", skipped)
+    elif end is not None:
+        window = window_text((local(begin, incident.zone), local(end, incident.zone)))
+        yield (
+            Phrase("The files of {nodes} cover {window}.", nodes=list_text(nodes), window=window)
+            if nodes
+            else Phrase("The files cover {window}.", window=window)
+        )
 
 
 def snapshot_problems(incident: Incident) -> Iterator[str]:
@@ -177,9 +176,9 @@ def log_problems(severities: Counter[str]) -> Iterator[str]:
         yield Phrase("The logs contain {lines}.", lines=list_text(lines))
 
 
-def other_findings(findings: Sequence[Finding]) -> Iterator[str]:
-    """Yield how many findings the report has."""
-    if findings:
+def other_findings(found: Sequence[Finding]) -> Iterator[str]:
+    """Yield how many findings all outputs list."""
+    if findings := [each for each in found if each.claim.topic is not Topic.KNOWN_BUG or each.severity != "notice"]:
         yield Phrase.counted(
             "{count} finding is listed below.",
             "{count} findings are listed below.",

@@ -23,6 +23,7 @@ from reports.node_cards import fail_count_texts, resource_with_role
 from reports.terminal_finding import answer, explanation, verdict
 from reports.terminal_style import WIDTH, Terminal, padded
 from reports.timeline import terminal_plot
+from reports.unread import unread
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -30,14 +31,12 @@ if TYPE_CHECKING:
     from reports.report_data import FailureGroup, InputRow, MergedEvent, NodeCard, Report, StoryStep
 
 MOST_ROWS = 20  # of each list; the page has all of them
-MOST_FILES = 10
 MORE_STEPS = ("{count} more step", "{count} more steps")
 MORE_ROWS = ("{count} more row", "{count} more rows")
 MORE_FINDINGS = ("{count} more finding", "{count} more findings")
 MORE_EVENTS = ("{count} more event", "{count} more events")
 MORE_NODES = ("{count} more node", "{count} more nodes")
 MORE_RESOURCES = ("{count} more resource", "{count} more resources")
-MORE_FILES = ("{count} more file", "{count} more files")
 MORE_LANES = (MORE_NODES, MORE_RESOURCES)
 
 
@@ -50,24 +49,22 @@ def lines(
     width: int = WIDTH,
     everything: bool = False,
 ) -> list[str]:
-    """Return the lines to print; those of the plot are ASCII where `encoding` lacks block characters."""
+    """Return the lines to print; those of the plot are ASCII where `encoding` lacks block characters.
+
+    `everything` adds the files that were read, and the known bugs of which they show no sign.
+    """
     report, terminal = in_local_time(report), Terminal(colour, language_of(language), width)
     return [
-        *opening(report, terminal),
+        *answer(report, terminal),
+        "",
+        *verdict(report, terminal),
         *timeline(report, terminal, encoding),
         *what_happened(report, terminal),
         *failures(report, terminal),
-        *other_findings(report, terminal),
+        *other_findings(report, terminal, everything=everything),
         *cluster(report, terminal),
-        *inputs(report, terminal),
+        *(inputs if everything else not_read)(report, terminal),
     ]
-
-
-def opening(report: Report, terminal: Terminal) -> list[str]:
-    """Return the answer and the headline; that of a healthy cluster is the answer, and comes first."""
-    if report.verdict.is_healthy:
-        return [*verdict(report, terminal), "", *answer(report, terminal)]
-    return [*answer(report, terminal), "", *verdict(report, terminal)]
 
 
 def timeline(report: Report, terminal: Terminal, encoding: str) -> Iterator[str]:
@@ -122,7 +119,7 @@ def failure_lines(group: FailureGroup, report: Report, terminal: Terminal) -> It
     yield from terminal.wrapped(result, "    ", style="error")
 
 
-def other_findings(report: Report, terminal: Terminal) -> Iterator[str]:
+def other_findings(report: Report, terminal: Terminal, *, everything: bool) -> Iterator[str]:
     """Yield title and cause of the other findings, and the titles of mere advice."""
     say = terminal.say
     told = report.verdict.cause if report.verdict.is_healthy else ""
@@ -134,11 +131,12 @@ def other_findings(report: Report, terminal: Terminal) -> Iterator[str]:
         yield from terminal.wrapped(title, "  ", "    ", style=finding.severity)
         yield from explanation(finding, terminal, "    ")
     yield from more_entries(len(findings), MORE_FINDINGS, terminal)
-    if report.advice:
+    advice = [finding for finding in report.advice if everything or finding not in report.dormant_bugs]
+    if advice:
         yield from terminal.heading(say("Configuration advice and known bugs"))
-    for finding in report.advice[:MOST_ROWS]:
+    for finding in advice[:MOST_ROWS]:
         yield from terminal.wrapped(say.text(finding.title), "  ", "    ")
-    yield from more_entries(len(report.advice), MORE_FINDINGS, terminal)
+    yield from more_entries(len(advice), MORE_FINDINGS, terminal)
 
 
 def what_happened(report: Report, terminal: Terminal) -> Iterator[str]:
@@ -208,16 +206,24 @@ def card_text(card: NodeCard, terminal: Terminal) -> str:
     return f"{card.node.name} ({state})" + (f": {terminal.say.text(resources)}" if resources else "")
 
 
+def not_read(report: Report, terminal: Terminal) -> Iterator[str]:
+    """Yield what could not be read, and the notes on the input."""
+    found = unread(report)
+    if found:
+        yield from terminal.heading(terminal.say("Limits of the input"))
+    for text in found[:MOST_ROWS]:
+        yield from terminal.wrapped(text, "  ! ", "    ")
+    yield from more_entries(len(found), MORE_ROWS, terminal)
+
+
 def inputs(report: Report, terminal: Terminal) -> Iterator[str]:
-    """Yield the files that were read, and those that were not."""
+    """Yield all files, and all notes on them."""
     say = terminal.say
     yield from terminal.heading(say("Read"))
     files = say.counted("{count} file", "{count} files", len(report.inputs))
     yield from terminal.wrapped(f"{files}, {say.text(window_text(report.window))}", "  ")
-    notable = [entry for entry in report.inputs if entry.events or entry.undecoded or entry.skipped] or report.inputs
-    for entry in notable[:MOST_FILES]:
+    for entry in report.inputs:
         yield from terminal.wrapped(input_text(entry, terminal), "  ", "    ")
-    yield from more_entries(len(report.inputs), MORE_FILES, terminal, shown=len(notable[:MOST_FILES]))
     for note in report.notes:
         yield from terminal.wrapped(say.text(note), "  ! ", "    ")
 

@@ -95,6 +95,7 @@ SUITES = (
     Suite("commands", "the cluster's own commands, on a scratch configuration", cluster_commands_missing, PACKAGES),
     Suite("browser", "the page in a real browser", lambda: programs_missing("chromium", "chromedriver"), PACKAGES),
     Suite("shellcheck", "the checks of shell files", lambda: programs_missing("shellcheck"), PACKAGES),
+    Suite("promtool", "the check of metrics", lambda: programs_missing("promtool"), PACKAGES),
     Suite("debian", "the package for Debian", debian_missing, "Debian or Ubuntu, as root"),
     Suite("corpus", "the corpus of strangers' clusters", lambda: folder_missing(SHARED / "corpus"), NOT_INCLUDED),
     Suite("field", "incidents from the field", lambda: folder_missing(SHARED / "field"), NOT_INCLUDED),
@@ -206,6 +207,7 @@ def pytest_addoption(parser):
 
 def pytest_configure(config):
     config.addinivalue_line("markers", "shellcheck: runs shellcheck")
+    config.addinivalue_line("markers", "promtool: runs promtool")
     config.addinivalue_line("markers", "xdist_group: tests that one process runs, where several share the work")
     config.addinivalue_line("markers", "sample(complete=1, quick=1): the shares of the cases that such runs take")
     config.stash[LEFT_OUT] = Counter()

@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 
 _MOST_EVIDENCE = 12
 _AGENT_LINES = 3  # quoted for each failure
-_LONGEST_PAUSE = 3600_000_000  # microseconds: after a longer pause, a failure belongs to another finding
+LONGEST_PAUSE_US = 3600_000_000  # after a longer pause, a failure is explained by itself
 
 
 class Conclusion(NamedTuple):
@@ -76,7 +76,7 @@ def related_failures(
 def _is_long_after(before: Failure, after: Failure) -> bool:
     if before.time_us is None or after.time_us is None:
         return False
-    return after.time_us - before.time_us > _LONGEST_PAUSE
+    return after.time_us - before.time_us > LONGEST_PAUSE_US
 
 
 def findings_on(

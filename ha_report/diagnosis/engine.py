@@ -11,9 +11,11 @@ from ha_report.diagnosis.graph import Edge
 from ha_report.diagnosis.impact.past_troubles import as_of_now
 from ha_report.diagnosis.impact.restoring_steps import with_restoring_steps
 from ha_report.diagnosis.ranking import Rank, ranks_of
+from ha_report.diagnosis.recurrences import recurrences
 from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.subjects import affected_resources
 from ha_report.diagnosis.wording import findings_in_words
-from ha_report.incident.claim import Topic
+from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import has_outage
 from ha_report.incident.incident import Incident
@@ -26,7 +28,7 @@ class Diagnosis(NamedTuple):
     """The findings on an incident, and how they came about."""
 
     findings: list[Finding]  # one for each of `ranks`
-    claims: list[Finding]  # as the rules made them; their number is their index
+    claims: list[Finding]  # as the rules made them, or as recurrences extend them; their number is their index
     edges: list[Edge]
     ranks: dict[int, Rank]  # of the claims that stay, in order
 
@@ -70,12 +72,30 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
     for rule in rules():
         if rule.after_others:
             add(rule(incident, list(kept.values())))
+    for merged, others in list(recurrences(incident, kept)):
+        claims[others[0].source] = kept[others[0].source] = merged
+        drop(others)
     for edge in list(graph.causes(incident, kept)):
         edges.append(edge)
         kept[edge.target] = graph.as_deep_as(claims[edge.source], kept[edge.target])
-    ranks = ranks_of(incident, kept, rows)
+    ranks = _found_cause_first(incident, kept, ranks_of(incident, kept, rows))
     findings = findings_in_words(incident, claims, edges, list(ranks))
     return Diagnosis([with_restoring_steps(incident, finding) for finding in findings], claims, edges, ranks)
+
+
+def _found_cause_first(incident: Incident, claims: graph.Claims, ranks: dict[int, Rank]) -> dict[int, Rank]:
+    """Return the ranks; a claim without a cause gives way to an equally urgent one with a cause for the same resource."""
+    first = next(iter(ranks), None)
+    if first is None or not claims[first].claim.is_cause_unknown:
+        return ranks
+    resources = affected_resources(incident, claims[first])
+    for number, rank in ranks.items():
+        finding = claims[number]
+        is_as_urgent = rank._replace(confidence=0, time_us=0) == ranks[first]._replace(confidence=0, time_us=0)
+        has_cause = finding.claim.depth == Depth.CAUSE and finding.confidence in ("certain", "likely")
+        if is_as_urgent and has_cause and not resources.isdisjoint(affected_resources(incident, finding)):
+            return {number: rank} | ranks
+    return ranks
 
 
 def _is_background(finding: Finding) -> bool:

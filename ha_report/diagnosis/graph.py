@@ -40,6 +40,7 @@ class Relation(Enum):
     COVERS = "quotes or explains the message of"
     REPEAT = "is repeated by"
     FORESHADOWED = "has the same cause as the earlier monitor of"
+    RECURS = "is the same fault as"
     CAUSES = "causes"
 
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.impact.bans_after_failures import Aftermath, add_bans
 from ha_report.diagnosis.impact.fenced_nodes import HAVE_OUTCOME, fenced_for
 from ha_report.diagnosis.impact.scheduler_reasons import obstacles, why_no_failover
-from ha_report.diagnosis.impact.spare_nodes import end_of_standby, without_spare
+from ha_report.diagnosis.impact.spare_nodes import end_of_ban, end_of_standby, without_spare
 from ha_report.incident.configuration_lookups import configurations, properties_of, resource_of, serves, states_of
 from ha_report.incident.event_lookups import first_about
 from ha_report.incident.history.downtime import is_history
@@ -50,20 +50,18 @@ def aftermath_of(incident: Incident, failures: list[Failure], also_on: Collectio
 
 
 def _add_repeats(failures: list[Failure], aftermath: Aftermath) -> None:
-    """Add how often it failed on each node; repeats within a second need no mention."""
-    for failure in failures:
-        begin, end = failure.time_us, failure.operations[-1].time
-        begins, ends = clock(begin), clock(None if end is None else microseconds(end))
-        if failure.count > 1 and (end is None or begins != ends):
-            until = Phrase(", from {time} to {end}", time=begins, end=ends) if end is not None else ""
-            aftermath.sentences.append(
-                Phrase(
-                    "It failed {count} times on {node}{until}.",
-                    count=failure.count,
-                    node=failure.node or Phrase("its node"),
-                    until=until,
-                )
+    """Add how often it failed, if a node saw it repeat; repeats within a second need no mention."""
+    times = [microseconds(each.time) for failure in failures for each in failure.operations if each.time]
+    begins, ends = clock(min(times, default=None)), clock(max(times, default=None))
+    if any(failure.count > 1 for failure in failures) and (not times or begins != ends):
+        aftermath.sentences.append(
+            Phrase(
+                "It failed {count} times on {node}{until}.",
+                count=sum(failure.count for failure in failures),
+                node=listed(dict.fromkeys(failure.node or Phrase("its node") for failure in failures)),
+                until=Phrase(", from {time} to {end}", time=begins, end=ends) if times else "",
             )
+        )
 
 
 def _add_fencing(incident: Incident, failures: list[Failure], aftermath: Aftermath) -> None:
@@ -162,6 +160,8 @@ def _add_obstacles(incident: Incident, failure: Failure, aftermath: Aftermath) -
         reasons = why_no_failover(found)
         aftermath.sentences += [reason.text + "." for reason in reasons]
         aftermath.sources += found.sources(reasons)
+        banned = [each for each in reasons if each.kind == "left-by-move" and each.node not in aftermath.also_on]
+        aftermath.remedy += () if aftermath.remedy else end_of_ban(incident, failure, banned)
 
 
 def _fencing_failed(incident: Incident, node: str) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import node_command
+from ha_report.diagnosis.advice import clear_bans, node_command
 from ha_report.diagnosis.investigation.faults.start import start_faults
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import failure_timeout_of, parents_of, properties_of
@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 
     from ha_report.incident.incident import Incident
     from ha_report.incident.operations.failure import Failure
+    from ha_report.placement.reasons.reason import Reason
 
 _PASSIVE = ("standby", "maintenance")
 _EVERYWHERE = ("clone", "master", "bundle")
@@ -57,19 +58,44 @@ def without_spare(incident: Incident, failure: Failure) -> Iterator[str]:
 
 def end_of_standby(incident: Incident, failure: Failure, standby: list[str]) -> Iterator[str]:
     """Yield the workaround of using a node that an administrator put in standby, unless the resource fails there, too."""
-    failed = {other.node for other in failures(incident) if other.resource == failure.resource}
-    ready = (name for name in standby if not any(fault.rc for fault in start_faults(incident, failure.resource, name)))
-    node = next((name for name in ready if name not in failed and not _is_on_fail(incident, name)), None)
-    if node is None or failure.rc == OcfRc.NOT_CONFIGURED:  # which counts for all nodes
+    node = next(
+        (name for name in standby if _may_start(incident, failure, name) and not _is_on_fail(incident, name)), None
+    )
+    if node is None:
         return
     yield Phrase(
-        "As a workaround that does not fix the cause, take {node} out of standby if the work there is done{intact}."
-        " The cluster can then start {resource} there:",
+        "Take {node} out of standby if the work there is done{intact}. The cluster can then start {resource} there:",
         node=node,
-        intact=Phrase(" and the data is intact") if _is_on_shared_data(failure) else "",
+        intact=_if_intact(failure),
         resource=failure.resource,
     )
     yield from node_command(incident, "unstandby", node)
+
+
+def end_of_ban(incident: Incident, failure: Failure, bans: list[Reason]) -> Iterator[str]:
+    """Yield the workaround of using a node from which a manual move banned the resource."""
+    usable = (
+        ban for ban in bans if ban.node in active_nodes(incident) and _may_start(incident, failure, ban.node or "")
+    )
+    if (ban := next(usable, None)) and ban.resource:
+        yield Phrase(
+            "Remove the ban from {node} if its reason is gone{intact}. The cluster can then start {resource} there:",
+            node=ban.node,
+            intact=_if_intact(failure),
+            resource=failure.resource,
+        )
+        yield clear_bans(incident, ban.resource)
+
+
+def _may_start(incident: Incident, failure: Failure, node: str) -> bool:
+    """Say whether nothing speaks against a start of a failed resource on another node."""
+    has_failed = any((other.resource, other.node) == (failure.resource, node) for other in failures(incident))
+    is_fatal = failure.rc == OcfRc.NOT_CONFIGURED  # which counts for all nodes
+    return not (has_failed or is_fatal or any(fault.rc for fault in start_faults(incident, failure.resource, node)))
+
+
+def _if_intact(failure: Failure) -> str:
+    return Phrase(" and the data is intact") if _is_on_shared_data(failure) else ""
 
 
 def _is_on_shared_data(failure: Failure) -> bool:
