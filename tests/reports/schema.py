@@ -11,4 +11,9 @@ def _closed(part):
     return {"additionalProperties": False} | part if part.get("type") and "properties" in part else part
 
 
-CLOSED = json.loads(TEXT, object_hook=_closed)  # every field that we write has to be described
+def closed(text):
+    """Return a schema by which every field that we write has to be described."""
+    return json.loads(text, object_hook=_closed)
+
+
+CLOSED = closed(TEXT)

@@ -118,11 +118,9 @@ def test_only_fail_counts_above_zero_that_nothing_explains_speak_against_the_clu
     ]
 
 
-@pytest.mark.parametrize(
-    ("changes", "when"), [({}, "2026-11-23 02:01:05 UTC"), ({"time_us": None}, "without a known time")]
-)
-def test_a_report_without_failures_says_from_which_nodes_and_time_its_messages_are(changes, when):
+def test_a_report_without_failures_says_which_nodes_and_time_its_files_cover():
     files = [InputFile(f"node{number}/messages", f"node{number}") for number in range(9, 0, -1)]
-    assert next(coverage(incident([event(5, "Quorum acquired", **changes)]), files)) == (
-        f"1 cluster message understood from node1, node2, node3 and 6 more, {when}."
-    )
+    assert list(coverage(incident([event(5, "Quorum acquired")]), files)) == [
+        "The files of node1, node2, node3 and 6 more cover 2026-11-23 02:01:05 UTC."
+    ]
+    assert list(coverage(incident([event(5, "Quorum acquired", time_us=None)]), files)) == []

@@ -19,7 +19,12 @@ def test_the_answer_comes_first_then_the_verdict_with_remedy_and_proof():
     assert headline.startswith(
         "r_ip could not start on node02: node02 has no interface in 192.168.200.0/24, and\nnic is not set"
     )
-    assert text.index("Remedy") < text.index("Verify") < text.index("Proof") < text.index("Failed operations (1)")
+    assert (
+        text.index("To fix the cause")
+        < text.index("Verify")
+        < text.index("Proof")
+        < text.index("Failed operations (1)")
+    )
 
 
 def test_a_command_is_on_one_line_to_be_copied():
@@ -35,7 +40,8 @@ def test_nothing_failed_is_told_with_what_was_read():
     text = shown(quiet())
     assert text.startswith("Current state not known\n")
     assert "\n\nNo failed operation found in 1 file" in text
-    assert "pacemaker.log: pacemaker-2, 80 kB, 1 event, 1 not understood" in text
+    assert "The files of node01 cover 2026-11-23" in " ".join(text.split())
+    assert "understood" not in text
 
 
 def test_what_is_left_out_is_counted():

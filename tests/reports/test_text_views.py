@@ -10,9 +10,8 @@ from ha_report.incident.model import InputFile, NodeState, ResourceState
 from reports import markdown, terminal
 from reports.build_report import build_report
 from reports.language import ENGLISH
-from reports.markdown_details import Fold
 from reports.markdown_finding import new_sentences
-from reports.markdown_text import fenced, shortened
+from reports.markdown_text import Section, fenced, shortened
 from reports.remedy_steps import all_steps, remedy_steps
 from reports.terminal_style import wrapped
 from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, event, incident, log, nic_none, of_rule
@@ -22,13 +21,13 @@ def report_of(made, *findings):
     return build_report(made, findings, version=VERSION)
 
 
-def printed(made, *findings, colour=False):
-    return terminal.lines(report_of(made, *findings), colour=colour)
+def printed(made, *findings, colour=False, everything=False):
+    return terminal.lines(report_of(made, *findings), colour=colour, everything=everything)
 
 
-def section(title, made, *findings):
+def section(title, made, *findings, everything=False):
     """Return the lines below a heading in the terminal."""
-    lines = [*printed(made, *findings), ""]
+    lines = [*printed(made, *findings, everything=everything), ""]
     begin = lines.index(title) + 1
     return lines[begin : lines.index("", begin)]
 
@@ -41,7 +40,9 @@ def test_the_terminal_lists_advice_apart_from_what_happened():
     lost = of_rule(NO_ROUTE, "node-lost", title="node02 was lost", cause="It hung.")
     advice = of_rule(NO_ROUTE, "known-issue", severity="notice", title="A known bug")
     assert section("Also found", nic_none(), NO_ROUTE, lost, advice) == ["  node02 was lost (certain)", "    It hung."]
-    assert section("Configuration advice and known bugs", nic_none(), NO_ROUTE, lost, advice) == ["  A known bug"]
+    assert "  A known bug" not in printed(nic_none(), NO_ROUTE, lost, advice)
+    listed = section("Configuration advice and known bugs", nic_none(), NO_ROUTE, lost, advice, everything=True)
+    assert listed == ["  A known bug"]
 
 
 def test_a_failure_on_an_unknown_node_says_so():
@@ -62,22 +63,16 @@ def test_without_a_story_only_events_that_are_severe_have_a_colour():
     ]
 
 
-@pytest.mark.parametrize(
-    ("inputs", "expected"),
-    [
-        ([InputFile("a.txt")], ["  a.txt: format not known, 0 B, 0 events"]),
-        (
-            [InputFile("a.txt"), log("ha-log", "node01", events=3), InputFile("core", skipped="binary")],
-            [
-                "  ha-log: pacemaker-2, 80 kB, 3 events",
-                "  core: skipped, binary",
-                "  ... and 1 more file; `ha-report analyze` writes them all",
-            ],
-        ),
-    ],
-)
-def test_the_terminal_names_the_files_with_events_or_problems_or_else_all(inputs, expected):
-    assert section("Read", incident(inputs=inputs))[1:] == expected
+def test_the_terminal_names_what_was_not_read_and_on_request_all_files():
+    skipped = [InputFile("core", skipped="binary"), InputFile("copy", skipped="the same file as ha-log")]
+    made = incident(inputs=[InputFile("a.txt"), log("ha-log", "node01", events=3), *skipped])
+    assert section("Limits of the input", made) == ["  ! core: skipped, binary"]
+    assert section("Read", made, everything=True)[1:] == [
+        "  a.txt: format not known, 0 B, 0 events",
+        "  ha-log: pacemaker-2, 80 kB, 3 events",
+        "  core: skipped, binary",
+        "  copy: skipped, the same file as ha-log",
+    ]
 
 
 @pytest.mark.parametrize(
@@ -106,7 +101,7 @@ def test_a_line_ends_where_its_language_allows(text, expected):
 
 
 def test_a_fold_has_as_many_pieces_as_there_is_room_for():
-    fold = Fold("Files", ["x" * 50] * 9)
+    fold = Section("Files", ["x" * 50] * 9, is_folded=True)
     for room in range(600):
         assert len(fold.within(room, ENGLISH)) <= room
     assert fold.within(20, ENGLISH) == ""

@@ -110,8 +110,8 @@ def test_what_is_not_known_is_not_guessed():
 def test_no_failure_is_said_of_the_files_that_were_read_and_of_no_others():
     headline = verdict(quiet())
     assert headline.sentence == "No failed operation found in 1 file"
-    assert "1 cluster message understood from node01, 2026-11-23 02:01:28 UTC." in headline.cause
-    assert "Cluster log lines that were not understood: 1." in headline.cause
+    assert "The files of node01 cover 2026-11-23 02:01:28 UTC." in headline.cause
+    assert "understood" not in headline.cause
     assert "There may be failures that these files do not cover." in headline.cause
 
 

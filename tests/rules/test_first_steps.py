@@ -78,4 +78,4 @@ def test_the_end_of_a_standby_is_the_last_step_and_only_if_the_cause_is_not_ther
     first = diagnosed(tmp_path)[0]
     assert first.symptom
     assert ("standby" in " ".join(first.remedy)) is is_offered
-    assert [step for step in first.remedy if not step.startswith("$ ")][-1].startswith("As a workaround") is is_offered
+    assert any("out of standby" in step for step in first.workaround) is is_offered
