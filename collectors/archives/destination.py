@@ -24,7 +24,6 @@ if sys.version_info >= (3, 14):
 else:
     from backports import zstd
 
-ENDINGS = ("xz", "gz", "zst")
 REPORT = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
 
 

@@ -28,7 +28,6 @@ UNREADABLE = "it could not be read"
 DEEPEST = 2  # archives inside one another
 CLOSED = (b"PK\x03\x04", b"7z\xbc\xaf", b"Rar!", b"\xed\xab\xee\xdb")  # zip, 7z, rar, rpm: nothing here looks into them
 Read = Callable[[int], bytes]
-ENDINGS = {"gzip": ".gz", "bzip2": ".bz2", "xz": ".xz", "zstd": ".zst"}
 
 
 @dataclass

@@ -21,9 +21,10 @@ from ha_report.diagnosis.advice import (
     show_resource,
     try_fence_device,
 )
-from ha_report.diagnosis.checks.cluster import allowed_nodes, machines
+from ha_report.diagnosis.checks.cluster import allowed_nodes
 from ha_report.diagnosis.checks.fencing import HOST_LISTS, NO_SWITCHES, resets_itself, wrong_targets
 from ha_report.incident.audit_result import Answer, Holds, Precondition, Trial
+from ha_report.incident.configuration_lookups import machine_facts
 from ha_report.incident.nodes.node_lookups import agent_on
 from ha_report.incident.phrases import listed
 from ha_report.placement.cib.elements import children
@@ -222,7 +223,7 @@ def _strength(level: list[Device]) -> tuple[bool, bool]:
 
 def _has_slot(incident: Incident, node: Node) -> bool:
     """Say whether a node has a slot on each disk of sbd whose slots are known."""
-    slots = [slot for _, facts in machines(incident) for slot in facts.sbd_slots]
+    slots = [slot for _, facts in machine_facts(incident) for slot in facts.sbd_slots]
     return bool(slots) and {slot.disk for slot in slots} == {
         slot.disk for slot in slots if slot.node.lower() == node.key
     }

@@ -7,7 +7,6 @@ SAMPLES = {
     "nic": "an IPaddr2 without nic fails to start on a node that has no interface in its network (Pacemaker 2.1)",
     "heartbeat": "a lost address, a stopped node, a failed start: three events in one log (Pacemaker 1.0 on Heartbeat)",
 }
-DEFAULT = "nic"
 
 
 def path(name: str) -> Path:

@@ -70,13 +70,9 @@ def events_of(incident: Incident, *kinds: str) -> list[Event]:
     return _by_kind(incident)[kinds]
 
 
+@per_incident
 def written_by(incident: Incident, node: str, kinds: tuple[str, ...] = _COMMON_KINDS) -> list[Event]:
     """Return the events of `kinds`, by default a few common ones, in the node's own logs, in order of time."""
-    return _written(incident, node, kinds)
-
-
-@per_incident
-def _written(incident: Incident, node: str, kinds: tuple[str, ...]) -> list[Event]:
     return [event for event in events_of(incident, *kinds) if event.writer == node]
 
 

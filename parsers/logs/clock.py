@@ -39,6 +39,10 @@ class Moment(NamedTuple):
     absolute: bool  # its zone is known
     dated: bool  # its year is known
 
+    def in_year(self, years: int) -> Moment:
+        """Return it moved by whole years, unless its year is known."""
+        return self if self.dated else self._replace(time_us=add_years(self.time_us, years))
+
 
 _Day = tuple[int, int, int]  # year (0: unknown), month, first microsecond
 _NOT_CACHED = (0, 0, 0)

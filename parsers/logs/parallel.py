@@ -16,7 +16,7 @@ from ha_report.files.compression import DAMAGE, is_compressed
 from ha_report.incident.model import InputFile, Source
 from ha_report.processes import map_in_processes, may_fork
 from parsers.logs import event_limit
-from parsers.logs.clock import Moment, add_years
+from parsers.logs.clock import add_years
 from parsers.logs.log_file import EXAMPLES, UNPACKED_RATIO, name_format, operation_key, read_log
 from parsers.logs.message_matching import anchors_of, message_matcher
 from parsers.logs.operation_records import record_of
@@ -224,12 +224,8 @@ def _shift(part: ParsedLog, years: int, lines: int, size: int) -> None:
         (index, record if time_in_message else record._replace(time_us=part.times[index]), time_in_message)
         for index, record, time_in_message in part.records
     ]
-    part.samples = [_in_year(moment, years) for moment in part.samples]
-    part.first, part.last = part.first and _in_year(part.first, years), part.last and _in_year(part.last, years)
-
-
-def _in_year(moment: Moment, years: int) -> Moment:
-    return moment if moment.dated else moment._replace(time_us=add_years(moment.time_us, years))
+    part.samples = [moment.in_year(years) for moment in part.samples]
+    part.first, part.last = part.first and part.first.in_year(years), part.last and part.last.in_year(years)
 
 
 def _check_results(part: ParsedLog, expected: dict[tuple[str, str, str], int]) -> None:

@@ -14,7 +14,7 @@ from itertools import accumulate, pairwise
 from pathlib import Path
 from typing import NamedTuple
 
-from parsers.logs.clock import SECOND, Moment, add_years, new_years_before, years_to_add
+from parsers.logs.clock import SECOND, Moment, new_years_before, years_to_add
 from parsers.logs.newlines import newlines
 from parsers.logs.time_probes import Probe, Prober
 
@@ -60,7 +60,7 @@ def find_section(path: Path, window: ReadWindow, collected_us: int) -> LogSectio
             return None
         dated, last = probes[0].moment.dated, prober.last_before(size) or probes[-1].moment
         years = 0 if dated else years_to_add(last.time_us, collected_us)
-        times = [_in_year(probe.moment, years).time_us for probe in probes]
+        times = [probe.moment.in_year(years).time_us for probe in probes]
         if not _in_order(times):
             return None
         borders = _BorderSearch(prober, probes, list(accumulate(times, max)), years)
@@ -70,12 +70,8 @@ def find_section(path: Path, window: ReadWindow, collected_us: int) -> LogSectio
     first_probe = next((probe for probe in reversed(probes) if probe.place <= begin), probes[0])
     before = new_years_before(first_probe.moment)
     return LogSection(
-        begin, end, _in_year(probes[0].moment, -before), _in_year(last, -before), None if dated else years + before
+        begin, end, probes[0].moment.in_year(-before), last.in_year(-before), None if dated else years + before
     )
-
-
-def _in_year(moment: Moment, years: int) -> Moment:
-    return moment if moment.dated else moment._replace(time_us=add_years(moment.time_us, years))
 
 
 def count_lines_before(path: Path, end: int, threads: int) -> int:
@@ -151,7 +147,7 @@ class _BorderSearch:
             probe = self._prober.probe_after((low + high) // 2)
             if probe is None or not low < probe.place < high:
                 break
-            if _in_year(probe.moment, self._years).time_us >= time_us:
+            if probe.moment.in_year(self._years).time_us >= time_us:
                 high = probe.place
             else:
                 low = probe.place

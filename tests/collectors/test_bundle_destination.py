@@ -46,7 +46,7 @@ def test_a_folder_of_other_things_is_not_replaced_even_by_force(tmp_path):
         destination.check(tmp_path, None, force=True)
 
 
-@pytest.mark.parametrize("ending", destination.ENDINGS)
+@pytest.mark.parametrize("ending", ["xz", "gz", "zst"])
 def test_a_bundle_and_its_archive_are_replaced_by_force_alone(bundle, ending):
     archive = destination.archive_of(bundle, ending)
     pack(bundle, archive)

@@ -16,10 +16,9 @@ def test_a_sample_has_two_nodes_with_logs_and_a_snapshot(name):
         assert {"ha-log", "crm_mon.txt", "cib.xml", "ip_addr.txt", "date.txt", "versions.txt"} <= held
 
 
-def test_every_folder_is_a_sample_and_the_default_is_one():
+def test_every_folder_is_a_sample():
     folders = {entry.name for entry in demo.path("nic").parent.iterdir() if entry.is_dir() and entry.name[0] != "_"}
     assert folders == set(demo.SAMPLES)
-    assert demo.DEFAULT in demo.SAMPLES
 
 
 def test_the_samples_are_small_enough_to_ship():

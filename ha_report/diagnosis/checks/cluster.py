@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from ha_report.diagnosis.advice.tools_and_versions import package_version
 from ha_report.diagnosis.checks.verdicts import NO_CIB, Verdicts
 from ha_report.incident.cache import per_incident
-from ha_report.incident.configuration import Configuration, ConfiguredResource, MachineFacts, StackFacts
+from ha_report.incident.configuration import Configuration, ConfiguredResource, StackFacts
 from ha_report.incident.configuration_lookups import (
     CLONES,
     agent_type,
@@ -132,11 +132,6 @@ def full_nodes(incident: Incident) -> list[str]:
         others.add(resource.id if resource.agent == REMOTE else resource.meta.get("remote-node", ""))
     names = [name for name in known_nodes(incident) if name not in others]
     return names or [member.name for member in node_list(incident) if member.name]
-
-
-def machines(incident: Incident) -> list[tuple[str | None, MachineFacts]]:
-    """Return the facts of machines with their nodes, the newest last."""
-    return [(file.node, file.facts) for file in incident.facts if isinstance(file.facts, MachineFacts)]
 
 
 def on_each(values: dict[str, str]) -> str:

@@ -11,7 +11,6 @@ from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.checks.cluster import (
     clone_of,
     full_nodes,
-    machines,
     needs_configuration,
     on_each,
     primitives,
@@ -21,7 +20,7 @@ from ha_report.diagnosis.checks.cluster import (
 from ha_report.diagnosis.checks.verdicts import PASSED, Fault, Lacks, Verdict, Verdicts
 from ha_report.incident.check_result import Level
 from ha_report.incident.configuration import ConfiguredResource, FileSystem, Version, VersionFacts
-from ha_report.incident.configuration_lookups import agent_type, node_list
+from ha_report.incident.configuration_lookups import agent_type, machine_facts, node_list
 from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.nodes.node_network import ip_of
 from ha_report.incident.nodes.node_system import system_of
@@ -70,7 +69,7 @@ def _other_addresses(name: str, entries: dict[str, list[HostEntry]]) -> Verdicts
 
 def _free_space(incident: Incident) -> Verdicts:
     disks: dict[str | None, dict[tuple[str, bool], FileSystem]] = defaultdict(dict)
-    for node, facts in machines(incident):
+    for node, facts in machine_facts(incident):
         for row in facts.file_systems:
             disks[node][row.mount, row.of_inodes] = row
     yield PASSED if disks and disks.keys() >= set(full_nodes(incident)) else Lacks("disks.txt")

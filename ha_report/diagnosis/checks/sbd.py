@@ -18,7 +18,6 @@ from ha_report.diagnosis.checks.cluster import (
     full_nodes,
     has_quorum_device,
     is_whole,
-    machines,
     needs_configuration,
     node_count,
     on_each,
@@ -30,7 +29,13 @@ from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Ve
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import ConfiguredResource, SbdHeader, SbdSetting, SbdSlot
-from ha_report.incident.configuration_lookups import agent_type, fencing_option, properties_of, property_source
+from ha_report.incident.configuration_lookups import (
+    agent_type,
+    fencing_option,
+    machine_facts,
+    properties_of,
+    property_source,
+)
 from ha_report.incident.nodes.fence_devices import fences_by_watchdog, fencing_is_off
 from ha_report.incident.phrases import listed
 from ha_report.placement.cib.values import boolean, is_true, milliseconds, whole_number
@@ -54,7 +59,7 @@ def _sbd_devices(incident: Incident) -> list[ConfiguredResource]:
 @per_incident
 def _settings(incident: Incident) -> dict[str | None, dict[str, SbdSetting]]:
     """Return the variables of sbd on each node."""
-    files = ((node, facts.sbd_settings) for node, facts in machines(incident))
+    files = ((node, facts.sbd_settings) for node, facts in machine_facts(incident))
     return {node: {row.name: row for row in rows} for node, rows in files if rows}
 
 
@@ -84,12 +89,12 @@ def _has_settings(incident: Incident) -> Verdict:
 
 def _headers(incident: Incident) -> list[SbdHeader]:
     """Return the newest header of each disk."""
-    return list({row.disk: row for _, facts in machines(incident) for row in facts.sbd_headers}.values())
+    return list({row.disk: row for _, facts in machine_facts(incident) for row in facts.sbd_headers}.values())
 
 
 def _watchdog(incident: Incident) -> Verdicts:
     yield _has_settings(incident)
-    listed_on = {node: facts.watchdogs for node, facts in machines(incident) if facts.watchdogs}
+    listed_on = {node: facts.watchdogs for node, facts in machine_facts(incident) if facts.watchdogs}
     for node, setting in _each(incident, "SBD_WATCHDOG_DEV").items():
         path = rows_of_node(incident, node, "paths").get(setting.value) if node else None
         others = listed_on.get(node, ()) if re.fullmatch(r"/dev/watchdog\d+", setting.value) else ()
@@ -155,7 +160,7 @@ def _slots(incident: Incident) -> Verdicts:
     if not _has_disks(incident):
         return
     disks: dict[str | None, dict[str, SbdSlot]] = defaultdict(dict)
-    for slot in (slot for _, facts in machines(incident) for slot in facts.sbd_slots):
+    for slot in (slot for _, facts in machine_facts(incident) for slot in facts.sbd_slots):
         disks[slot.disk][slot.node.lower()] = slot
     yield PASSED if disks else _NO_HEADER
     for node in full_nodes(incident):

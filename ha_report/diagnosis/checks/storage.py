@@ -21,7 +21,6 @@ from ha_report.diagnosis.checks.cluster import (
     clone_of,
     full_nodes,
     is_whole,
-    machines,
     meta_of,
     needs_configuration,
     using,
@@ -29,7 +28,7 @@ from ha_report.diagnosis.checks.cluster import (
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdict, Verdicts, failing_if
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import ConfiguredResource, DrbdConnection
-from ha_report.incident.configuration_lookups import properties_of, property_source
+from ha_report.incident.configuration_lookups import machine_facts, properties_of, property_source
 from ha_report.incident.constraints import is_tied, outermost
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.fence_devices import fencing_is_off
@@ -50,7 +49,7 @@ _HANA = ("SAPHana", "SAPHanaController")
 def _drbd_options(incident: Incident, resource: ConfiguredResource) -> tuple[dict[str, Setting], Source] | None:
     """Return the options of a resource in drbd.conf with those of the common section, and its line; None if unknown."""
     name = resource.parameters.get("drbd_resource")
-    sections = [(node, row) for node, facts in machines(incident) for row in facts.drbd_resources]
+    sections = [(node, row) for node, facts in machine_facts(incident) for row in facts.drbd_resources]
     node, own = next(((node, row) for node, row in sections if name and row.name == name), (None, None))
     if own is None:
         return None
@@ -96,7 +95,7 @@ def _drbd_protocol(incident: Incident) -> Verdicts:
 def _drbd_state(incident: Incident) -> Verdicts:
     if not using(incident, "drbd"):
         return
-    newest = {node: facts.drbd_connections for node, facts in machines(incident) if facts.drbd_connections}
+    newest = {node: facts.drbd_connections for node, facts in machine_facts(incident) if facts.drbd_connections}
     yield PASSED if newest else Lacks("drbd_info.txt")
     for node, connections in newest.items():
         faults = {row.device: fault for row in connections if (fault := _drbd_fault(incident, row.host or node, row))}

@@ -107,11 +107,6 @@ def _without_middle(words: str, longest: int) -> str:
     return f"{words[:half].rsplit(' ', 1)[0]} … {words[-half:].split(' ', 1)[-1]}"
 
 
-def has_own_header(text: str) -> bool:
-    """Say whether a message begins with a time of its program, or holds several such lines."""
-    return _STAMP.match(_WRITER.sub("", text)) is not None or _NEXT_LINE.search(text[:_SEARCHED]) is not None
-
-
 def weight_of(words: str, level: Level) -> Weight:
     """Return how much the clause `words` tells.  The words of an unknown program count by their level and form."""
     if level is Level.LOW or _IN_PASSING.search(words):

@@ -9,8 +9,8 @@ from bisect import bisect_left
 from itertools import pairwise
 
 from ha_report.incident.cib_tree import Element
-from ha_report.placement.cib.constraints import constrained, members, resource_sets
-from ha_report.placement.cib.elements import Implied, children
+from ha_report.placement.cib.constraints import constrained, members, resource_sets, resources_in
+from ha_report.placement.cib.elements import Implied
 from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.values import INFINITY, boolean, score_of
 from ha_report.placement.cluster_model import Moment
@@ -105,11 +105,6 @@ def _sets_of_tags(moment: Moment, element: Element) -> list[Element]:
     return sets
 
 
-def _named(moment: Moment, resource_set: Element) -> list[Resource]:
-    found = (constrained(moment, entry.attrib.get("id")) for entry in children(resource_set, "resource_ref"))
-    return [resource for resource in found if resource is not None]
-
-
 def _is_sequential(resource_set: Element) -> bool:
     return boolean(resource_set.attrib.get("sequential")) is not False
 
@@ -120,7 +115,7 @@ def _join_members(moment: Moment, element: Element, resource_set: Element, score
     role = resource_set.attrib.get("role")
     if not _is_sequential(resource_set) or score == 0:
         return
-    resources = _named(moment, resource_set)
+    resources = resources_in(moment, resource_set)
     if score > 0:
         is_group = (resource_set.attrib.get("ordering") or "group").lower() == "group"
         for first, second in pairwise(resources):
@@ -135,7 +130,7 @@ def _join_members(moment: Moment, element: Element, resource_set: Element, score
 def _join_sets(moment: Moment, element: Element, first: Element, second: Element, score: int) -> None:
     """Join a set with the next one: a sequential set by its first or last member, another one by each."""
     roles = first.attrib.get("role"), second.attrib.get("role")
-    dependents, primaries = _named(moment, first), _named(moment, second)
+    dependents, primaries = resources_in(moment, first), resources_in(moment, second)
     if _is_sequential(first):
         dependents = dependents[:1]
     if _is_sequential(second):

@@ -43,6 +43,12 @@ def with_tags(moment: Moment, resource_set: Element) -> Element:
     return Implied("resource_set", dict(resource_set.attrib), resource_set.line, entries)
 
 
+def resources_in(moment: Moment, resource_set: Element) -> list[Resource]:
+    """Return the resources of a set that exist."""
+    found = (constrained(moment, entry.attrib.get("id")) for entry in children(resource_set, "resource_ref"))
+    return [resource for resource in found if resource is not None]
+
+
 def resource_sets(moment: Moment, element: Element) -> list[Element]:
     """Return the resource sets of a constraint."""
     found = (moment.document.resolved(entry) for entry in children(element, "resource_set"))

@@ -10,8 +10,7 @@ from collections.abc import Mapping
 from itertools import pairwise
 
 from ha_report.incident.cib_tree import Element
-from ha_report.placement.cib.constraints import constrained, members, resource_sets
-from ha_report.placement.cib.elements import children
+from ha_report.placement.cib.constraints import constrained, members, resource_sets, resources_in
 from ha_report.placement.cib.values import boolean, score_of, whole_number
 from ha_report.placement.cluster_model import Moment
 from ha_report.placement.model import Kind, Order, Resource
@@ -88,11 +87,6 @@ def _add(
     )
 
 
-def _named(moment: Moment, resource_set: Element) -> list[Resource]:
-    found = (constrained(moment, entry.attrib.get("id")) for entry in children(resource_set, "resource_ref"))
-    return [resource for resource in found if resource is not None]
-
-
 def _order_members(moment: Moment, element: Element, resource_set: Element) -> None:
     """Order the members of a set one after the other."""
     kinds = {name: value for name, value in element.attrib.items() if name in ("kind", "score")}
@@ -101,15 +95,15 @@ def _order_members(moment: Moment, element: Element, resource_set: Element) -> N
     if boolean(resource_set.attrib.get("sequential")) is False or not _is_mandatory(kinds):
         return
     action = resource_set.attrib.get("action") or "start"
-    for first, then in pairwise(_named(moment, resource_set)):
+    for first, then in pairwise(resources_in(moment, resource_set)):
         _add(moment, element, [first], action, then, action)
 
 
 def _order_sets(moment: Moment, element: Element, first: Element, then: Element) -> None:
     """Order each member of a set after each, or after any, of the set before."""
     actions = first.attrib.get("action") or "start", then.attrib.get("action") or "start"
-    before = _named(moment, first)
-    for resource in _named(moment, then):
+    before = resources_in(moment, first)
+    for resource in resources_in(moment, then):
         if boolean(first.attrib.get("require-all")) is False:
             _add(moment, element, before, actions[0], resource, actions[1], needed=1)
             continue

@@ -42,7 +42,6 @@ _NEAR = 3 * SECOND  # between the executor's line and the result of the same run
 _LOST = 30 * SECOND  # interval in which rsyslog and journald count dropped lines
 _LONG = 120 * SECOND  # how long a run of cluster-glue can take until it is killed
 _LRM_OP_ERROR = "Error"  # status of a run without an answer
-_BY_HAND = {"monitor": "check", "start": "start"}
 _ENDED = Phrase("The agent returned no result: it exited unexpectedly, or another process or the kernel killed it.")
 
 
