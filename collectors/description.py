@@ -1,7 +1,5 @@
 """Writes description.txt, a form for the bug report, as hb_report and crm report have it."""
 
-from __future__ import annotations
-
 import getpass
 import os
 

@@ -1,7 +1,5 @@
 """Merges newly collected files into an existing bundle: --retry adds files, and removes none."""
 
-from __future__ import annotations
-
 import os
 from dataclasses import replace
 from pathlib import Path

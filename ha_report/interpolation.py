@@ -3,8 +3,6 @@
 numpy has both, but takes many times as long to load.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Sequence
 from itertools import accumulate

@@ -1,7 +1,5 @@
 """Tests a file of symptoms: its form, its examples and near misses, the names in its texts, and its expressions' speed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Finds many literal texts at once: with ahocorasick_rs, or 50 times slower with the standard library where that is missing."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any

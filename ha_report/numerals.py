@@ -3,8 +3,6 @@
 `int` also accepts signs, blanks and underscores, and raises an error for more than 4,300 digits.
 """
 
-from __future__ import annotations
-
 import re
 
 _MOST_DIGITS = 30  # no program writes more

@@ -1,7 +1,5 @@
 """Shares work between processes, such as the reading of large logs."""
 
-from __future__ import annotations
-
 import os
 import signal
 import sys

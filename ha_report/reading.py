@@ -1,7 +1,5 @@
 """Reads the sources that a user names into one incident, and says what of them is missing or was not read."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress

@@ -1,7 +1,5 @@
 """Opens the sources that a user names: keeps what pipes bring, joins split archives, and unpacks archives."""
 
-from __future__ import annotations
-
 import errno
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Recognises the files of a bundle, and says how each is to be read."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field

@@ -3,8 +3,6 @@
 A file that occurs twice, through a hard or symbolic link, is read once (hb_report links the files that all nodes share).
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections import Counter

@@ -1,7 +1,5 @@
 """Decides the year and the zone of each file of a bundle, and says what of that is guessed or corrected."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

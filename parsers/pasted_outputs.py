@@ -1,7 +1,5 @@
 """Reads the outputs of commands that also count where they stand in a log, or below an output of another format."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from ha_report.incident.configuration import MachineFacts

@@ -3,8 +3,6 @@
 Logs are read first, since they show the zone and the nodes' names, which the other files may lack.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass

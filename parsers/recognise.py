@@ -3,8 +3,6 @@
 Rows are tried in order.  A new format needs a row here, and its reader in `READERS` of parsers.documents.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 Nothing half-written stays behind, and -Z replaces only what ha-report made.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import shutil

@@ -1,7 +1,5 @@
 """How much an archive may unpack to, before it is taken for a decompression bomb."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 

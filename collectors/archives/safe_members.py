@@ -3,24 +3,20 @@
 Python's tarfile and zipfile read the headers, and nothing more.  Everything up to the damage is kept, and what is not taken is named.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 import tarfile
 import unicodedata
 from abc import ABC, abstractmethod
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path, PurePosixPath
 from posixpath import normpath
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from collectors.archives.limits import Limits
 from collectors.archives.source import Source, Stop
 from ha_report.files.safe_regex import when_used
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
 
 MOST_LINKS = 40  # that lead from one to the next; Linux follows no more
 SHOWN_CHARACTERS = 200  # of a refused name, which can be as long as HEADER_BYTES

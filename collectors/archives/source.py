@@ -1,7 +1,5 @@
 """Reads the decompressed bytes of an archive, up to damage or a limit."""
 
-from __future__ import annotations
-
 from typing import BinaryIO
 
 from collectors.archives.limits import Limits

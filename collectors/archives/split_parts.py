@@ -3,8 +3,6 @@
 7-Zip numbers them from .001; split(1) ends their names with aa, ab, ... or with 00, 01, ...
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

@@ -4,8 +4,6 @@ tarfile takes 2 s for the 14,000 headers of a sosreport, of which 70 are wanted;
 Formats: POSIX.1-2017 pax and ustar, and GNU tar's manual, "Tar Internals".
 """
 
-from __future__ import annotations
-
 import re
 import tarfile
 import zlib

@@ -1,7 +1,5 @@
 """Opens tar and zip archives of strangers safely, and as far as they are whole."""
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import io

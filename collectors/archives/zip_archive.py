@@ -3,8 +3,6 @@
 Format: PKWARE's APPNOTE.TXT 6.3.10.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import stat
@@ -12,15 +10,13 @@ import tarfile
 import time
 import zipfile
 import zlib
-from typing import TYPE_CHECKING, Any, BinaryIO
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any, BinaryIO
 
 from collectors.archives.safe_members import Refused, Unpacking
 from collectors.archives.source import Source, Stop
 from collectors.archives.zip_without_directory import LocalEntry, local_entries
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 _CHUNK_BYTES = 1 << 20
 _LONGEST_LINK = 4096  # bytes of a link's target; Linux allows no more

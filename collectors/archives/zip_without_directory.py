@@ -3,8 +3,6 @@
 Format: PKWARE's APPNOTE.TXT, 4.3.7 (local file header), 4.3.9 (data descriptor) and 4.5.3 (zip64).
 """
 
-from __future__ import annotations
-
 import struct
 import zipfile
 import zlib

@@ -4,8 +4,6 @@ A machine that is off accepts no connection, which shows within seconds.  One th
 take a minute for the login, so it gets much more time.
 """
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Callable

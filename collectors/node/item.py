@@ -1,7 +1,5 @@
 """The row that describes one item to collect."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 

@@ -4,8 +4,6 @@ However few pieces come, they are the end of the log without a gap.  They are no
 two of them; the store keeps them unreadable.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 

@@ -1,7 +1,5 @@
 """Puts together the program that runs on a node: settings, the .sh files, and what collected_items.py names."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Collection

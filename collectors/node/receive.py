@@ -1,7 +1,5 @@
 """Receives the files of one node, holds them until all secrets are known, then writes them and their records."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping, Sequence

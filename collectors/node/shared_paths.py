@@ -4,8 +4,6 @@ Only the log of the node that failed names the file in question, and only a node
 Either is worth most beside the same path on the other nodes.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 

@@ -4,8 +4,6 @@ A password that is one of them is masked only next to its name.  Masked everywhe
 and the gaps would tell what it is.
 """
 
-from __future__ import annotations
-
 from ha_report.files.safe_regex import when_used
 
 COMMON = frozenset(

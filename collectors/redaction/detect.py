@@ -3,8 +3,6 @@
 A search for literals finds the places where one may begin, and only those are examined, so that logs are searched fast.
 """
 
-from __future__ import annotations
-
 import base64
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence

@@ -3,8 +3,6 @@
 Formats: RFC 3986 percent-encoding, RFC 4648 base64, XML 1.0 references, RFC 8259 JSON, POSIX XCU 2.2 quoting.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 import re

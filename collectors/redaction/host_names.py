@@ -3,8 +3,6 @@
 Sources: the parameters of resource-agents and fence-agents, RFC 3986 3.2.2, and what openssl-x509(1) prints.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

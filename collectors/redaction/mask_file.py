@@ -4,8 +4,6 @@ First pass, while the file is received: secrets found by name or pattern are mas
 all files are there: every remembered value is masked in all files.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence

@@ -3,8 +3,6 @@
 The texts are joined for the search for literals, so that only the few with a hit are looked at.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence

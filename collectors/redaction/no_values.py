@@ -5,8 +5,6 @@
 Sources: perror(3), dpkg(1) on its log, and the cipher lists of openssl-ciphers(1).
 """
 
-from __future__ import annotations
-
 from collectors.redaction.common_words import ARCHITECTURES, begins_message
 from ha_report.files.safe_regex import when_used
 

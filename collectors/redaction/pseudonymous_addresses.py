@@ -5,8 +5,6 @@ broadcast addresses stay such; loopback, link-local, multicast and netmasks stay
 private.  After "Prefix-preserving IP address anonymization" (Xu, Fan, Ammar, Moon, 2002), with parts of several bits.
 """
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 import ipaddress

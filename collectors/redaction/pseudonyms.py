@@ -4,8 +4,6 @@ The nodes are read from what a cluster writes: CIB, corosync.conf, ha.cf, hosts 
 other hosts, and `user_names` the users.  System accounts stay, as do names that are words of every log.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import secrets

@@ -4,8 +4,6 @@ A short value, or a word that is in every bundle, is masked only next to its nam
 hard to read, and no safer.
 """
 
-from __future__ import annotations
-
 import base64
 import re
 import threading

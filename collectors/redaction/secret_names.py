@@ -5,8 +5,6 @@ Pacemaker's own attributes call them.  Of what only looks like one (`token: 3000
 `key=r_ip_start_0`) nothing must be masked: a diagnosis is read from it.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 from ha_report.files.private_words import looks_generated

@@ -4,8 +4,6 @@ Sources: sudoers(5), pam_unix(8), chown(1), id(1), ls(1), the logs of apt and li
 Each expression begins with a literal and looks behind it afterwards, as `re` then skips to the places that have it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -4,8 +4,6 @@ It knows shell words, INI, YAML, JSON, XML, the configurations of crm and pcs, c
 quote them.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import NamedTuple

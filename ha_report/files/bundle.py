@@ -4,8 +4,6 @@ A bundle is a folder with manifest.json, description.txt and a folder for each n
 manifest says what was asked, what came, what did not and why; docs/bundle.md describes it.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

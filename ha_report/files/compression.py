@@ -6,8 +6,6 @@ a defect, and says what that is.
 Formats: RFC 1952 for gzip, RFC 8878 for zstd, "The .xz File Format" 1.1 for xz.
 """
 
-from __future__ import annotations
-
 import bz2
 import gzip
 import io

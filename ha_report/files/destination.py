@@ -1,7 +1,5 @@
 """Where results go: never through a link, whole or not at all, and for their owner alone."""
 
-from __future__ import annotations
-
 import ctypes
 import errno
 import os

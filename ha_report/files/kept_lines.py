@@ -1,7 +1,5 @@
 """Lines of a compressed file that are kept, so that a quote need not unpack it again from its beginning."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from dataclasses import dataclass, field
 

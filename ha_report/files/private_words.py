@@ -3,8 +3,6 @@
 A password among the arguments of an unknown program has no label, so it cannot be found; it can only be left out.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from fnmatch import fnmatchcase
 from functools import lru_cache

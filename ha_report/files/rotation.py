@@ -1,7 +1,5 @@
 """The names that logrotate gives to the older files of a log."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 from ha_report.files.safe_regex import when_used

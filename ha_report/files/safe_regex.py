@@ -1,7 +1,5 @@
 """Regular expressions of rows, so that no crafted line holds them up."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator
 from functools import cached_property

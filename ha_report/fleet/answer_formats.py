@@ -3,24 +3,18 @@
 Anybody may have written a name in a log: no control character reaches the terminal, and no cell is a formula.
 """
 
-from __future__ import annotations
-
 import csv
 import io
 import json
+from collections.abc import Iterator, Sequence
 from datetime import datetime
 from itertools import zip_longest
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from ha_report.fleet.query import plain
+from ha_report.fleet.query import Answer, plain
 from reports.control_characters import one_line
 from reports.csv_report import guarded
 from reports.terminal_style import columns, padded, wrapped
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from ha_report.fleet.query import Answer
 
 WIDEST = 60  # characters of a cell, where the width of the output is not known
 NARROWEST = 19  # a column is not wrapped to less; a time has as many characters

@@ -3,8 +3,6 @@
 It needs only a plain install, so a worker of a Dask cluster needs ha-report and Dask and nothing else.
 """
 
-from __future__ import annotations
-
 import re
 import traceback
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Short names of clusters for tables: one without a name is labelled with the names of its nodes, which can be long."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator
 

@@ -5,8 +5,6 @@ INDEX/sources.parquet                 every source that was read (tables.SourceR
 INDEX/TABLE/cluster=NAME/month=2026-11/rows.parquet
 """
 
-from __future__ import annotations
-
 import json
 import types
 import typing

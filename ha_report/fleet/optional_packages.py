@@ -1,7 +1,5 @@
 """Loads the packages of the extra `fleet`, or says how to install them."""
 
-from __future__ import annotations
-
 import importlib
 import importlib.util
 import shlex

@@ -4,8 +4,6 @@ DuckDB may read only the index, so SQL from others can neither read other files 
 (https://duckdb.org/docs/stable/operations_manual/securing_duckdb/overview).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager

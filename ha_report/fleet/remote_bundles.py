@@ -3,8 +3,6 @@
 Names in a listing are not trusted: a copy never leaves its folder.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections import defaultdict

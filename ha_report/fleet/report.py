@@ -1,14 +1,11 @@
 """Writes the page over all clusters of an index, with reports on the worst clusters in subfolders."""
 
-from __future__ import annotations
-
 import json
 import re
 import tempfile
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.checks.run import faults_in
 from ha_report.diagnosis.engine import findings_of
@@ -16,15 +13,13 @@ from ha_report.diagnosis.node_answers import answers_of
 from ha_report.errors import DestinationInTheWay, UserError
 from ha_report.files.destination import NoScratch, exchange, refuse_links
 from ha_report.fleet.bundle_sources import local_copy
+from ha_report.fleet.query import Filters
 from ha_report.fleet.report_page import SCHEMA, WorstCluster, as_json, page_of, render
+from ha_report.incident.incident import Incident
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from reports.report_folder import cannot_write
 from reports.write_report import write_report
-
-if TYPE_CHECKING:
-    from ha_report.fleet.query import Filters
-    from ha_report.incident.incident import Incident
 
 MARKER = "fleet.json"
 

@@ -4,8 +4,6 @@
 and `month` are folder names.  Times are in UTC; unknown is null.
 """
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import Annotated, NamedTuple
 

@@ -3,11 +3,8 @@
 Source: heartbeat/IPaddr2 and heartbeat/findif.sh of resource-agents.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
@@ -15,14 +12,12 @@ from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import agent_of, agent_type, configurations, known_nodes, parameters_of
 from ha_report.incident.event_lookups import between, events_of
 from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.nodes.node_network import bare_name, ip_of, last_networks, network_of
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 ADDRESS_AGENTS = ("IPaddr2", "IPaddr", "IPv6addr")
 

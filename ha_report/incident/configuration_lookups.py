@@ -1,11 +1,8 @@
 """Finds how resources, nodes and the cluster are configured, by the latest files."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import (
@@ -18,12 +15,10 @@ from ha_report.incident.configuration import (
     StackFacts,
 )
 from ha_report.incident.event_lookups import events_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import ResourceState, Source
 from ha_report.incident.resource_names import base_name, looks_like_fence_device
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 # Agents that are known by their name in a log; other programs that write such lines may be daemons.
 _KNOWN_WRITERS = (

@@ -1,23 +1,18 @@
 """Finds events and lines of an incident: by kind, node, resource and time, and without repeats."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from itertools import chain
 from operator import attrgetter
-from typing import TYPE_CHECKING
 
 from ha_report.files.rotation import file_order
 from ha_report.incident.cache import per_incident
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 LONGEST = 4096  # characters of a text that rules look at: some expressions take a time that grows with its square
 OF_MACHINE = ("kernel", "systemd")

@@ -4,8 +4,6 @@ Distributions add fixes to their packages without changing the upstream part of 
 Pacemaker 1.1.18 with unknown fixes.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Reads the texts of checks from `data/checks/`.  A file is read when its first text is needed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from functools import cache
 from typing import Any, NamedTuple

@@ -3,8 +3,6 @@
 To parse all TOML files takes about 100 times as long as to read the index.  It has a line for each row, for diffs.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable

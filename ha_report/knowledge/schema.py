@@ -4,8 +4,6 @@ It knows the few keywords that this schema has.  The package jsonschema, with wh
 code to every installation.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

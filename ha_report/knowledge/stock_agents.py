@@ -1,7 +1,5 @@
 """The agents of the provider heartbeat in all releases of resource-agents: their names, parameters and programs."""
 
-from __future__ import annotations
-
 from difflib import get_close_matches
 from functools import cache
 

@@ -1,7 +1,5 @@
 """Reads a file of symptoms that may have mistakes, and finds those that would keep its rows from working."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import cached_property

@@ -1,7 +1,5 @@
 """Reads the TOML files of symptoms into plain tables."""
 
-from __future__ import annotations
-
 import sys
 import unicodedata
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Names the sources in an output without the folders of this machine, which hold names of users and customers."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections import Counter

@@ -3,8 +3,6 @@
 A long sequence of rows is handled column by column, since a report may have thousands of them.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import fields, is_dataclass, replace

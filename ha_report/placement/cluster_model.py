@@ -1,17 +1,12 @@
 """The whole cluster at one moment: its nodes, resources, constraints and options."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import TYPE_CHECKING
 
+from ha_report.incident.cib_tree import Element
 from ha_report.placement.cib.elements import Document
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.model import Location, Node, Order, Resource
-
-if TYPE_CHECKING:
-    from ha_report.incident.cib_tree import Element
 
 
 @dataclass

@@ -1,7 +1,5 @@
 """Tells apart, without a look at each node, the resources that something holds back from those that simply run."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from ha_report.placement.assignment.assign import reaches_threshold

@@ -1,7 +1,5 @@
 """Reads the elements of a CIB from a file of its own or from the middle of another text, and completes a part of one."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from ha_report.files.compression import DAMAGE, opened

@@ -1,7 +1,5 @@
 """Finds nodes whose logs are in another zone than those of their peers, by the events that both logged."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Collection, Hashable, Iterable, Mapping
 from typing import NamedTuple

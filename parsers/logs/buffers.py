@@ -1,7 +1,5 @@
 """Counts and finds a byte in any buffer, as `bytes` does; for where stringzilla, which does it three times as fast, is missing."""
 
-from __future__ import annotations
-
 import re
 from functools import cache
 

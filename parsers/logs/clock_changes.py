@@ -1,7 +1,5 @@
 """Summer time: tells the two passes of the hour that autumn repeats apart, and finds a change in logs of no known zone."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from datetime import datetime, timedelta, tzinfo

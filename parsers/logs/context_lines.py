@@ -3,8 +3,6 @@
 To quote them later, the file would have to be unpacked again from its beginning.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Limits the number of events to what memory has room for: failures and rare kinds stay, of the others the latest."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 

@@ -5,8 +5,6 @@ Sources: rsyslog's traditional and RFC 5424 templates; journalctl's short output
 resource-agents' ocf-shellfuncs (agents that append to the file themselves, without a host).
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from functools import cached_property

@@ -3,8 +3,6 @@
 The mark is logged in tools/report.collector.in of Pacemaker; a bundle of 1.1.19 shows the pacemakerd after it.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right, insort
 from collections import Counter, defaultdict
 from collections.abc import Collection

@@ -4,8 +4,6 @@ One regular expression splits a line into the text around the time, the time and
 are then read by the format's full expression, once for each distinct header.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from functools import lru_cache

@@ -4,8 +4,6 @@ A small log is read again.  In a big one, bisection finds the places, and the li
 the scan counted (ha_report.incident.lines.quotes.Places).
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Callable, Iterator, Sequence
 from itertools import accumulate, islice

@@ -3,8 +3,6 @@
 parsers.logs.year_and_zone completes times and nodes when all files are read.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from contextlib import nullcontext

@@ -1,7 +1,5 @@
 """Finds and counts the lines in a block of a file."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 try:

@@ -1,7 +1,5 @@
 """Finds the node of a log file, and the cluster's name for each host that log lines name."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Sequence
 

@@ -1,7 +1,5 @@
 """Turns the groups that a pattern row captured into an operation record: one report of a failed operation."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used

@@ -4,8 +4,6 @@ A part lacks the number of its first line, the New Years before it, and earlier 
 from the preceding parts, so that the result does not depend on the number of parts.
 """
 
-from __future__ import annotations
-
 from array import array
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import accumulate, pairwise

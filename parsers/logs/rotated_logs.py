@@ -3,8 +3,6 @@
 A compressed log cannot be read from its middle.  But where logs were rotated, the next one begins where this one ends.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timezone

@@ -4,8 +4,6 @@ Only lines with a hit are cut out; the others are merely counted.  Memory does n
 parsers.logs.anchor_search finds the anchors, and parsers.logs.newlines the line ends.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Callable, Iterable, Iterator
 from operator import attrgetter

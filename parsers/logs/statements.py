@@ -4,8 +4,6 @@ Levels are those of syslog(3).  Several programs write none into syslog: corosyn
 instead (exec/logsys.c: "[TOTEM ] "), and corosync-qdevice, corosync-qnetd and booth only their text.  Of those the words decide.
 """
 
-from __future__ import annotations
-
 import re
 from fnmatch import fnmatchcase
 

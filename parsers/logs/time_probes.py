@@ -1,7 +1,5 @@
 """Reads the time at any byte of a plain log, to find where a time stands, and where the log is silent for long."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator
 from typing import NamedTuple

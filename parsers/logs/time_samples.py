@@ -5,8 +5,6 @@ Other logs are sampled block by block while they are read: the first blocks clos
 and closely again where much time passed within a block.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 

@@ -6,8 +6,6 @@ then the year follows from the file's age, and `LogSection.years` lets the calle
 The events are filtered exactly later, with the true year and zone.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from datetime import datetime, timedelta, timezone, tzinfo
 from itertools import accumulate, pairwise

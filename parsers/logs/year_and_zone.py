@@ -4,8 +4,6 @@ A file that lacks them may get them from other files of its node (parsers.dating
 line that gives the same second as wall clock time and as seconds since 1970.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Finds the year of a log whose lines have none: in dates that its messages quote, or by when it was collected."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

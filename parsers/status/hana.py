@@ -7,8 +7,6 @@ Rows are read by the form of their values, as pasted columns are seldom aligned.
 Source: SAPHana/test/SAPHanaSR-showAttr of SUSE/SAPHanaSR.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import when_used

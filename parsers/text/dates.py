@@ -3,8 +3,6 @@
 Sources: coreutils date(1) in its several locales, hb_report's time.txt, crm_mon's "Last updated".
 """
 
-from __future__ import annotations
-
 import calendar
 import time
 

@@ -1,7 +1,5 @@
 """Finds the encoding of a text: by its byte-order mark, by its NULs, or by words and letters that prove it."""
 
-from __future__ import annotations
-
 import codecs
 import re
 from collections.abc import Iterable, Iterator

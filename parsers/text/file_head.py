@@ -1,7 +1,5 @@
 """Reads the beginning of a file, compressed or not, and gives the reason if it is damaged or not text."""
 
-from __future__ import annotations
-
 from io import BufferedIOBase
 from pathlib import Path
 from typing import cast

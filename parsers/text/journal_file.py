@@ -1,7 +1,5 @@
 """Makes text of a binary journal of systemd, with journalctl(1): the format is only documented as systemd's own."""
 
-from __future__ import annotations
-
 import os
 import shutil
 from pathlib import Path

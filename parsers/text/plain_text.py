@@ -1,7 +1,5 @@
 """Removes from text what only a terminal or a crash adds."""
 
-from __future__ import annotations
-
 from ha_report.files.safe_regex import when_used
 
 _ANSI = when_used(r"\x1b\[[0-9;]*[A-Za-z]")

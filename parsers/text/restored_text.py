@@ -4,8 +4,6 @@ The beginning of the file shows in which forms it is; they are undone one after 
 where it is.  Of any other the text is written to a scratch folder, with a map to the lines of the original.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 from collections.abc import Iterator, Sequence

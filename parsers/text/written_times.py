@@ -1,7 +1,5 @@
 """Reads the times that log viewers, web servers, spreadsheets and small systems write, in any usual order of their parts."""
 
-from __future__ import annotations
-
 import re
 from datetime import datetime, tzinfo
 from functools import lru_cache

@@ -1,14 +1,9 @@
 """Changes: whether one is for the worse or for the better, and which one matters most."""
 
-from __future__ import annotations
-
 import math
 import re
-from typing import TYPE_CHECKING, Literal, NamedTuple
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
+from collections.abc import Iterable
+from typing import Literal, NamedTuple
 
 Direction = Literal["worse", "better"]
 FINDINGS, FAILURES, NODES = "Findings", "Failed operations", "Cluster and nodes"

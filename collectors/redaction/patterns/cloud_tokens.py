@@ -3,8 +3,6 @@ r"""Tokens, keys and cookies that clouds, forges and services give out, known by
 Sources: RFC 7519, and what each of them says of the form of its tokens.
 """
 
-from __future__ import annotations
-
 from collectors.redaction.patterns.pattern import SecretPattern
 
 TOKENS = (

@@ -3,8 +3,6 @@ r"""Secrets that are arguments of commands, in lists of processes, logs and trac
 Sources: the manuals of the programs that are named.
 """
 
-from __future__ import annotations
-
 from collectors.redaction.patterns.pattern import (
     ARG,
     ATTACHED,

@@ -3,8 +3,6 @@ r"""Secrets that are known by their look, in keys, requests and the configuratio
 Sources: RFC 7468 (PEM), RFC 3986 3.2.1, RFC 7617, RFC 6750, crypt(5), and the manuals of the services that are named.
 """
 
-from __future__ import annotations
-
 from collectors.redaction.patterns.cloud_tokens import TOKENS
 from collectors.redaction.patterns.command_arguments import COMMANDS
 from collectors.redaction.patterns.pattern import SecretPattern

@@ -4,8 +4,6 @@ A row is complete without code elsewhere, and proves itself: the tests mask its 
 stands between « and ».
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ Sources: config.c of Redis and cache_cf.cc of Squid (the line that they refuse),
 of RabbitMQ, the action line of rsyslog's ommysql, QEMU's secret object, and heartbeat/oracle of resource-agents.
 """
 
-from __future__ import annotations
-
 from collectors.redaction.patterns.pattern import LINE, SecretPattern
 
 WORD = rb"""(?:"(?P<a>[^"\n]{1,400})"|(?P<b>[^\s"';]{1,400}))"""  # of a configuration, quoted or not

@@ -4,8 +4,6 @@ Sources: the manuals of PostgreSQL (pgpass), HAProxy, nginx, Apache httpd, Tomca
 and squid.conf; slapd-config(5), with the folded lines of LDIF; targets.conf(5).
 """
 
-from __future__ import annotations
-
 from collectors.redaction.patterns.pattern import SecretPattern
 
 FOLD = rb"(?:\n )?"  # LDIF may break a line anywhere

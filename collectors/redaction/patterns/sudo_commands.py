@@ -3,8 +3,6 @@
 Sources: "Log format" of sudoers(5); audit_log_user_command(3), which writes a command with spaces in hex.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from collectors.redaction.patterns.pattern import SecretPattern

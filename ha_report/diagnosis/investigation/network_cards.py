@@ -4,21 +4,17 @@ Sources in Linux: net/sched/sch_generic.c (`dev_watchdog()`); drivers/net/ethern
 broadcom/tg3, bnx2x and bnxt, mellanox/mlx5, emulex/benet; drivers/net/bonding.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.investigation.pasted_lines import open_lines
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model import Evidence
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _OFFLOADS = Phrase(
     "Turning off segmentation offload often cures hangs on Intel cards. This lasts until the next boot, and interrupts the link for a moment:"

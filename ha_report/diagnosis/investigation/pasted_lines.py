@@ -4,26 +4,25 @@ A line of the cluster counts, and so does one without a time.  One of another pr
 trouble, or if nothing else was given.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from functools import cache, lru_cache
 from itertools import chain, islice
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import OF_MACHINE
 from ha_report.incident.history.overtaken import has_worked, is_overtaken
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clarity
 from ha_report.incident.lines.message_form import is_complaint, shape_of
 from ha_report.incident.lines.pasted_text import pasted_text
 from ha_report.incident.lines.shell_prompt import command_in
 from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_of, stamps_of
-from ha_report.incident.model import CLUSTER_STOPPED, Event, Evidence, Source
+from ha_report.incident.model import CLUSTER_STOPPED, Event, Evidence, InputFile, Source
 from ha_report.incident.nodes.ended_units import is_about_other_unit
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.resource_names import base_name
@@ -31,10 +30,6 @@ from ha_report.incident.service_names import is_one_of
 from ha_report.knowledge.base import is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS, PACEMAKER
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import InputFile
 
 _MAY_TELL = when_used(r"(?i)\bwarn|\)\[\]:\s|(?-i:\bINFO: )")
 _NEAR_S = 600  # between a line of another program and one of the cluster

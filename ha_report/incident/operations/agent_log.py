@@ -1,18 +1,13 @@
 """What an agent logged while its operation ran, at any level: the lines before the result that name the resource."""
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import between, events_of
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Evidence, FailedOperation, Source
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Evidence, FailedOperation, Source
 
 _LINES_BEFORE = 400  # of the result, in which the agent's lines are looked for
 _LONGEST_RUN = 1200 * SECOND

@@ -6,8 +6,6 @@ counts that was started last for a resource of that agent.  From resource-agents
 "IPaddr2(r_ip)[158]".
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Mapping, Sequence

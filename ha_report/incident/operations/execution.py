@@ -1,7 +1,5 @@
 """One execution of an operation: what its records have in common, and whether another record can be of it."""
 
-from __future__ import annotations
-
 from ha_report.incident.model import COMPLETE, TIMED_OUT, OperationRecord
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND

@@ -4,8 +4,6 @@ A failure is reported by the node that ran the operation, by the DC, by the sche
 or three logs each, and by every later crm_mon and CIB.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, insort
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping

@@ -1,7 +1,5 @@
 """A failure: an operation of a resource that failed on a node, once or many times in a row."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from functools import cached_property
 

@@ -1,19 +1,13 @@
 """Words for a failure in titles and sentences: what failed, the agent's reason, and its return code."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clearest_message, without_traceback
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message, lines_of_agent
 from ha_report.incident.phrases import alternatives, listed, shortened
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 NO_RESULT = Phrase("No line in these files shows how the operation ended.")
 _ATTEMPTED = {

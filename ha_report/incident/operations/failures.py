@@ -3,19 +3,17 @@
 A promote that failed 334 times in a row is one failure with its count.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from itertools import filterfalse
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import agent_of, known_nodes, states_of
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, file_rank, quotes, results_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import without_chatter
 from ha_report.incident.model import COMPLETE, RUNNING, TIMED_OUT, Event, Evidence, FailedOperation, OcfRc, Source
 from ha_report.incident.operations.agent_log import begin_of_run
@@ -25,9 +23,6 @@ from ha_report.incident.operations.unnamed_lines import lines_of_renamed, lines_
 from ha_report.incident.phrases import clean
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, microseconds
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 # An agent's lines have whole seconds, and are up to two seconds away from the daemons' lines of the same run.
 _BEFORE = 3 * SECOND

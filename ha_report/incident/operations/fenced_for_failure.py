@@ -3,22 +3,18 @@
 Source: lib/pengine/unpack.c of Pacemaker, which gives pe_fence_node() the reason.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from operator import attrgetter
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import events_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, later
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, microseconds
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _FAILED_THERE = " failed there"
 _ANY_RESOURCE = "resource failure"  # the reason in Pacemaker before 1.1.17, which names no resource

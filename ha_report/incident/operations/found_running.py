@@ -4,23 +4,19 @@ Sources: Pacemaker Explained, on probes and multiple-active; `abort_transition_g
 `native_add_running()` and `pcmk__primitive_create_actions()` of the scheduler for resources that are active twice.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import clone_of, parents_of
 from ha_report.incident.event_lookups import between, events_of, file_rank, results_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, OcfRc
 from ha_report.incident.nodes.daemon_deaths import deaths
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.nodes.separated_nodes import separated_nodes
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _SOON = 60 * SECOND
 _UP = (OcfRc.OK, OcfRc.RUNNING_PROMOTED)

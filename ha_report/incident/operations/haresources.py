@@ -4,19 +4,15 @@ The scripts in /etc/ha.d/resource.d name the resource after the script and its a
 "IPaddr_172.30.105.201" (heartbeat/resource.d of resource-agents).  ResourceManager logs which script failed (heartbeat/lib).
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import events_of
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Event
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Event
 
 _TOGETHER = 60 * SECOND  # between the agent's errors, its result and the consequences
 _TARGET = when_used(r"_(?P<target>\d+\.\d+\.\d+\.\d+(?:/\S*)?|/\S+)$")

@@ -8,8 +8,6 @@ An execution can have thousands of records, and a resource can fail thousands of
 records have in common, and `executions_by_time` finds the nearest executions first.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 
 from ha_report.incident.model import OperationRecord

@@ -4,21 +4,15 @@ Sources: `unpack_rsc_op_failure()` of Pacemaker's scheduler; "Resource Operation
 monitor fails is restarted.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import between, events_about, events_of
-from ha_report.incident.model import OcfRc, Source
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import FailedOperation, OcfRc, Source
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, microseconds
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import FailedOperation
 
 _RECOVERED = 60 * SECOND  # by then the cluster has reacted to a failure
 _ONE_RUN = 5 * SECOND  # within which the scheduler logs a failure and what it plans

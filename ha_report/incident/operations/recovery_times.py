@@ -10,14 +10,10 @@ from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
 
-from ha_report.incident.model import Event, OcfRc
+from ha_report.incident.model import Event, OcfRc, OperationRecord
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.model import OperationRecord
 
 _Place = tuple[str | None, str]  # node, and resource without instance number
 

@@ -4,20 +4,15 @@ That is common in excerpts that people paste.  If the node's log has any results
 agents also print errors in probes and in runs that succeed.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.incident.event_lookups import events_about
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import TIMED_OUT, Event, FailedOperation, Source
 from ha_report.incident.operations.haresources import is_of_script
 from ha_report.incident.resource_names import base_name
 from ha_report.times import utc
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 UNKNOWN_OPERATION = ""  # the agent's line does not name its operation
 _TOGETHER = 60_000_000  # microseconds between two lines of one run

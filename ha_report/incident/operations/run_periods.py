@@ -1,10 +1,7 @@
 """When a failed operation ran, and when the same resource was well: what programs say then is no news."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
@@ -12,15 +9,13 @@ from ha_report.incident.configuration_lookups import resource_of
 from ha_report.incident.event_lookups import END_OF_TIME, results_of
 from ha_report.incident.history.model import Cause
 from ha_report.incident.history.stays import Stay, stays_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, result_lines
 from ha_report.incident.trouble import Period
 from ha_report.times import SECOND, microseconds
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _USUAL_RUN, _USUAL_TIMEOUT = 20 * SECOND, 60 * SECOND  # if no line has the begin
 # "timeout=20000ms", or as pcmk__readable_interval() writes it: "after 20s", "within 1m40s".

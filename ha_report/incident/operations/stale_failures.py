@@ -4,21 +4,17 @@ Sources: `unpack_rsc_op_failure()` of the scheduler; Pacemaker Explained, failur
 stays in the status until a clean-up, or until failure-timeout has passed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import resource_of, states_of
 from ha_report.incident.history.model import Period
 from ha_report.incident.history.stays import next_start
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import PROMOTED, RUNNING, OperationRecord, Snapshot, Source
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _OLD = 600 * SECOND  # a more recent failure is part of the incident
 _TOGETHER = 120 * SECOND  # in which a collector runs crm_mon on all nodes

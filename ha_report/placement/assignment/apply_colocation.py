@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pacemaker/pcmk_sched_colocation.c, and the functions pcmk__*_apply_coloc_score.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from enum import Enum
 

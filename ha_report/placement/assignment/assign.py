@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pacemaker: pcmk__primitive_assign, pcmk__group_assign, pcmk__clone_assign, pcmk__bundle_assign.
 """
 
-from __future__ import annotations
-
 from functools import cmp_to_key
 
 from ha_report.placement.assignment.apply_colocation import apply

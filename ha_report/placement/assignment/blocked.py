@@ -4,8 +4,6 @@ What already runs and is no longer allowed to start is stopped.  Source: Pacemak
 (update_resource_action_runnable) and lib/pacemaker/pcmk_sched_actions.c (pcmk__update_ordered_actions).
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field

@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pacemaker/pcmk_sched_utilization.c and pcmk_sched_resource.c (pcmk__colocated_resources).
 """
 
-from __future__ import annotations
-
 from collections import Counter
 
 from ha_report.placement.assignment.apply_colocation import Effect, effect_of

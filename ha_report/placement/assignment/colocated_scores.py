@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pacemaker/pcmk_sched_colocation.c (pcmk__add_colocated_node_scores).
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from ha_report.placement.assignment.colocation_lists import this_with, with_this

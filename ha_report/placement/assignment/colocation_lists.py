@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pacemaker: the functions pcmk__with_*_colocations and pcmk__*_with_colocations.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 
 from ha_report.placement.cib.colocations import order_by_dependent, order_by_primary
@@ -24,7 +22,7 @@ def this_with(resource: Resource) -> list[Colocation]:
 
 def _sorted(found: Iterable[Colocation], key: Callable[[Colocation], tuple[int, int, int, str]]) -> list[Colocation]:
     """Sort as the scheduler does, which inserts each before those that are as important."""
-    return sorted(list(found)[::-1], key=key)
+    return sorted(found, key=key, reverse=True)[::-1]
 
 
 def _inherited(holder: Resource, resource: Resource, *, is_primary: bool) -> Iterator[Colocation]:

@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pacemaker/pcmk_sched_instances.c.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import cache, cmp_to_key, partial
 from typing import Protocol

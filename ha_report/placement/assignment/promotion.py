@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pacemaker/pcmk_sched_promotable.c.
 """
 
-from __future__ import annotations
-
 from functools import cmp_to_key
 
 from ha_report.placement.assignment.apply_colocation import apply

@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pengine/native.c (native_add_running).
 """
 
-from __future__ import annotations
-
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.cluster_model import Moment
 from ha_report.placement.model import Ban, Kind, Node, Place, Resource

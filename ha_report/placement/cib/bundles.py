@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pengine/bundle.c (pe__unpack_bundle).
 """
 
-from __future__ import annotations
-
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cib_tree import Element
 from ha_report.placement.cib.elements import Implied, child

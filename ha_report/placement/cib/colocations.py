@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pacemaker/pcmk_sched_colocation.c, pcmk_sched_group.c and pcmk_sched_primitive.c.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from itertools import pairwise
 

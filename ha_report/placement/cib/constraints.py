@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pacemaker/pcmk_sched_location.c, pcmk_sched_tickets.c and pcmk_sched_constraints.c.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -4,8 +4,6 @@ A result in a node's history has an MD5 sum of the parameters that the operation
 Source: Pacemaker's lib/pengine/pe_digest.c and lib/common/digest.c.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Mapping
 

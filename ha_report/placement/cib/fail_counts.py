@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pengine/failcounts.c.  Since Pacemaker 1.1.17, each operation has its own count.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used

@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pengine/unpack.c (unpack_status, unpack_lrm_resource, process_rsc_state).
 """
 
-from __future__ import annotations
-
 from functools import cmp_to_key
 
 from ha_report.incident.cib_tree import Element

@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pengine/unpack.c (unpack_migrate_to_success and the functions after it).
 """
 
-from __future__ import annotations
-
 from ha_report.incident.cib_tree import Element
 from ha_report.placement.cib.activity import add_active
 from ha_report.placement.cib.operations import histories_of, is_newer, newer_across_nodes

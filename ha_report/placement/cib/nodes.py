@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pengine/unpack.c (unpack_nodes, determine_online_status).
 """
 
-from __future__ import annotations
-
 from ha_report.incident.cib_tree import Element
 from ha_report.placement.cib.elements import add_settings, children
 from ha_report.placement.cib.options import duration_ms, has_startup_fencing, is_on, option

@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pengine/pe_actions.c (pcmk__parse_on_fail, pe__is_newer_op).
 """
 
-from __future__ import annotations
-
 from enum import IntEnum
 
 from ha_report.files.safe_regex import when_used

@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/common/options.c (cluster_options).
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ha_report.placement.cib.values import boolean, milliseconds, score_of

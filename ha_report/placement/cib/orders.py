@@ -4,8 +4,6 @@ Only mandatory constraints are kept, as the others never keep a resource from st
 Source: Pacemaker's lib/pacemaker/pcmk_sched_ordering.c.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from itertools import pairwise
 

@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pengine/complex.c (pe__unpack_resource), clone.c, group.c.
 """
 
-from __future__ import annotations
-
 from ha_report.incident.cib_tree import Element
 from ha_report.placement.cib.elements import Implied, add_settings, child, children
 from ha_report.placement.cib.options import is_on

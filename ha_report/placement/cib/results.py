@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pengine/unpack.c (unpack_rsc_op, remap_operation, update_resource_state).
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from ha_report.incident.cib_tree import Element

@@ -1,7 +1,5 @@
 """Why a resource may not run on a node because of other resources: colocation, groups, limits of clones."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 
 from ha_report.incident.phrases import listed

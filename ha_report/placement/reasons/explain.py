@@ -1,7 +1,5 @@
 """Answers for a resource and a node whether it runs there, and why."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from itertools import islice
 

@@ -1,7 +1,5 @@
 """Why a resource may not run on one node, by itself: constraints, failures, health, capacity."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ha_report.incident.model import OcfRc

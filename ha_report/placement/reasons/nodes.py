@@ -1,7 +1,5 @@
 """Why a node runs no resources, or takes no new ones."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ha_report.placement.cib.nodes import can_fence

@@ -1,7 +1,5 @@
 """Why a resource goes to one node and not to another on which it may run, too."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ha_report.placement.assignment.colocation_lists import this_with, with_this

@@ -1,7 +1,5 @@
 """Why an instance of a promotable clone is not promoted on its node."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 
 from ha_report.incident.phrases import listed

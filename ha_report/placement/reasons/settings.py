@@ -1,7 +1,5 @@
 """Why a resource runs nowhere, whatever the node: it is disabled, not managed, or the whole cluster holds it back."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ha_report.placement.cib.constraints import has_ticket

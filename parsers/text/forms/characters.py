@@ -1,7 +1,5 @@
 """Undoes what word processors, web pages and chats do to single characters."""
 
-from __future__ import annotations
-
 import html
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 r"""Undoes what makes one line of a text: a program printed "\n" for each newline."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from parsers.text.forms.form import Form, Lines, NumberedLine

@@ -1,7 +1,5 @@
 """Takes the text out of saved web pages, such as those of ticket systems."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from html import escape

@@ -4,8 +4,6 @@ Each stands where the message of its entry stands.  Sources: systemd's docs/JOUR
 src/shared/logs-show.c (output_verbose, output_json, output_short).
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator

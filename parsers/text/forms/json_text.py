@@ -5,8 +5,6 @@ beside each value (GetQueryResults of CloudWatch Logs); Loki's query_range gives
 their `stream`.  `fields` of Elasticsearch has each value in a list.
 """
 
-from __future__ import annotations
-
 import json
 from bisect import bisect_right
 from collections.abc import Iterator, Mapping

@@ -1,7 +1,5 @@
 """Says whether a text can be read as it is, so that no more has to be undone."""
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

@@ -1,7 +1,5 @@
 """Knows lines of logs, and writes the fields of a log entry as one (parsers.logs.formats)."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from functools import lru_cache

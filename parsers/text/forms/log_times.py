@@ -1,7 +1,5 @@
 """Logs whose times are written in another way than syslog's, or run backwards."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used

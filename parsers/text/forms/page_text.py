@@ -1,7 +1,5 @@
 """Collects the lines of text that a web page shows."""
 
-from __future__ import annotations
-
 import re
 from html.parser import HTMLParser
 

@@ -3,8 +3,6 @@
 Source: Microsoft, "Rich Text Format (RTF) Specification", version 1.9.1.
 """
 
-from __future__ import annotations
-
 import codecs
 import re
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 Source: ECMA-48, sections 5.4 (control sequences) and 8.3; xterm's "Control Sequences".
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """Joins the lines of a log that a terminal or a mail program broke at its width."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 from functools import lru_cache

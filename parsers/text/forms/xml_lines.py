@@ -1,7 +1,5 @@
 """Restores XML that was saved without line breaks, broken at a terminal's width, or between other text."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import lru_cache

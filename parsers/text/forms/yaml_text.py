@@ -1,7 +1,5 @@
 """Takes logs out of YAML, which `gcloud logging read` prints by default, and the clients of AWS and Azure on request."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

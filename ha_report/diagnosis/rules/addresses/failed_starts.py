@@ -4,11 +4,8 @@ The agent's messages say that it is so, and the node's facts show why.
 Sources: heartbeat/IPaddr2, heartbeat/findif.sh and tools/findif.c of resource-agents 1.0 to 4.18.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from functools import partial
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, agent_log, journal, networking, set_parameter, show_configuration
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, findings_on, related_failures
@@ -22,6 +19,7 @@ from ha_report.diagnosis.investigation.address_attempts import (
     may_be_findif,
     start_without_nic,
 )
+from ha_report.diagnosis.investigation.faults.inquiry import Fault
 from ha_report.diagnosis.investigation.faults.interfaces import connected_route, give_interface, same_name_or_none
 from ha_report.diagnosis.investigation.faults.start import start_faults
 from ha_report.diagnosis.rule import Rule
@@ -29,16 +27,13 @@ from ha_report.incident.addresses import addresses, interfaces_in_segment, is_go
 from ha_report.incident.configuration_lookups import known_nodes, resource_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc, Source
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import failure_title, where_attempted
 from ha_report.incident.operations.failures import failures as all_failures
 from ha_report.incident.phrases import clock, listed
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.diagnosis.investigation.faults.inquiry import Fault
-    from ha_report.incident.incident import Incident
 
 
 def _evidence(

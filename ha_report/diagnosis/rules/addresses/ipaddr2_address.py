@@ -3,10 +3,7 @@
 Sources: heartbeat/IPaddr2 of resource-agents; sysctl net.ipv4.conf.*.promote_secondaries.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import look_again, networking, watch
 from ha_report.diagnosis.rule import Rule
@@ -14,6 +11,7 @@ from ha_report.incident.addresses import addresses, segment_of
 from ha_report.incident.configuration import Address, ConfiguredResource, Interface
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence, ResourceState, Snapshot, Source
 from ha_report.incident.nodes.node_network import Ip, NodeNetwork, bare_name, ip_of, last_networks, networks_of
 from ha_report.incident.phrases import listed
@@ -21,9 +19,6 @@ from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _SAME_TIME = 120 * SECOND
 

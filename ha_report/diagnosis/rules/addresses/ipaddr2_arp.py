@@ -3,10 +3,7 @@
 Sources: `run_send_arp()` and `run_send_ua()` of heartbeat/IPaddr2, resource-agents 1.0 to 4.18.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import networking, set_parameter
 from ha_report.diagnosis.advice.symptom_steps import lines_of
@@ -16,13 +13,11 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
 from ha_report.incident.resource_names import base_name
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _NOT_ANNOUNCED = when_used(
     r"Could not send (?P<what>gratuitous arps|ICMPv6 Unsolicited Neighbor Advertisements): rc=(?P<rc>\d+)"

@@ -3,10 +3,7 @@
 Sources: heartbeat/IPaddr2 of resource-agents (`run_arping`, `ip_stop`).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, locate, networking, set_parameter, watch
 from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
@@ -24,6 +21,7 @@ from ha_report.incident.configuration_lookups import configurations, parameters_
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, last_networks
 from ha_report.incident.nodes.partitions import partitions
@@ -34,9 +32,6 @@ from ha_report.incident.operations.failures import agent_message, lines_of_agent
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _COLLISION = when_used(r"address collision \S+ \[DAD\]|IPv6 duplicate address|dadfailed|duplicate address")
 _SAME_TIME = 120 * SECOND

@@ -1,9 +1,6 @@
 """Addresses that run but cannot be reached: lost pings, and addresses outside the network of their interface."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import networking, set_parameter
 from ha_report.diagnosis.confidence import OPEN_CAUSE
@@ -12,13 +9,11 @@ from ha_report.incident.addresses import addresses
 from ha_report.incident.configuration import Address, NetworkFacts, Ping
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence, Source
 from ha_report.incident.nodes.node_network import bare_name, ip_of, last_networks, network_of
 from ha_report.incident.phrases import listed, plural
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _SINGLE_HOST = {4: 32, 6: 128}  # the prefix of an address that is routed to the node
 _USUAL_INTERVAL_S = 1.0  # of ping, if it is not known

@@ -3,11 +3,8 @@
 What each kind of message means is in `ha_report/knowledge/data/lone_reports.toml`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import clear_bans
 from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
@@ -23,6 +20,7 @@ from ha_report.incident.event_lookups import cluster_events, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.overtaken import is_about_unnamed_dc, is_node_accounted_for, is_overtaken
 from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.pasted_text import pasted_text
 from ha_report.incident.model import Event, Source
@@ -34,9 +32,6 @@ from ha_report.knowledge.base import lone_reports
 from ha_report.knowledge.model import Symptom
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _QUOTED = 4
 _LEFTOVER = when_used(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `crm_resource --move` and `--ban` give

@@ -1,11 +1,9 @@
 """Errors of cluster daemons and agents that no other finding explains, grouped, counted and quoted."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.explained_finding import Frame, also_relevant, explained, hypothesis_of
 from ha_report.diagnosis.investigation.daemon_problems import explains, symptom_of
@@ -22,6 +20,7 @@ from ha_report.incident.event_lookups import LONGEST, cluster_events, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.overtaken import has_worked, is_overtaken
 from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clarity, crashed_script, without_traceback
 from ha_report.incident.lines.message_form import bare_message, is_complaint
 from ha_report.incident.lines.pasted_text import pasted_text
@@ -35,9 +34,6 @@ from ha_report.knowledge.base import daemon_symptoms, is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _OF_OPERATIONS = (
     "operation-",

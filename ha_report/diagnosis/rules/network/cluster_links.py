@@ -3,10 +3,7 @@
 Sources: libknet/threads_heartbeat.c and host.c of kronosnet; exec/totemrrp.c of corosync; heartbeat.c.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import LINKS, networking
 from ha_report.diagnosis.build_finding import joined
@@ -20,6 +17,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.overtaken import is_overtaken
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.lost_nodes import departures
@@ -27,9 +25,6 @@ from ha_report.incident.nodes.members_left import label_of, node_names
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _CANNOT_FORM = "corosync-cannot-form"
 _NEAR = 20 * SECOND

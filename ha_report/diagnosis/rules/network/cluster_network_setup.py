@@ -3,10 +3,7 @@
 corosync logs nothing of these faults: it only receives no packets.  Source: corosync.conf(5).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import LINKS, cluster_daemons, networking
 from ha_report.diagnosis.rule import Rule
@@ -14,15 +11,13 @@ from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import machine_facts
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, ip_of, last_networks
 from ha_report.incident.nodes.separated_nodes import separated_nodes
 from ha_report.incident.phrases import listed
 from ha_report.numerals import whole_number
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 RULE = "cluster-network-setup"
 _PORT = 5405

@@ -1,9 +1,6 @@
 """The finding on nodes that are up but do not see each other now."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import COROSYNC_FILES, LINKS, copy_corosync_files, networking, watch
 from ha_report.diagnosis.confidence import OPEN_CAUSE
@@ -13,6 +10,7 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
+from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.node_views import last_views
 from ha_report.incident.nodes.separated_nodes import (
     SeparatedNodes,
@@ -23,9 +21,6 @@ from ha_report.incident.phrases import clock, listed, some
 from ha_report.incident.resource_names import base_name
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _NETWORK_OR_KEYS = Phrase(
     "Either the cluster's network between them does not work (a firewall, a cable, a wrong address in"

@@ -4,10 +4,7 @@ Sources: exec/totemsrp.c and totemknet.c of corosync, heartbeat.c, `crmd_ha_msg_
 the ping agent.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking, watch, watch_attributes
 from ha_report.diagnosis.build_finding import joined
@@ -26,6 +23,7 @@ from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_even
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.downtime import downtime, downtime_from
 from ha_report.incident.history.last_state import stopped_everywhere
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
 from ha_report.incident.nodes.lost_nodes import Departure, departures
@@ -37,9 +35,6 @@ from ha_report.incident.phrases import clock, listed
 from ha_report.incident.status_lines import line_of
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _NEAR = 20 * SECOND
 

@@ -3,10 +3,7 @@
 Sources: corosync-qdevice(8), and the flags and votes of corosync-quorumtool(8).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import QUORUM, cluster_daemons
 from ha_report.diagnosis.confidence import OPEN_CAUSE
@@ -14,10 +11,8 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 
 def quorum_device_silent(incident: Incident) -> Iterator[Finding]:

@@ -3,10 +3,7 @@
 Sources: exec/totemsrp.c and totemknet.c of corosync, heartbeat.c, `crmd_ha_msg_filter()` of the controller.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import (
     has_pacemaker,
@@ -28,6 +25,7 @@ from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, quote
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.last_state import is_stopped_on_all_nodes
 from ha_report.incident.history.stays import doubles_during
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.partitions import Partition, links_lost, partitions, stops_without_quorum
@@ -36,9 +34,6 @@ from ha_report.incident.nodes.stalls import paused
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 
 def split_brain(incident: Incident) -> Iterator[Finding]:

@@ -4,10 +4,8 @@ Source: heartbeat/ethmonitor of resource-agents 3.9 to 4.18: after its last retr
 then keep resources away from the node.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice import LINKS, networking, watch_attributes
 from ha_report.diagnosis.build_finding import joined
@@ -16,13 +14,11 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Event
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Event
 
 _FAILED = when_used(r"Monitoring of \S+ failed")
 _NEAR = 60 * SECOND  # its retries last this long, and the cluster may act on another sign first
