@@ -10,6 +10,7 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.nodes.boots import boots_by_node
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.members_left import node_names
+from ha_report.incident.phrases import clock
 from ha_report.incident.story.steps import steps
 from tests.rules.incidents import incident_of, set_date
 
@@ -94,7 +95,11 @@ def test_a_node_that_booted_is_up_outside_the_cluster_even_if_the_fencing_is_rep
 
 @pytest.mark.parametrize(
     ("last_lines", "words"),
-    [(NO_DISK + RESET, "lost its disk"), (NO_DISK + NO_QUORUM, "lost its disk"), (NO_QUORUM + RESET, "lost its quorum")],
+    [
+        (NO_DISK + RESET, "lost its disk"),
+        (NO_DISK + NO_QUORUM, "lost its disk"),
+        (NO_QUORUM + RESET, "lost its quorum"),
+    ],
 )
 @pytest.mark.parametrize("peer", [PEER + LOST, ""], ids=["seen by its peer", "alone"])
 def test_the_last_lines_of_sbd_tell_why_the_watchdog_reset_a_node(read, last_lines, words, peer):
@@ -121,7 +126,10 @@ def test_a_panic_of_another_day_is_not(read):
 @pytest.mark.parametrize(
     ("line", "who"),
     [
-        ("sudo[9]:    alice : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/bin/systemctl reboot", "alice ran systemctl reboot"),
+        (
+            "sudo[9]:    alice : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/bin/systemctl reboot",
+            "alice ran systemctl reboot",
+        ),
         ("CRON[9]: (root) CMD (apt-get -y upgrade && /sbin/reboot)", "a cron job of root"),
         ("systemd-logind[43]: Power key pressed short.", "power key"),
         ("qemu-ga[9]: info: guest-shutdown called, mode: reboot", "hypervisor"),
@@ -169,7 +177,9 @@ def test_a_restart_of_the_journal_is_no_boot(read):
 
 
 def test_a_restart_of_attrd_is_no_loss_of_its_node(read):
-    states = "".join(f"02:01:37 pacemaker-attrd[93]: notice: Node node02 state is now {each}\n" for each in ("lost", "member"))
+    states = "".join(
+        f"02:01:37 pacemaker-attrd[93]: notice: Node node02 state is now {each}\n" for each in ("lost", "member")
+    )
     assert departures(read(RUNNING, PEER + states)) == ()
 
 
@@ -193,3 +203,9 @@ def test_the_age_of_a_watcher_that_answered_unhealthy_is_no_silence(read):
         "02:01:30 sbd[59]:  warning: inquisitor_child: Servant cluster is outdated (age: 438)\n"
     )
     assert [each.symptom for each in findings_of(read(RUNNING + lines, PEER)) if each.symptom] == ["sbd-unhealthy"]
+
+
+def test_what_ran_on_a_machine_that_nobody_saw_go_down_stopped_when_its_log_ended(read):
+    incident = read(RUNNING + BOOT, "")
+    stopped = history_of(incident).last("web")["node02"]
+    assert (stopped.state.value, clock(stopped.begin_us)) == ("stopped", "02:01:21")

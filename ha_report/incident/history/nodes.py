@@ -115,6 +115,7 @@ class _Recorder:
             periods[-1] = periods[-1]._replace(end_us=self._last_seen[sighting.node] if is_unseen else sighting.time_us)
             if sighting.boot and before not in AWAY:  # nobody saw it go
                 last_us = max(sighting.boot.last_us or 0, self._last_seen[sighting.node] or 0)
+                last_us = min(last_us + SECOND, sighting.order_us) if sighting.boot.last_us else 0  # it is rounded down
                 periods[-1] = periods[-1]._replace(end_us=last_us or sighting.time_us)
         periods.append(NodePeriod(sighting.node, sighting.state, sighting.time_us, None, is_exact, sighting.source))
 

@@ -121,7 +121,10 @@ def _evidence(
     for result in results:
         yield result.time_us or listed_us.get(result.source.file if result.source else "", last_us), 0, result
     for periods in nodes.values():
-        yield from ((period.begin_us, 1, period) for period in periods if period.is_exact and period.begin_us)
+        for before, period in zip([None, *periods], periods, strict=False):
+            # What ran on a machine that nobody saw go down ended with its log, which may be hours before the boot.
+            begin_us = (before.end_us if before and period.state == Membership.BOOTED else None) or period.begin_us
+            yield from [(begin_us, 1, period._replace(begin_us=begin_us))] if period.is_exact and begin_us else ()
     for name, spans in unwanted.items():
         for span in (span for span in spans if span.what == REMOVED):
             yield span.begin_us, 2, _Removal(name, span, begins=True)

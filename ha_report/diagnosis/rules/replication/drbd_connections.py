@@ -59,8 +59,9 @@ def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
             "{device} is not replicated: DRBD dropped the connection, most likely after a split brain", device=device
         ),
         cause=Phrase("A node that is StandAlone does not reconnect by itself, so the nodes' data differs."),
-        parts=tuple(
-            _parts(current, behind, seems_missing=any(failure.rc == OcfRc.NOT_INSTALLED for failure in failed))
+        parts=(
+            *_parts(current, behind, seems_missing=any(failure.rc == OcfRc.NOT_INSTALLED for failure in failed)),
+            *(() if behind else _roles(sides)),
         ),
         resource=name,
         evidence=joined(
@@ -90,6 +91,18 @@ def _parts(current: list[_Side], behind: list[_Side], *, seems_missing: bool) ->
             Aspect.RULED_OUT,
             Phrase('The agent\'s answer "not installed" does not mean that DRBD is missing: it is loaded.'),
         )
+
+
+def _roles(sides: list[_Side]) -> Iterator[Part]:
+    """Yield whose data is in use, where the state of the disks does not decide between them."""
+    primary, secondary = ([side for side in sides if side[1].role == role] for role in ("Primary", "Secondary"))
+    if primary and secondary:
+        sentence = Phrase(
+            "The data on {primary} is in use (Primary). What was written only on {secondary} is missing there.",
+            primary=_names(primary),
+            secondary=_names(secondary),
+        )
+        yield Part(Aspect.DIFFERS, sentence)
 
 
 def _names(sides: list[_Side]) -> str:
