@@ -98,7 +98,7 @@ _SOS: Rows = (
     (r"var/log/audit/audit\.log(?:\.1)?", "system-denials"),
     (r"(?:sos_commands/sar|var/log/(?:sa|sysstat))/sar\d+", "system-sar"),
     (r"sos_commands/systemd/systemctl_list-timers_--all|var/log/cron(?:\.log)?", "system-jobs"),
-    (rf"(?!.*-available/)(?:etc/(?:{_CONFIGURED})|var/lib/pgsql)(?:/.*)?\.(?:conf|cfg|cnf|cf)", "system-service-config"),
+    (rf"(?!.*-available/)(?:etc/(?:{_CONFIGURED})|var/lib/pgsql)(?:/.*)?\.(?:conf|cfg|cnf|cf)", "system-copied-config"),
     (r"sos_commands/(?:logs/journalctl_--no-pager.*|kernel/dmesg)", LOG),
     (r"(?:var|run)/log/journal/[^/]+/system[^/]*", LOG),
     # Of a file or an output that is too large, the end is kept here, and a link stands in its place.
@@ -114,8 +114,8 @@ _SOS: Rows = (
 )  # fmt: skip
 
 _OTHER_TOPICS = (
-    "bpf|cimom|cron|dbus|dhcp|dns|docker|email|etc|fs-[a-z0-9-]+|hardware|ib|ldap|livepatch|memory|messages_config"
-    "|messages_localwarn|modules|mpio|network-.+|nfs|ntp|nvme|ocfs2|plymouth|print|proc|rpm-verify|samba|sar|security-[a-z]+"
+    "bpf|cimom|cron|dbus|dhcp|docker|etc|fs-[a-z0-9-]+|hardware|ib|ldap|livepatch|memory|messages_config"
+    "|messages_localwarn|modules|mpio|network-.+|nfs|ntp|nvme|ocfs2|plymouth|print|proc|rpm-verify|sar|security-[a-z]+"
     "|shell_history|slert|slp|smt|ssh|sssd|supportconfig|sysconfig|sysfs|transactional-update|tuned|udev|x|y2log"
 )
 _SUPPORTCONFIG: Rows = (
@@ -123,7 +123,7 @@ _SUPPORTCONFIG: Rows = (
         r"(?:basic-environment|basic-health-check|env|fs-diskio|lvm|network|open-files|rpm|systemd|updates)\.txt",
         SECTIONS,
     ),
-    (r"(?:crash|security-(?:apparmor|audit|selinux))\.txt", SECTIONS),
+    (r"(?:crash|dns|email|samba|security-(?:apparmor|audit|selinux))\.txt", SECTIONS),
     (r"pam\.txt", "system-passwd"),
     (r"sar/sar\d+", "system-sar"),
     (r"(?:messages(?:-\d+)?|boot)\.txt", LOG),
@@ -186,6 +186,11 @@ _SECTIONS: Rows = (
     (r"sysctl -a", "system-sysctl"),
     (r"/etc/lvm/lvm\.conf", "system-lvm"),
     (r"systemctl --no-pager list-unit-files", "system-unit-files"),
+    (r"/var/crash/[^/]+/vmcore-dmesg\.txt", "system-crash"),
+    (r"/proc/net/bonding/[^/]+", "system-bonds"),
+    (r"systemctl --no-pager list-timers --all", "system-jobs"),
+    (r"journalctl --no-pager --list-boot|last -wxF .*", "system-boots"),
+    (rf"/etc/(?:{_CONFIGURED})(?:/.*)?\.(?:conf|cfg|cnf|cf)", "system-copied-config"),
     (r"/var/log/zypp/history(?: - Last \d+ Lines)?", "system-package-log"),
     # Also the logs, which are read as such, and the earlier configurations (cib-7.raw), which are no longer true.
     (r".*", UNRELATED),

@@ -40,6 +40,7 @@ from parsers.logs.rotated_logs import OUTSIDE_WINDOW, LogHead, logs_outside, rem
 from parsers.logs.window import LogSection, ReadWindow, find_section
 from parsers.logs.year_and_zone import DatedLog, LogCalendar, clues_of
 from parsers.pasted_outputs import pasted_outputs
+from parsers.recognise import has_sections
 from parsers.system import sudo_lines
 from parsers.system.local_times import NodeTime
 
@@ -252,11 +253,15 @@ def _line_counter(path: Path, log: ParsedLog, calendar: LogCalendar) -> LineCoun
 
 def _add_document(file: BundleFile, zone: tzinfo, collected_us: int, readings: Readings) -> None:
     """Add the snapshots and facts in a file to `readings`."""
-    if not file.is_document:
+    if not file.is_document and not has_sections(file.head):
         _add_pasted(file, readings)
         return
-    from parsers.documents import read_file  # noqa: PLC0415 - logs alone need none of its 35 modules
+    from parsers.documents import read_document, read_file  # noqa: PLC0415 - logs alone need none of its 35 modules
 
+    if not file.is_document:  # a log of supportconfig, which may list the boots before its lines
+        head = read_document(file.head.encode(), None, file.input.path, zone, collected_us)
+        readings.facts += [FileFacts(file.input.path, file.input.node, None, facts) for facts in head.facts]
+        return
     content = read_file(file.found.path, file.input, zone, collected_us)
     entry, document = file.input, content.document
     entry.bytes, entry.lines = content.bytes, content.lines

@@ -118,9 +118,10 @@ class ConfigLine(NamedTuple):
     """A line of a service's configuration, without its comment and with single spaces."""
 
     path: str
-    number: int
+    number: int  # 0 in a copy from which the collector dropped comments and empty lines
     text: str
     source: Source
+    rank: int = 0  # its number in such a copy
 
 
 class ConfigFile(NamedTuple):

@@ -24,6 +24,7 @@ _TIME = r"(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d) ([A-Z]{2,5}|[+-]\d{2,4})"
 _OF_JOURNAL = when_used(rf" *-?\d+ [0-9a-f]{{32}} \S+ {_TIME}\W+\S+ {_TIME}")
 _OF_WTMP = when_used(r"reboot +system boot +\S+ +\w{3} (\w{3} +\d+ \d\d:\d\d:\d\d \d{4})")
 _WRITTEN = "# written at "  # before each file that our collector prints
+_TITLE = "# /var/crash/"  # of a section of supportconfig
 _FOLDER = when_used(r"(\d{4})-?(\d\d)-?(\d\d)-?(\d\d)[:-]?(\d\d)(?:[:-](\d\d))?/[^/]+$")
 _PANIC = when_used(r"Kernel panic - not syncing: (.{1,200})")
 _FAULT = when_used(
@@ -57,7 +58,7 @@ def _instant(text: str, time: NodeTime, zone: str = "") -> int | None:
 
 def panics(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
     """Return the panics in what kdump or pstore saved."""
-    begins = [place for place, line in enumerate(lines) if not place or line.startswith(_WRITTEN)]
+    begins = [place for place, line in enumerate(lines) if not place or line.startswith((_WRITTEN, _TITLE))]
     found = (panic for begin, end in pairwise([*begins, len(lines)]) for panic in _panic(lines, begin, end, file, time))
     return SystemFacts(panics=tuple(found))
 
@@ -77,5 +78,5 @@ def _panic(lines: Sequence[str], begin: int, end: int, file: str, time: NodeTime
 def _saved_us(first_line: str, file: str, time: NodeTime) -> int | None:
     if first_line.startswith(_WRITTEN):
         return _instant(first_line.removeprefix(_WRITTEN)[:40], time)
-    folder = _FOLDER.search(file)
+    folder = _FOLDER.search(first_line if first_line.startswith(_TITLE) else file)
     return _instant("{}-{}-{} {}:{}:{}".format(*folder.groups("00")), time) if folder else None

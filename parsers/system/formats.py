@@ -49,6 +49,7 @@ SYSTEM_READERS: dict[str, _Reader] = {
     "system-needs": _timeless(resource_needs.needs),
     "system-agents": _timeless(resource_needs.agents),
     "system-service-config": _timeless(service_files.configurations),
+    "system-copied-config": _timeless(service_files.copied_configuration),
     "system-data-folders": _timeless(service_files.data_folders),
     "system-fstab": _timeless(tables.fstab),
     "system-mounts": _timeless(tables.mounts),

@@ -10,6 +10,9 @@ from ha_report.incident.system_facts import ConfigFile, ConfigLine, FolderEntrie
 
 _HEADING = "==> "
 _PROTECTED = " (not gathered: not every account may read it)"
+_COPIED = when_used(r"(?:^|/)((?:etc|var/lib/pgsql)/.+)")
+_COMMENT = when_used(r"^\s*//.*|\s#.*")
+_MOST_SETTINGS = 2000  # of one file; about the 64 kB that our own collector takes
 _ENTRIES = when_used(r"(?P<count>\d{1,9})\t(?P<mode>[-d][-rwxsStT]{9})\S*\tuid=(?P<uid>\d{1,10})\((?P<owner>[^)]*)\)\t")
 
 
@@ -46,6 +49,26 @@ def configurations(lines: Sequence[str], file: str) -> SystemFacts:
         )
         files.append(ConfigFile(path, tuple(settings), is_whole, Source(file, heading)))
     return SystemFacts(config_files=tuple(files))
+
+
+def copied_configuration(lines: Sequence[str], file: str) -> SystemFacts:
+    """Read a file that sos copied, or a section of supportconfig, which drops comments and empty lines."""
+    title = next((number for number, line in enumerate(lines, 1) if line), 1)
+    copied = _COPIED.search(file)
+    path, first = (f"/{copied[1]}", 1) if copied else (lines[title - 1].removeprefix("# ").strip(), title + 1)
+    settings = [
+        (number, " ".join(_COMMENT.sub("", text).split()))
+        for number, text in enumerate(lines[first - 1 :], first)
+        if text.strip() and not text.lstrip().startswith(("#", ";"))
+    ]
+    kept = (
+        ConfigLine(path, number if copied else 0, text, Source(file, number), rank)
+        for rank, (number, text) in enumerate(settings[:_MOST_SETTINGS], 1)
+        if text
+    )
+    return SystemFacts(
+        config_files=(ConfigFile(path, tuple(kept), len(settings) <= _MOST_SETTINGS, Source(file, title)),)
+    )
 
 
 def data_folders(lines: Sequence[str], file: str) -> SystemFacts:

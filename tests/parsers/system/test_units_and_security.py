@@ -4,10 +4,11 @@ from datetime import timezone
 
 import pytest
 
+from ha_report.diagnosis.investigation.faults.settings import number_of
 from ha_report.incident.node_differences import differences_of
 from ha_report.incident.nodes.node_system import denials_near
 from parsers.documents import read_document
-from parsers.layouts import LAYOUTS
+from parsers.layouts import LAYOUTS, kind_of_section
 from parsers.system.formats import SYSTEM_READERS
 from tests.parsers.system.test_system_of_a_node import AT_US, CLUSTER, read, sections  # noqa: F401 - read is a fixture
 
@@ -90,8 +91,8 @@ def test_what_is_gathered_for_people_is_known_and_makes_no_events(read, name):
         ("sos_commands/sar/sar23", "sar"),
         ("var/log/cron", "jobs"),
         ("etc/systemd/system/shop.service.d/limits.conf", "units"),
-        ("etc/nginx/conf.d/shop.conf", "service-config"),
-        ("etc/my.cnf", "service-config"),
+        ("etc/nginx/conf.d/shop.conf", "copied-config"),
+        ("etc/my.cnf", "copied-config"),
         ("var/log/secure-20261123", "sudo-log"),
         ("var/log/auth.log.2.gz", "sudo-log"),
     ],
@@ -115,3 +116,40 @@ def test_the_hundreds_of_units_in_a_supportconfig_are_all_read():
     ]
     document = read_document(sections(*parts).encode(), "sections", "systemd.txt", timezone.utc)
     assert (document.damage, len(document.facts[0].unit_settings)) == (None, 600)
+
+
+HAPROXY = "# balancer\n\nfrontend  shop\n    bind 192.0.2.9:80  # moved\n"
+BOOTS = "reboot   system boot  5.14.21   Sat Nov 23 01:38:53 2024   still running\n"
+DUMP = "/var/crash/2024-11-23-01:37/vmcore-dmesg.txt"
+PANIC = "[ 12.3] Kernel panic - not syncing: sysrq triggered crash\n"
+
+
+def test_a_configuration_that_sos_copied_keeps_the_numbers_of_its_lines(read):
+    _, system = read(SOS | {"etc/haproxy/haproxy.cfg": HAPROXY})
+    (file,) = system.config_files
+    assert file.path == "/etc/haproxy/haproxy.cfg"
+    assert [(line.number, line.text) for line in file.lines] == [(3, "frontend shop"), (4, "bind 192.0.2.9:80")]
+
+
+def test_the_numbers_of_lines_in_a_supportconfig_are_not_those_of_the_file(read):
+    incident, system = read(SUPPORTCONFIG | {"haproxy.txt": sections(("/etc/haproxy/haproxy.cfg", HAPROXY))})
+    (file,) = system.config_files
+    assert (file.path, [line.number for line in file.lines]) == ("/etc/haproxy/haproxy.cfg", [0, 0])
+    assert number_of(file.lines[1]) == "2 (not counting comments and empty lines)"
+    assert "bind 192.0.2.9:80" in incident.quotes.evidence(file.lines[1].source).text
+
+
+def test_a_supportconfig_has_the_boots_and_the_panics(read):
+    boot = sections(('/usr/bin/last -wxF | grep -E "reboot"', BOOTS), ("/usr/bin/journalctl --boot 0", CLUSTER))
+    _, system = read(SUPPORTCONFIG | {"boot.txt": boot, "crash.txt": sections((DUMP, PANIC))})
+    ((boot,), (panic,)) = system.boots, system.panics
+    assert panic.reason == "sysrq triggered crash"
+    assert boot.first_us - panic.saved_us == 113 * 10**6
+
+
+@pytest.mark.parametrize(
+    ("title", "name"),
+    [("/proc/net/bonding/bond0", "bonds"), ("/bin/systemctl --no-pager list-timers --all", "jobs")],
+)
+def test_these_sections_of_a_supportconfig_are_known(title, name):
+    assert kind_of_section(f"# {title}") == f"system-{name}"

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.advice.constraints import add_order
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.settings import has_word, where_set
+from ha_report.diagnosis.investigation.faults.settings import has_word, number_of, where_set
 from ha_report.incident.config_differences import config_files
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.constraints import is_tied, outermost
@@ -95,7 +95,7 @@ def _other_address(inquiry: Inquiry, host: str, address: str, listener: Listenin
     if line:
         step = Phrase(
             "Make {server} listen on {address}: correct line {line} of {path} on {node}, and have the cluster restart it.",
-            line=line.number,
+            line=number_of(line),
             path=line.path,
             **words,
         )

@@ -81,8 +81,13 @@ def where_set(inquiry: Inquiry, line: ConfigLine) -> Iterator[Part]:
     yield inquiry.fact(Phrase('Line {line} of {path} is "{text}".', **_words(line)), line.source)
 
 
+def number_of(line: ConfigLine) -> int | Phrase:
+    """Return the number of a line, and how it is counted if that is not the usual way."""
+    return line.number or Phrase("{number} (not counting comments and empty lines)", number=line.rank)
+
+
 def _words(line: ConfigLine) -> dict[str, object]:
-    return {"line": line.number, "path": line.path, "text": shortened(line.text)}
+    return {"line": number_of(line), "path": line.path, "text": shortened(line.text)}
 
 
 def _old_values(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Iterator[Fault]:
@@ -188,7 +193,7 @@ def _as_on_peer(inquiry: Inquiry, peer: str, difference: LineDifference) -> Phra
         "path": path,
         "node": inquiry.node,
         "peer": peer,
-        "line": own and own.number,
+        "line": own and number_of(own),
         "text": other and shortened(other.text),
     }
     if own and other:
