@@ -3,8 +3,6 @@
 What a node sent is kept even if the node fails later; its record says what is missing and why.
 """
 
-from __future__ import annotations
-
 import os
 import secrets
 import threading

@@ -7,8 +7,6 @@ Sources: `make_args()` in lib/fencing/st_actions.c and lib/common/cib_secrets.c 
 `_parse_input_stdin()` in lib/fencing.py of fence-agents, and `main()` and `get_power_status()` of each agent.
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterable

@@ -4,8 +4,6 @@ Sources, most certain first: crm_node -l (Pacemaker's own list), the CIB (live o
 archived), corosync.conf(5) nodelist, cluster.conf(5) of CMAN, ha.cf(5) `node`, and Heartbeat's hostcache.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import re
 from collections.abc import Callable, Iterable

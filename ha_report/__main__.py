@@ -1,7 +1,5 @@
 """Where the program starts, as `ha-report` and as `python -m ha_report`."""
 
-from __future__ import annotations
-
 import atexit
 import gc
 import os

@@ -4,19 +4,18 @@ supportconfig writes many documents into one file, each below a heading.  Such a
 lines replace the text before each section, so that line numbers are those of the file.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import tzinfo
 from functools import lru_cache
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.configuration import Configuration, MachineFacts, NetworkFacts, StackFacts, VersionFacts
 from ha_report.incident.model import CLUSTER_STOPPED, Evidence, InputFile, Snapshot, Source
 from ha_report.incident.system_facts import SystemFacts
+from ha_report.placement.cluster_model import Moment
 from parsers.configuration import cib_configuration
 from parsers.configuration import text as configuration_text
 from parsers.layouts import UNRELATED, kind_of_section
@@ -48,9 +47,6 @@ from parsers.system.formats import SYSTEM_READERS, UNITS
 from parsers.system.local_times import NodeTime
 from parsers.text import xml_tree
 from parsers.text.file_head import read_beginning
-
-if TYPE_CHECKING:
-    from ha_report.placement.cluster_model import Moment
 
 _MOST_EMPTY = 5_000_000  # empty lines before all sections of one file; a real one has some hundred thousand
 # Characters of a line of crm_mon that are read, as some regexes take quadratic time.  The beginning of a line is enough to

@@ -1,20 +1,15 @@
 """The answer above the headline: what is down and since when, what recovered, and how many nodes are online."""
 
-from __future__ import annotations
+from collections.abc import Iterator, Sequence
+from datetime import datetime, timezone
+from typing import NamedTuple
 
-from typing import TYPE_CHECKING, NamedTuple
-
+from ha_report.incident.history.members import Members, NodeOutage
+from ha_report.incident.history.service_state import Outage, ServiceState
 from ha_report.times import SECOND, TimeWord, instant
 from ha_report.translation import Phrase
 from reports.formatting import duration_text, list_text
 from reports.report_data import AnswerPart
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-    from datetime import datetime, timezone
-
-    from ha_report.incident.history.members import Members, NodeOutage
-    from ha_report.incident.history.service_state import Outage, ServiceState
 
 LABELS = {
     "down": Phrase("Down now"),

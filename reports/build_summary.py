@@ -1,11 +1,11 @@
 """Builds the summary, which is all that the short outputs show, and the beginning of a report."""
 
-from __future__ import annotations
+from collections.abc import Sequence
 
-from typing import TYPE_CHECKING
-
+from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.service_state import service_state
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.times import utc
 from reports.answer import Clock, answer_of
@@ -15,15 +15,8 @@ from reports.no_failure import has_logs
 from reports.node_cards import node_cards
 from reports.proof_lines import proofs_of
 from reports.repeated_failures import group_failures
-from reports.report_data import AnswerPart, Summary
+from reports.report_data import AnswerPart, Summary, Verdict
 from reports.verdict import verdict_of
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.incident import Incident
-    from reports.report_data import Verdict
 
 
 def build_summary(incident: Incident, findings: Sequence[Finding], *, version: str) -> Summary:

@@ -1,21 +1,15 @@
 """The incidents of a report as tabs: that of the headline first, then the others, the latest first."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from ha_report.incident.claim import Topic
+from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident
 from ha_report.incident.story.chapters import Chapter, chapters, is_outdated
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 from reports.report_data import ChapterTab, Verdict
 from reports.verdict import error_verdict
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.incident import Incident
 
 MOST_TABS = 6  # the errors of more incidents are among the other findings
 AROUND_US = 10 * SECOND  # shown before and after an incident

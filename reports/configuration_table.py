@@ -1,18 +1,12 @@
 """The configuration as a table: properties and defaults first, then each resource, then the constraints."""
 
-from __future__ import annotations
+from collections.abc import Iterable, Iterator
 
-from typing import TYPE_CHECKING
-
+from ha_report.incident.configuration import Configuration, ConfiguredOperation, ConfiguredResource
 from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.incident import Incident
 from reports.formatting import operation_text
 from reports.report_data import Setting
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from ha_report.incident.configuration import Configuration, ConfiguredOperation, ConfiguredResource
-    from ha_report.incident.incident import Incident
 
 
 def settings_of(incident: Incident) -> tuple[Setting, ...]:

@@ -7,26 +7,20 @@ its file, plus the difference of the clock times with which both lines begin.  S
 corrected for it, too.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
 from heapq import merge
 from itertools import groupby, islice
 from operator import attrgetter
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.quotes import CONTEXT_LINES
-from ha_report.incident.model import Evidence, Source
+from ha_report.incident.model import Event, Evidence, Source
 from ha_report.times import instant
 from reports.report_data import ContextLine, LineContext
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Event
 
 MOST_OF_OTHER_NODE = 3  # lines of another node about one moment
 SAME_TIME_US = 1_000_000  # a line of another node this close is about the same moment

@@ -5,8 +5,6 @@ terminal (such as CVE-2003-0063), a direction override must not reverse a comman
 on a page (Unicode TR36), and a lone surrogate cannot be encoded at all.
 """
 
-from __future__ import annotations
-
 import re
 
 from ha_report.files.safe_regex import when_used

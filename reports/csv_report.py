@@ -6,18 +6,14 @@ separate cells at semicolons, even inside the quotes of a later cell.  So the te
 Tabs, at which they may do the same, become spaces.
 """
 
-from __future__ import annotations
-
+from collections.abc import Iterator, Sequence
 from itertools import islice
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import Event
 from reports.control_characters import one_line
 from reports.formatting import LINES_AT_ONCE, each_once, iso_times
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
 
 # A Japanese spreadsheet takes full-width signs for the begin of a formula, too.
 FORMULA = when_used(r"\s*[=+\-@＝＋－＠]")

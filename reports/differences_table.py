@@ -1,15 +1,9 @@
 """What differs between the nodes as a table: a row for each thing, a column for each node."""
 
-from __future__ import annotations
+from collections.abc import Sequence
+from typing import NamedTuple
 
-from typing import TYPE_CHECKING, NamedTuple
-
-from ha_report.incident.node_differences import KINDS
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from ha_report.incident.node_differences import Difference, Value
+from ha_report.incident.node_differences import KINDS, Difference, Value
 
 
 class DifferenceRow(NamedTuple):

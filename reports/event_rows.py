@@ -1,23 +1,16 @@
 """Events for readers: how severe and how important each is, and which are copies of one message."""
 
-from __future__ import annotations
-
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cache, lru_cache
 from operator import itemgetter
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from ha_report.incident.model import Event, Source
+from ha_report.incident.changes.change import Change
+from ha_report.incident.model import Event, Evidence, FailedOperation, Source
 from ha_report.times import SECOND, utc
 from reports.event_table import EventRow, EventTable
 from reports.formatting import message_text
-from reports.report_data import MergedEvent
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping, Sequence
-
-    from ha_report.incident.changes.change import Change
-    from ha_report.incident.model import Evidence, FailedOperation
-    from reports.report_data import LineContext
+from reports.report_data import LineContext, MergedEvent
 
 ERROR_LEVELS = frozenset({"emerg", "alert", "crit", "critical", "fatal", "error", "err"})
 WARNING_LEVELS = frozenset({"warning", "warn"})

@@ -1,26 +1,19 @@
 """Which events and which steps of a long story an output shows: errors and what happened near them come first."""
 
-from __future__ import annotations
-
 import heapq
 from bisect import bisect, bisect_left
 from collections import Counter
-from datetime import timedelta
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from datetime import datetime, timedelta
 from itertools import groupby
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.model import Source
 from ha_report.times import microseconds
 from reports.event_rows import copies_in, merged, severest
-from reports.report_data import Excerpt
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator, Sequence
-    from datetime import datetime
-
-    from ha_report.incident.model import Source
-    from reports.event_table import EventRow, EventTable
-    from reports.report_data import StoryStep
+from reports.event_table import EventRow, EventTable
+from reports.report_data import Excerpt, StoryStep
 
 NEAR = timedelta(minutes=2)  # most events that belong to a failure are this close to it
 LEAD_IN = timedelta(seconds=2)  # what is no error matters only from this long before a failure

@@ -1,18 +1,13 @@
 """A finding as all outputs lay it out: a title of at most two lines, and its explanation in labelled parts."""
 
-from __future__ import annotations
-
 from itertools import groupby
 from textwrap import shorten
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.translation import Phrase, with_words
 from reports.report_data import Verdict
-
-if TYPE_CHECKING:
-    from ha_report.incident.finding import Finding
 
 LONGEST_TITLE = 150  # characters: two lines of a terminal, or of the page on a laptop
 SHORTEST_QUOTATION = 30  # characters that a title keeps of a message

@@ -3,21 +3,16 @@
 Texts with words in them are Phrases, which every output translates into its language.
 """
 
-from __future__ import annotations
-
 import re
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from datetime import date, datetime, timezone
 from functools import reduce
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ha_report.incident.model import COMPLETE, FailedOperation, OcfRc
 from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
-
-    from reports.report_data import FailureGroup
+from reports.report_data import FailureGroup
 
 # For codes without a text in the log; Pacemaker's texts differ by version (lib/common/results.c).
 RC_WORDS = {rc.value: rc.name.lower().replace("_", " ") for rc in OcfRc} | {OcfRc.UNKNOWN_ERROR.value: "error"}

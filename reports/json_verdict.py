@@ -1,21 +1,16 @@
 """The verdict as a few kB of JSON, for a pager or a chat: "ha-report-verdict/1", described by docs/verdict.schema.json."""
 
-from __future__ import annotations
-
 import json
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from ha_report.incident.finding import Finding
 from reports.finding_parts import short_title
 from reports.json_report import iso, quoted, state_entry
 from reports.local_times import in_local_time
 from reports.markdown_text import shortened
 from reports.monitoring import status_of
-from reports.remedy_steps import first_steps, plan_of
-
-if TYPE_CHECKING:
-    from ha_report.incident.finding import Finding
-    from reports.remedy_steps import RemedyStep
-    from reports.report_data import Summary
+from reports.remedy_steps import RemedyStep, first_steps, plan_of
+from reports.report_data import Summary
 
 SCHEMA = "ha-report-verdict/1"
 LONGEST = 1_000  # characters of an explanation, and of a line of proof

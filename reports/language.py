@@ -4,8 +4,6 @@ The sources are in English, which needs no catalogue.  The standard library read
 Babel is needed only to make them (tools/translations.py).
 """
 
-from __future__ import annotations
-
 import gettext
 from dataclasses import dataclass
 from functools import lru_cache

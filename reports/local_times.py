@@ -1,20 +1,15 @@
 """The report with its times in the cluster's zone, as the quoted lines have them; report.json stays in UTC."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import fields, is_dataclass, replace
 from datetime import datetime, timezone
 from functools import partial
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import Any, TypeVar
 
 from ha_report.times import TimeWord
 from ha_report.translation import with_words
 from reports.event_table import EventTable
-from reports.report_data import Excerpt
-
-if TYPE_CHECKING:
-    from reports.report_data import Summary
+from reports.report_data import Excerpt, Summary
 
 _Summary = TypeVar("_Summary", bound="Summary")
 

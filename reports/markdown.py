@@ -3,10 +3,8 @@
 It is meant to end a ticket: the answer, the cause, the steps and the evidence are visible; the story is folded.
 """
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator, Sequence
 
 from reports import markdown_details as details
 from reports import markdown_evidence as evidence
@@ -18,11 +16,7 @@ from reports.local_times import in_local_time
 from reports.markdown_finding import certainty, finding_lines, parts, prose, references, remedy
 from reports.markdown_text import Section, fenced, size
 from reports.mermaid_gantt import gantt
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from reports.report_data import Report
+from reports.report_data import Report
 
 __all__ = ("finding_lines", "render")
 

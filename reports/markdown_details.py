@@ -1,23 +1,17 @@
 """The last parts of `report.md`: the story, failed operations, other findings, the cluster, and what was not read."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from datetime import date
 
 from ha_report.translation import Phrase
 from reports.excerpts import shortened_story
 from reports.finding_parts import short_title
 from reports.formatting import clock_text, common_day, operation_text, result_text
+from reports.language import Language
 from reports.markdown_finding import finding_lines, prose
 from reports.markdown_text import Section, code, code_in_cell, escaped, table
 from reports.node_cards import fail_count_texts, resource_with_role
+from reports.report_data import FailureGroup, NodeCard, Report, StoryStep
 from reports.unread import unread
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from reports.language import Language
-    from reports.report_data import FailureGroup, NodeCard, Report, StoryStep
 
 MORE_STEPS = ("{count} more step, in report.json", "{count} more steps, in report.json")
 LONGEST_FINDINGS = 30_000  # characters: half of the longest text

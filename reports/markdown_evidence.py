@@ -1,29 +1,22 @@
 """The evidence in `report.md`: what a reader without the bundle needs to check the cause, or to find it."""
 
-from __future__ import annotations
-
+from collections.abc import Collection, Iterator
 from itertools import groupby
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Topic
-from ha_report.incident.finding import Aspect
+from ha_report.incident.finding import Aspect, Finding
+from ha_report.incident.model import Evidence
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, microseconds, utc
 from ha_report.translation import Phrase
 from reports.control_characters import one_line
 from reports.differences_table import differences_table
 from reports.formatting import clock_text, common_day
+from reports.language import Language
 from reports.markdown_finding import proof, prose
 from reports.markdown_text import Section, code, escaped, fenced, shortened, table
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.model import Evidence
-    from reports.language import Language
-    from reports.report_data import Report, Setting
+from reports.report_data import Report, Setting
 
 MOST_PASSAGES = 3  # lines that are quoted with their neighbours
 LONGEST_LINE, LONGEST_NEIGHBOUR = 1_000, 200  # characters

@@ -1,23 +1,16 @@
 """A finding in Markdown: cause, remedy, proof and references."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Collection, Iterable, Iterator
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.finding import Aspect
+from ha_report.incident.finding import Aspect, Finding
+from ha_report.incident.model import Evidence
 from reports.control_characters import one_line
 from reports.finding_parts import further_reading, labelled_parts, short_title
+from reports.language import Language
 from reports.markdown_text import escaped, fenced, shortened
 from reports.remedy_steps import MILD, RemedyStep, StepCommand, plan_of, sections
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator
-
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.model import Evidence
-    from reports.language import Language
-    from reports.report_data import Report, Verdict
+from reports.report_data import Report, Verdict
 
 LONGEST = 2_000  # characters of a log line, and of a sentence, which may quote one
 _BETWEEN_SENTENCES = when_used(r"(?<=[\w)`\"][\w)`\"][.]) +|(?<=。)")

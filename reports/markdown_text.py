@@ -4,19 +4,14 @@ GitHub makes links, mentions and emoji of plain text, also inside of words: of `
 of a heart. Only code spans are safe from that, so words that would change stand in one, as they were typed.
 """
 
-from __future__ import annotations
-
 import re
+from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from reports.control_characters import one_line, visible
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from reports.language import Language
+from reports.language import Language
 
 # Characters with a meaning in GitHub Flavored Markdown; "_" has none inside of a word.
 _SPECIAL = when_used(r"[\\*\[\]<>~#$]|(?<![^\W_])_|_(?![^\W_])|&(?=#?\w+;)")

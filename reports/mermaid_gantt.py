@@ -4,25 +4,20 @@ The syntax is that of Mermaid's "gantt" (its grammar is gantt.jison): a section 
 for each state and failure.
 """
 
-from __future__ import annotations
-
 import re
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import datetime, timedelta
 from itertools import groupby
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from reports.control_characters import one_line
+from reports.language import Language
 from reports.markdown_text import shortened
+from reports.report_data import Bar, Lane, Mark, Report
 from reports.timeline.axis import STEPS_S
 from reports.timeline.layout import duration_text
 
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-    from datetime import datetime, timedelta
-
-    from reports.language import Language
-    from reports.report_data import Bar, Lane, Mark, Report
-
-    Window = tuple[datetime, datetime]
+Window = tuple[datetime, datetime]
 
 MOST_ROWS, MOST_IN_SECTION = 32, 8
 LONGEST_NAME = 40  # characters of a name in the chart

@@ -3,23 +3,18 @@
 Both go by the state when the files end.  A failure that is over raises no alarm.
 """
 
-from __future__ import annotations
-
 from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import IntEnum
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
+from ha_report.incident.history.service_state import ServiceState
 from ha_report.times import SECOND
 from reports.answer import CERTAIN, is_state_unknown
 from reports.control_characters import one_line
 from reports.finding_parts import short_title
 from reports.local_times import in_local_time
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping, Sequence
-
-    from ha_report.incident.history.service_state import ServiceState
-    from reports.report_data import Summary
+from reports.report_data import Summary
 
 LONGEST_TEXT = 800  # characters, so that the numbers after it fit into the 1,024 that old versions of NRPE pass on
 STATUS_HELP = "0 OK, 1 warning, 2 critical, 3 unknown."

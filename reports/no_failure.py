@@ -1,16 +1,17 @@
 """The headline where no operation failed: that the cluster is healthy, or how far the files can show it."""
 
-from __future__ import annotations
-
 from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
 from itertools import chain
-from typing import TYPE_CHECKING
 
 from ha_report.incident.claim import Topic
 from ha_report.incident.configuration_lookups import configurations
-from ha_report.incident.finding import Aspect
+from ha_report.incident.finding import Aspect, Finding
 from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.service_state import ServiceState
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import InputFile
 from ha_report.times import local
 from ha_report.translation import Phrase
 from reports.answer import count_parts
@@ -18,14 +19,6 @@ from reports.event_table import EventTable
 from reports.finding_parts import labelled_parts
 from reports.formatting import list_text, window_text
 from reports.report_data import Verdict
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Sequence
-
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.history.service_state import ServiceState
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import InputFile
 
 LIMIT = Phrase("There may be failures that these files do not cover.")
 COUNTED = {"error": ("{count} error", "{count} errors"), "warning": ("{count} warning", "{count} warnings")}

@@ -1,23 +1,17 @@
 """A card for each node: its state, what runs and what failed on it, and the fail counts."""
 
-from __future__ import annotations
-
 from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
 from operator import itemgetter
-from typing import TYPE_CHECKING
 
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import FailCount, NodeState, ResourceState
 from ha_report.incident.resource_names import base_name
 from ha_report.numerals import natural
 from ha_report.times import SECOND
 from reports.report_data import FailureGroup, NodeCard
 
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
-
-    from ha_report.incident.incident import Incident
-
-    CountsByResource = Mapping[str, list[tuple[int, FailCount]]]  # each with its number in the whole list
+CountsByResource = Mapping[str, list[tuple[int, FailCount]]]  # each with its number in the whole list
 
 SAME_STATE_US = 60 * SECOND  # between the outputs of crm_mon in a bundle
 

@@ -1,27 +1,18 @@
 """The order in which outputs show a proof: the deciding line with its deciding words, two more lines, then the rest."""
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Topic
-from ha_report.incident.finding import Aspect
-from ha_report.incident.model import Source
+from ha_report.incident.finding import Aspect, Finding
+from ha_report.incident.model import Evidence, FailedOperation, Source
 from ha_report.incident.phrases import clean
 from ha_report.knowledge.base import daemon_symptoms, symptoms
+from ha_report.knowledge.model import Symptom
+from reports.event_table import EventRow, EventTable
 from reports.formatting import message_text
-from reports.report_data import FIRST_LINES, Proof
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping, Sequence
-
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.model import Evidence, FailedOperation
-    from ha_report.knowledge.model import Symptom
-    from reports.event_table import EventRow, EventTable
-    from reports.report_data import Verdict
+from reports.report_data import FIRST_LINES, Proof, Verdict
 
 SHORTEST_PIECE = 8  # characters of a part of a message that is marked by itself
 # Where a header ends and a message can begin: "nginx(web)[1575]: ERROR: ...", "error output [ ... ]".

@@ -1,20 +1,15 @@
 """The remedy of a finding as numbered steps: a sentence with its commands, each with its machine and its effect."""
 
-from __future__ import annotations
-
 import re
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from itertools import groupby, pairwise
-from typing import TYPE_CHECKING, NamedTuple, Protocol, cast
+from typing import NamedTuple, Protocol, cast
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Topic
+from ha_report.incident.finding import Finding
 from ha_report.translation import Phrase
 from reports.formatting import list_text
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator, Sequence
-
-    from ha_report.incident.finding import Finding
 
 EFFECTS = {
     "reads": Phrase("reads only"),

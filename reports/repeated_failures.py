@@ -1,14 +1,9 @@
 """Groups failed operations that repeat: a monitor that fails every ten seconds for an hour is one fact, not 360."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from ha_report.incident.model import FailedOperation
 from reports.report_data import FailureGroup
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
 
 
 def group_failures(failed_operations: Iterable[FailedOperation]) -> tuple[FailureGroup, ...]:

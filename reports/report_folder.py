@@ -4,21 +4,16 @@ The files are made in a private folder next to their destination and renamed at 
 Ctrl-C leaves half a report.  Logs may hold secrets: only the user may read what is written.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil
 import tempfile
+from collections.abc import Callable, Iterable
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from ha_report.errors import DestinationInTheWay, UserError
 from ha_report.files.destination import refuse_links
 from reports.report_data import SCHEMA
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
 
 NAMES = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
 

@@ -1,9 +1,7 @@
 """The whole report in a terminal."""
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from ha_report.translation import Phrase
 from reports.excerpts import shortened_story
@@ -20,15 +18,11 @@ from reports.formatting import (
 from reports.language import language_of
 from reports.local_times import in_local_time
 from reports.node_cards import fail_count_texts, resource_with_role
+from reports.report_data import FailureGroup, InputRow, MergedEvent, NodeCard, Report, StoryStep
 from reports.terminal_finding import answer, explanation, verdict
 from reports.terminal_style import WIDTH, Terminal, padded
 from reports.timeline import terminal_plot
 from reports.unread import unread
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from reports.report_data import FailureGroup, InputRow, MergedEvent, NodeCard, Report, StoryStep
 
 MOST_ROWS = 20  # of each list; the page has all of them
 MORE_STEPS = ("{count} more step", "{count} more steps")

@@ -3,26 +3,17 @@
 Explanations are cut to fit.  Steps never are: a sentence may warn of the command that follows it.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.finding import Aspect
 from ha_report.translation import Phrase
-from reports.finding_parts import labelled_parts, short_title
+from reports.finding_parts import LabelledParts, labelled_parts, short_title
 from reports.local_times import in_local_time
-from reports.remedy_steps import first_steps, plan_of
+from reports.remedy_steps import RemedyStep, first_steps, plan_of
+from reports.report_data import Summary, Verdict
 from reports.terminal_finding import answer, confidence_of, quotation, quoted_line, steps
-from reports.terminal_style import columns
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from reports.finding_parts import LabelledParts
-    from reports.remedy_steps import RemedyStep
-    from reports.report_data import Summary, Verdict
-    from reports.terminal_style import Terminal
+from reports.terminal_style import Terminal, columns
 
 ROWS = 23  # of a screen of 24, so that the prompt after them leaves the first one visible
 ANSWER_ROWS, TITLE_ROWS = 6, 3

@@ -1,25 +1,15 @@
 """The answer and the leading finding in a terminal: state, headline, explanation, steps and proof."""
 
-from __future__ import annotations
+from collections.abc import Iterable, Iterator, Sequence
 
-from typing import TYPE_CHECKING
-
-from ha_report.incident.finding import Aspect
+from ha_report.incident.finding import Aspect, Finding
+from ha_report.incident.model import Evidence
 from ha_report.translation import Phrase
 from reports.control_characters import one_line
-from reports.finding_parts import labelled_parts
-from reports.remedy_steps import plan_of, sections
-from reports.terminal_style import columns, padded
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.model import Evidence
-    from reports.finding_parts import LabelledParts
-    from reports.remedy_steps import RemedyStep, StepCommand
-    from reports.report_data import Report, Summary, Verdict
-    from reports.terminal_style import Terminal
+from reports.finding_parts import LabelledParts, labelled_parts
+from reports.remedy_steps import RemedyStep, StepCommand, plan_of, sections
+from reports.report_data import Report, Summary, Verdict
+from reports.terminal_style import Terminal, columns, padded
 
 ANSWER_STYLES = {"bad": "error", "doubtful": "warning", "good": "notice"}
 WIDEST_LABEL = 18  # columns; a longer label has a line of its own

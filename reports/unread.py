@@ -1,15 +1,10 @@
 """What could not be read, for the outputs that do not list every file."""
 
-from __future__ import annotations
-
 from collections import defaultdict
-from typing import TYPE_CHECKING
 
 from ha_report.translation import Phrase
 from reports.formatting import list_text
-
-if TYPE_CHECKING:
-    from reports.report_data import Report
+from reports.report_data import Report
 
 # How the reasons begin for which a file is skipped without any loss.
 _NO_LOSS = (

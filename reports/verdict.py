@@ -1,13 +1,14 @@
 """The headline of the report: what failed, where and why; or that nothing failed, and how far the data can show that."""
 
-from __future__ import annotations
-
+from collections.abc import Sequence
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 from ha_report.incident.claim import Depth, Topic
+from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import is_node_up, whereabouts
-from ha_report.incident.model import Evidence
+from ha_report.incident.history.service_state import ServiceState
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Evidence, FailedOperation
 from ha_report.incident.story.chapters import is_outdated
 from ha_report.times import instant
 from ha_report.translation import Phrase
@@ -15,14 +16,6 @@ from reports.event_table import EventRow, EventTable
 from reports.formatting import failure_text, list_text, message_text
 from reports.no_failure import counted_failures, no_failure_verdict, snapshot_problems
 from reports.report_data import FailureGroup, Verdict
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.history.service_state import ServiceState
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import FailedOperation
 
 UNKNOWN = Phrase("No rule in ha-report explains this yet. The log lines about the failure are the best lead.")
 

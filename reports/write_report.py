@@ -1,31 +1,26 @@
 """Writes the files of a report: the page, report.json, report.md, postmortem.md and events.csv."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Any, NamedTuple
+from pathlib import Path
+from typing import Any, NamedTuple
 
+from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.line_map import in_original_lines
+from ha_report.incident.node_answers import ClusterAnswers
 from reports import csv_report, json_report, markdown
 from reports.build_report import build_report
 from reports.event_rows import by_column
 from reports.html import page
 from reports.postmortem import as_markdown as postmortem
+from reports.postmortem.factors import Checker
+from reports.report_data import Report
 from reports.report_folder import check_destination, fill_folder, write_private
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-    from pathlib import Path
-
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.node_answers import ClusterAnswers
-    from reports.postmortem.factors import Checker
-    from reports.report_data import Report
-
-    Diagnose = Callable[[Incident], Sequence[Finding]]
-    Explain = Callable[[Incident], ClusterAnswers | None]
-    Mask = Callable[["Contents"], "Contents"]
+Diagnose = Callable[[Incident], Sequence[Finding]]
+Explain = Callable[[Incident], ClusterAnswers | None]
+Mask = Callable[["Contents"], "Contents"]
 
 
 class Contents(NamedTuple):

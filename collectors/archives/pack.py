@@ -3,8 +3,6 @@
 The files of the nodes are packed while the report is made, which is added at the end.
 """
 
-from __future__ import annotations
-
 import os
 import sys
 import tarfile

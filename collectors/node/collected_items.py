@@ -18,8 +18,6 @@ drbdadm_usage_cnt.c, in multipath-tools multipath/main.c, in rpm lib/backend/db3
 in libqb lib/ringbuffer.c.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from collectors.node.item import NOTHING, Item

@@ -3,8 +3,6 @@
 Their commands are in units.sh, machine.sh, service_files.sh and service_config.sh.
 """
 
-from __future__ import annotations
-
 from collectors.node.item import NOTHING, Item
 
 # What --service-config gathers, and how description.txt says it.

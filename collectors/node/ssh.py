@@ -4,8 +4,6 @@ ssh is the user's: its configuration, agent, jump hosts and known hosts count, a
 it is weakened.  Sources: ssh(1), ssh_config(5), sudo(8).
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

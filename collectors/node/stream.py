@@ -4,8 +4,6 @@ A node may be compromised, or print a login message first.  So only ordinary fil
 and no more than the limits allow.
 """
 
-from __future__ import annotations
-
 import io
 import lzma
 import os

@@ -1,7 +1,5 @@
 """Cleans an existing bundle, also of another tool: reads all files for secrets, then writes them again without."""
 
-from __future__ import annotations
-
 import json
 import os
 import tempfile

@@ -5,8 +5,6 @@ MEMORY_BYTES in a file without a name, encrypted with a key that is only in memo
 The cipher is SHAKE-256 as a stream (FIPS 202), each block with a number of its own.
 """
 
-from __future__ import annotations
-
 import hashlib
 import os
 import secrets

@@ -1,7 +1,5 @@
 """Decides whether a failure begins an incident, so that each incident gets one bundle; and keeps the last bundles."""
 
-from __future__ import annotations
-
 import fcntl
 import json
 import shutil

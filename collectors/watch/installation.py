@@ -4,8 +4,6 @@ Pacemaker calls an alert agent at each event ("Alerts" in Pacemaker Explained; s
 nodes before the CIB names it, and may go only after that.
 """
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterable, Mapping
 from pathlib import Path

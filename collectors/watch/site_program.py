@@ -3,8 +3,6 @@
 It runs as root, and the cluster's account decides when.  So nobody but root may be able to change or replace it.
 """
 
-from __future__ import annotations
-
 import os
 import stat
 import subprocess

@@ -1,7 +1,5 @@
 """The command `audit`: says whether the next failover will work."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager

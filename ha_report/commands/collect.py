@@ -1,7 +1,5 @@
 """The command `collect`: gathers a bundle from the nodes of a cluster, and reports on it."""
 
-from __future__ import annotations
-
 import shlex
 import sys
 from collections.abc import Callable, Iterator

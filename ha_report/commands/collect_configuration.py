@@ -3,8 +3,6 @@
 crm itself takes a second on a node, and many nodes do not have it.
 """
 
-from __future__ import annotations
-
 import hashlib
 from pathlib import Path
 

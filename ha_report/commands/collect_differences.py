@@ -1,7 +1,5 @@
 """Writes differences.txt: what should be the same on all nodes of a cluster, and is not."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from difflib import unified_diff

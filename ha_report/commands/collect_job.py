@@ -1,7 +1,5 @@
 """What `collect` is to do: the nodes, the window and the destination that the options mean."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The options of `collect`: hb_report's and crm report's letters where the meaning is the same."""
 
-from __future__ import annotations
-
 from datetime import tzinfo
 from pathlib import Path
 from typing import NamedTuple

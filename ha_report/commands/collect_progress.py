@@ -1,7 +1,5 @@
 """Shows how far the nodes are: a line a node that is written anew on a terminal, plain lines elsewhere."""
 
-from __future__ import annotations
-
 import threading
 
 import click

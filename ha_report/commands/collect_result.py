@@ -1,7 +1,5 @@
 """What `collect` makes of the files that came: the verdict, the report, the bundle at its place, the archive."""
 
-from __future__ import annotations
-
 from contextlib import ExitStack
 from pathlib import Path
 

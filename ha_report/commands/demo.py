@@ -1,7 +1,5 @@
 """The command `demo`: a report on a sample incident."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import click

@@ -1,7 +1,5 @@
 """The command that compares two bundles of one cluster."""
 
-from __future__ import annotations
-
 import os
 from contextlib import suppress
 from datetime import tzinfo

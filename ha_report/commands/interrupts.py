@@ -1,7 +1,5 @@
 """What Ctrl-C does while something must not be lost."""
 
-from __future__ import annotations
-
 import signal
 import threading
 from collections.abc import Callable, Iterator

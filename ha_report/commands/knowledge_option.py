@@ -1,7 +1,5 @@
 """The option --knowledge, with which a command also knows the site's own symptoms."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable
 from functools import wraps

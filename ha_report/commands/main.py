@@ -1,7 +1,5 @@
 """The program `ha-report`: its commands, each in a module of its own."""
 
-from __future__ import annotations
-
 import os
 from importlib import import_module
 from itertools import pairwise

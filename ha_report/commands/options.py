@@ -1,7 +1,5 @@
 """Options that several commands have: they mean the same everywhere, and are refused in the same words."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from datetime import datetime, tzinfo
 from typing import Any

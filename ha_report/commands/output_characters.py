@@ -1,7 +1,5 @@
 """Replaces characters that a terminal's encoding lacks, so that none ends the program."""
 
-from __future__ import annotations
-
 import codecs
 import io
 import sys

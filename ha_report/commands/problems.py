@@ -1,7 +1,5 @@
 """How commands end that could not read everything."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterable
 

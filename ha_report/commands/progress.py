@@ -3,8 +3,6 @@
 A timer signal draws it: with a second thread, large logs could not be read in forked processes.
 """
 
-from __future__ import annotations
-
 import shutil
 import signal
 import sys

@@ -1,7 +1,5 @@
 """The command `redact`: writes a copy of a bundle, or of a single file, without secrets."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator, Mapping
 from contextlib import suppress

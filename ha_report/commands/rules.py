@@ -3,8 +3,6 @@
 docs/reference/rules.md is generated from the same texts.
 """
 
-from __future__ import annotations
-
 import inspect
 import sys
 import textwrap

@@ -1,7 +1,5 @@
 """What standard input and output are connected to: width, colours, the pager, and piped input."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import stat

@@ -3,8 +3,6 @@
 Each output imports its own modules: loading them takes longer than a small report, and a plugin runs every minute.
 """
 
-from __future__ import annotations
-
 import sys
 from datetime import tzinfo
 

@@ -1,7 +1,5 @@
 """The commands that let a cluster gather a bundle by itself when something fails."""
 
-from __future__ import annotations
-
 import io
 import os
 import shutil

@@ -1,7 +1,5 @@
 """The command `why`: says why a resource runs on a node, may run there, or may not."""
 
-from __future__ import annotations
-
 from datetime import tzinfo
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """Writes the answers of `ha-report why` as JSON.  Texts are in English whatever the language of the terminal."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from typing import Any

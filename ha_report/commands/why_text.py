@@ -1,7 +1,5 @@
 """Writes the answers of `ha-report why` for a terminal."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 

@@ -3,20 +3,15 @@
 Names of nodes and resources, addresses and numbers differ between clusters, so they are replaced.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import agent_of, agent_type, known_nodes
 from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import COMPLETE, FailedOperation
 from ha_report.incident.resource_names import base_name
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _LONGEST = 120  # characters of a reason; the rest is mostly about one cluster
 _ADDRESSES_AND_NUMBERS = when_used(

@@ -1,14 +1,13 @@
 """Turns an incident and its findings into rows of the index."""
 
-from __future__ import annotations
-
 import hashlib
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 from urllib.parse import quote
 
 from ha_report import __version__
+from ha_report.fleet.bundle_sources import Contents
 from ha_report.fleet.failure_signature import features_of
 from ha_report.fleet.tables import (
     BundleRow,
@@ -19,17 +18,14 @@ from ha_report.fleet.tables import (
     NodeLossRow,
     VersionRow,
 )
+from ha_report.incident.audit_result import Rehearsal
 from ha_report.incident.configuration import StackFacts, VersionFacts
 from ha_report.incident.configuration_lookups import agent_of, known_nodes
+from ha_report.incident.finding import Finding
 from ha_report.incident.history.downtime import downtime
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import FailedOperation
 from ha_report.times import utc
-
-if TYPE_CHECKING:
-    from ha_report.fleet.bundle_sources import Contents
-    from ha_report.incident.audit_result import Rehearsal
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import FailedOperation
 
 # Default names of tools, which many clusters have.
 NO_NAMES = frozenset({"hacluster", "cluster", "debian", "mycluster", "my_cluster"})

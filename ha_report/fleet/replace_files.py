@@ -1,7 +1,5 @@
 """Replaces several Parquet files, all or none: new files are written next to the old ones, then both are exchanged."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path

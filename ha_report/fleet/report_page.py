@@ -1,7 +1,5 @@
 """The page over all clusters of an index: its data, the HTML, and fleet.json."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from datetime import datetime, timezone

@@ -5,8 +5,6 @@ again one by one, to find the one that kills them.  Small bundles share a task, 
 Only a few tasks for each worker are submitted at a time, so that neither the scheduler nor this process holds many.
 """
 
-from __future__ import annotations
-
 import logging
 import os
 import time

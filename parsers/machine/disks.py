@@ -1,7 +1,5 @@
 """Reads how full file systems are: `df`, `df -h`, `df -i`, also with -T (coreutils src/df.c)."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import when_used

@@ -3,8 +3,6 @@
 Sources: drbd_seq_show() of DRBD 8; resource_status() of user/v9/drbdsetup.c in drbd-utils, which leaves out what is normal.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import when_used

@@ -5,8 +5,6 @@ resource r0 {
 }
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import when_used

@@ -4,8 +4,6 @@ Rules with any other condition are left out: it is not known whether they apply 
 Sources: nft(8), iptables(8), iptables-extensions(8).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import when_used

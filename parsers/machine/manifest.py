@@ -1,7 +1,5 @@
 """Reads how collecting went: manifest.json of ha-report's bundles (docs/bundle.md)."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from typing import Any

@@ -10,8 +10,6 @@
 Sources: print_file() and lsof.8 of lsof; print_matches() of psmisc's fuser.c.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 

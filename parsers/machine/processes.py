@@ -9,8 +9,6 @@
 Sources: ps(1) and pgrep(1) of procps; dump_tree() of psmisc's pstree.c.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Reads the variables of sbd: /etc/sysconfig/sbd or /etc/default/sbd (src/sbd.sysconfig)."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import when_used

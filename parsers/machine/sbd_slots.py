@@ -3,8 +3,6 @@
 In sbd.txt of a bundle, the watchdogs of the node stand before these outputs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import when_used

@@ -1,7 +1,5 @@
 """Reads which process listens on which port: `ss -tulnp` (iproute2 misc/ss.c) and `netstat -tulnp` (net-tools)."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import when_used

@@ -3,8 +3,6 @@
 Source: print_status_info() of systemd (systemctl-show.c), which shows the exit status or the signal of the main process.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import when_used

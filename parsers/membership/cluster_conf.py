@@ -9,16 +9,9 @@
 Source: cluster.conf(5) and cman(5) of cluster 3.0.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
-from ha_report.incident.configuration import Member
+from ha_report.incident.configuration import Member, StackFacts
 from parsers.membership.builder import FactsBuilder, StrippedLine, boolean, number
-
-if TYPE_CHECKING:
-    from ha_report.incident.configuration import StackFacts
-    from parsers.text.xml_tree import Element
+from parsers.text.xml_tree import Element
 
 FORMAT = "cluster.conf"
 # Elements and their attributes, with the field of the facts that each gives.

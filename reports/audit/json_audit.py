@@ -1,17 +1,12 @@
 """An audit as JSON, always in English.  docs/audit.schema.json describes it."""
 
-from __future__ import annotations
-
 import json
-from typing import TYPE_CHECKING, Any
+from enum import Enum
+from typing import Any
 
+from ha_report.incident.audit_result import Audit, Fate, Precondition, Problem, Scenario
 from reports.audit import words
 from reports.control_characters import encodable
-
-if TYPE_CHECKING:
-    from enum import Enum
-
-    from ha_report.incident.audit_result import Audit, Fate, Precondition, Problem, Scenario
 
 SCHEMA = "ha-report-audit/1"
 _OF_MARGINS = ("subject", "operation", "times", "longest_s", "limit_s")

@@ -1,7 +1,5 @@
 """The matrix of the page: a row for each service, a column for the loss of each node, and one for its own failure."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from ha_report.incident.audit_result import Audit, Ending, Fate, Scenario, Service

@@ -1,16 +1,11 @@
 """An audit for monitoring systems."""
 
-from __future__ import annotations
-
 from collections import Counter
-from typing import TYPE_CHECKING
 
+from ha_report.incident.audit_result import Audit
 from ha_report.incident.check_result import Level
 from reports.audit import words
 from reports.monitoring import STATUS_HELP, Gauge, Status, exposition, plugin_line
-
-if TYPE_CHECKING:
-    from ha_report.incident.audit_result import Audit
 
 _STATUSES = {Level.WILL_FAIL: Status.CRITICAL, Level.AT_RISK: Status.WARNING}
 

@@ -1,10 +1,8 @@
 """An audit as one self-contained page, in the style of a report."""
 
-from __future__ import annotations
-
 from functools import lru_cache, partial
-from typing import TYPE_CHECKING
 
+from ha_report.incident.audit_result import Audit, Problem
 from ha_report.incident.check_result import Level
 from reports.audit import words
 from reports.audit.matrix import rows_of
@@ -14,9 +12,6 @@ from reports.html.markup import breakable, phrase, prose
 from reports.html.page import asset
 from reports.language import language_of
 from reports.remedy_steps import RemedyStep, has_alternatives, remedy_steps
-
-if TYPE_CHECKING:
-    from ha_report.incident.audit_result import Audit, Problem
 
 STYLES = ("page.css", "answer.css", "cards.css", "tables.css", "evidence.css", "sections.css", "audit.css")
 SCRIPTS = ("page_data.js", "copy.js")

@@ -1,19 +1,14 @@
 """An audit in a terminal."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
+from ha_report.incident.audit_result import Audit, Problem
 from ha_report.incident.check_result import Level
 from ha_report.translation import Phrase
 from reports.audit import words
 from reports.remedy_steps import remedy_steps
 from reports.terminal_finding import quoted_line, step_lines
-
-if TYPE_CHECKING:
-    from ha_report.incident.audit_result import Audit, Problem
-    from reports.terminal_style import Terminal
+from reports.terminal_style import Terminal
 
 MOST_PROBLEMS = 20  # of each level
 MOST_FATES = 6  # of each scenario

@@ -1,7 +1,5 @@
 """The sentences that all outputs of an audit share."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from ha_report.incident.audit_result import Answer, Audit, Ending, Fate, Holds, Scenario, Service, Start, Trial, worst

@@ -3,14 +3,15 @@
 Findings, settings and resources are matched by their subjects.  Different times alone are no difference.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
 
 from ha_report.incident.changes.change import differ
 from ha_report.incident.configuration import VersionFacts
-from ha_report.incident.model import RUNNING
+from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import RUNNING, ResourceState
 from ha_report.incident.resource_names import base_name
 from ha_report.times import utc
 from reports.configuration_table import settings_of
@@ -29,13 +30,6 @@ from reports.difference.direction import (
     worst_first,
 )
 from reports.formatting import count_text, operation_text, result_text, window_text
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import ResourceState
 
 Values = dict[tuple[str, str], str]  # subject and name -> value
 

@@ -1,16 +1,10 @@
 """The differences of two incidents as one self-contained page, in the style of a report."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from reports.control_characters import encodable
+from reports.difference.compare import Difference
 from reports.difference.text import SIGNS
 from reports.html.environment import environment
 from reports.html.page import asset
-
-if TYPE_CHECKING:
-    from reports.difference.compare import Difference
 
 STYLES = ("page.css", "cards.css", "tables.css", "difference.css", "print.css")
 

@@ -3,20 +3,13 @@
 No control character of a log reaches the terminal, and no pipe or line break ends a table cell early.
 """
 
-from __future__ import annotations
-
 import json
 import textwrap
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from reports.control_characters import encodable, one_line
-from reports.difference.direction import CHANGED, GONE, NEW
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from reports.difference.compare import Difference
-    from reports.difference.direction import Change, Part
+from reports.difference.compare import Difference
+from reports.difference.direction import CHANGED, GONE, NEW, Change, Part
 
 WIDTH = 80
 SIGNS = {NEW: "+", GONE: "-", CHANGED: "~"}

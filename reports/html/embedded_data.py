@@ -4,12 +4,11 @@ Events are stored by column, and each column stores a repeated value once: a hun
 megabytes, and a filter compares small numbers.
 """
 
-from __future__ import annotations
-
 import base64
 import gzip
 import json
-from typing import TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Hashable, Iterable, Sequence
+from typing import Any, NamedTuple
 
 from markupsafe import Markup
 
@@ -17,11 +16,7 @@ from ha_report.incident.model import Source
 from reports.control_characters import encodable
 from reports.event_rows import severest
 from reports.json_report import without_events
-
-if TYPE_CHECKING:
-    from collections.abc import Hashable, Iterable, Sequence
-
-    from reports.report_data import Report
+from reports.report_data import Report
 
 LONG = 60_000  # characters; shorter data stays readable and needs no DecompressionStream in the browser
 LEVEL = 3  # of gzip: 6 takes more than twice as long and saves a hundredth of a page

@@ -1,24 +1,19 @@
 """The Jinja environment of every page: the templates, how values are printed, and a cache of compiled templates."""
 
-from __future__ import annotations
-
 import sys
+from collections.abc import Callable
 from contextlib import suppress
 from functools import cache, partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import jinja2
+from jinja2.bccache import Bucket
 from markupsafe import Markup, escape
 
 from ha_report import __version__
 from reports.control_characters import visible
 from reports.language import ENGLISH, Language
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from jinja2.bccache import Bucket
 
 TEMPLATES = Path(__file__).parents[1] / "templates"
 

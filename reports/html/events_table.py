@@ -1,19 +1,13 @@
 """The rows of the table of events; Python writes them, as a template takes three times as long for a thousand rows."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from datetime import date
 
 from markupsafe import Markup
 
 from reports.formatting import clock_text
 from reports.html.markup import message
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
-    from datetime import date
-
-    from reports.report_data import MergedEvent
+from reports.report_data import MergedEvent
 
 
 def event_table_rows(

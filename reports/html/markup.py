@@ -6,8 +6,9 @@ Times are <time> elements, which hold the instant for the scripts of the page.
 from __future__ import annotations
 
 import re
+from collections.abc import Callable
+from datetime import date, datetime
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
 from markupsafe import Markup, escape
 
@@ -17,10 +18,6 @@ from ha_report.translation import gap_behind, with_words
 from reports.control_characters import visible
 from reports.formatting import clock_text, iso_time, message_text
 from reports.language import ENGLISH, Language
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from datetime import date, datetime
 
 # A place for a time while the sentence is translated and escaped; no log has these private characters (Unicode, 23.5).
 _PLACE = when_used("\ue000(\\d{1,6})\ue001")

@@ -5,17 +5,18 @@ Content-Security-Policy allows only these, by their hash (CSP level 3, "hash-sou
 smuggled in would neither run nor load anything.
 """
 
-from __future__ import annotations
-
 import base64
 import hashlib
+from collections.abc import Callable, Mapping
 from datetime import timedelta
 from functools import lru_cache, partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
+import jinja2
 from markupsafe import Markup
 
 from ha_report.incident.claim import Topic
+from ha_report.incident.finding import Finding
 from ha_report.incident.model import Source
 from ha_report.incident.resource_names import base_name
 from reports import markdown
@@ -43,16 +44,9 @@ from reports.local_times import in_local_time
 from reports.node_cards import counts_by_node, counts_by_resource
 from reports.postmortem.as_markdown import text_of
 from reports.remedy_steps import has_alternatives, plan_of, remedy_steps, sections
+from reports.report_data import Report
 from reports.timeline.layout import TimelineLayout
 from reports.timeline.svg import SvgWriter
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    import jinja2
-
-    from ha_report.incident.finding import Finding
-    from reports.report_data import Report
 
 STYLES = (
     "page.css", "answer.css", "incidents.css", "cards.css", "cluster.css", "tables.css", "keys.css", "story.css", "evidence.css", "timeline_marks.css",

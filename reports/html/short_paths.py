@@ -1,17 +1,12 @@
 """Paths of files on the page, without the folders that all of them have in common."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Sequence
 from functools import partial
 from itertools import takewhile
-from typing import TYPE_CHECKING
+
+from markupsafe import Markup
 
 from reports.html.markup import breakable
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from markupsafe import Markup
 
 
 def common_folder(paths: Sequence[str]) -> str:

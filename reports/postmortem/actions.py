@@ -1,20 +1,13 @@
 """What is left to do to end an incident."""
 
-from __future__ import annotations
-
 import re
+from collections.abc import Iterator, Sequence
 from itertools import takewhile
-from typing import TYPE_CHECKING
 
 from ha_report.translation import Phrase
 from reports.formatting import list_text
-from reports.remedy_steps import CLEANS_UP, all_steps
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from reports.postmortem.subject import Subject
-    from reports.remedy_steps import RemedyStep
+from reports.postmortem.subject import Subject
+from reports.remedy_steps import CLEANS_UP, RemedyStep, all_steps
 
 MOST_REPAIRS = 3
 

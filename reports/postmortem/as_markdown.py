@@ -1,18 +1,12 @@
 """`postmortem.md`."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from reports.language import Language, language_of
 from reports.local_times import in_local_time
 from reports.markdown_finding import prose
 from reports.markdown_text import code, header, row
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from reports.report_data import Block, Postmortem, Report
+from reports.report_data import Block, Postmortem, Report
 
 
 def render(report: Report, language: str = "en") -> str:

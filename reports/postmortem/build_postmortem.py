@@ -1,13 +1,13 @@
 """Builds the postmortem as plain data.  Each sentence states a fact of this incident, or marks a gap for its author."""
 
-from __future__ import annotations
-
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
-from typing import TYPE_CHECKING
 
 from ha_report.incident.claim import Topic
-from ha_report.incident.finding import Aspect
+from ha_report.incident.finding import Aspect, Finding
 from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.incident import Incident
+from ha_report.incident.story.step import Step
 from ha_report.knowledge.base import symptoms
 from ha_report.times import TimeWord, microseconds
 from ha_report.translation import Phrase
@@ -20,15 +20,7 @@ from reports.postmortem.factors import Checker, factors_of
 from reports.postmortem.sequence import sequence_rows
 from reports.postmortem.subject import Subject
 from reports.postmortem.terms import terms_in
-from reports.report_data import Block, Postmortem
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.story.step import Step
-    from reports.report_data import Report
+from reports.report_data import Block, Postmortem, Report
 
 MOST_SERVICES = 12  # rows of the table
 MOST_FACTS = 3  # sentences on the cause

@@ -3,10 +3,8 @@
 Settings are judged by the checks of `ha-report audit`.  A check counts here only if the history shows its situation.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.check_result import CheckResult, Level
 from ha_report.incident.claim import Topic
@@ -19,9 +17,7 @@ from ha_report.incident.operations.failures import failures
 from ha_report.times import TimeWord, microseconds
 from ha_report.translation import Phrase
 from reports.formatting import list_text
-
-if TYPE_CHECKING:
-    from reports.postmortem.subject import Subject
+from reports.postmortem.subject import Subject
 
 Checker = Callable[[Incident, str], Iterable[CheckResult]]  # returns the faults that the checks of a topic find
 

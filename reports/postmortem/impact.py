@@ -1,24 +1,17 @@
 """What an incident cost: the downtime of each service, and the state when the files end."""
 
-from __future__ import annotations
-
 from collections import defaultdict
+from collections.abc import Iterator, Sequence
 from functools import reduce
-from typing import TYPE_CHECKING
 
 from ha_report.incident.configuration_lookups import primitives_in
-from ha_report.incident.history.downtime import DOWN
+from ha_report.incident.history.downtime import DOWN, Gap
 from ha_report.incident.history.stays import stays_of
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 from reports.formatting import duration_text, list_text
 from reports.no_failure import has_logs
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from ha_report.incident.history.downtime import Gap
-    from reports.postmortem.subject import Subject
+from reports.postmortem.subject import Subject
 
 HEAD = (Phrase("Service"), Phrase("First down"), Phrase("Running again"), Phrase("Downtime"))
 NOT_KNOWN, STILL_DOWN = Phrase("not known"), Phrase("still down")

@@ -1,22 +1,16 @@
 """The sequence of an incident in a few lines, in plain words."""
 
-from __future__ import annotations
-
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import groupby
-from typing import TYPE_CHECKING
 
 from ha_report.incident.changes.change import OF_CONFIGURATION
 from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.story.order import FAILURES, PLANS
+from ha_report.incident.story.step import Step
 from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase
 from reports.formatting import list_text
 from reports.postmortem.subject import LEAD_IN_US, Subject
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Mapping, Sequence
-
-    from ha_report.incident.story.step import Step
 
 MOST_LINES = 16
 LAST_LINES = 3  # of a longer sequence, which show how it ended

@@ -1,31 +1,23 @@
 """What a postmortem is about: the incident of the headline, with its time, its failures and its steps."""
 
-from __future__ import annotations
-
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
 from ha_report.incident.configuration_lookups import primitives_in
 from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.finding import Aspect
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.clones import multi_node_resources
-from ha_report.incident.history.downtime import DOWN, downtime, gaps_of
+from ha_report.incident.history.downtime import DOWN, Gap, downtime, gaps_of
+from ha_report.incident.incident import Incident
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.story.chapters import QUIET
+from ha_report.incident.story.step import Step
 from ha_report.times import SECOND, microseconds
 from reports.answer import Clock
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from ha_report.incident.finding import Finding, Part
-    from ha_report.incident.history.downtime import Gap
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.operations.failure import Failure
-    from ha_report.incident.story.step import Step
-    from reports.report_data import Report
+from reports.report_data import Report
 
 LEAD_IN_US = 60 * SECOND  # what happened this shortly before the first failure belongs to the incident
 

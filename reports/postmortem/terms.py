@@ -1,7 +1,5 @@
 """Explains the cluster's terms that a postmortem uses, in the sense of Pacemaker Explained."""
 
-from __future__ import annotations
-
 import re
 
 from ha_report.translation import Phrase

@@ -1,14 +1,9 @@
 """Which lanes of the timeline show that something happened; the others are folded into one."""
 
-from __future__ import annotations
-
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, dropwhile
-from typing import TYPE_CHECKING
 
 from reports.report_data import Lane
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
 
 _UP = frozenset({"online", "starting"})  # states of a node that only started
 _RUNNING = frozenset({"started", "promoted", "unpromoted"})

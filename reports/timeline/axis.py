@@ -1,7 +1,5 @@
 """The time axis: round times, for minutes as well as for months."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from typing import NamedTuple
 

@@ -1,14 +1,8 @@
 """The timeline under the headline: the few lanes that show the incident, at the time of the headline."""
 
-from __future__ import annotations
+from datetime import datetime, timedelta
 
-from datetime import timedelta
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from reports.report_data import Lane, Timeline
+from reports.report_data import Lane, Timeline
 
 MOST_NODES, MOST_LANES = 2, 4
 _NODE_TROUBLE = frozenset(

@@ -3,24 +3,24 @@
 Where there are too many bars and marks, short and close ones are merged, so that a timeline of months has a bounded size.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
-from datetime import timedelta
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from datetime import datetime, timedelta
 from itertools import chain, product
 from string import ascii_uppercase
-from typing import TYPE_CHECKING
 
 from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import placement
-from ha_report.incident.model import Evidence
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Evidence, Source
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.phrases import listed
 from ha_report.numerals import natural
 from ha_report.times import instant, microseconds
+from reports.event_table import EventRow, EventTable
 from reports.formatting import message_text
-from reports.report_data import Bar, Lane, Timeline
+from reports.report_data import Bar, Lane, Mark, Timeline
 from reports.timeline.affected import fold_quiet, with_members
 from reports.timeline.decisions import decision_marks
 from reports.timeline.density import density_of
@@ -37,15 +37,6 @@ from reports.timeline.missing_lines import missing_lines
 from reports.timeline.node_lanes import node_bars, node_spans
 from reports.timeline.outages import outage_bars
 from reports.timeline.resource_lanes import LaneData, resource_lanes
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping, Sequence
-    from datetime import datetime
-
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Source
-    from reports.event_table import EventRow, EventTable
-    from reports.report_data import Mark
 
 UNNAMED = frozenset({"(null)"})  # in logs of Pacemaker, a node whose name is not known yet
 MOST_BARS = 3_000

@@ -1,18 +1,12 @@
 """Lines from a node that left to the resources that it ran: they show why those stopped."""
 
-from __future__ import annotations
-
 from collections import defaultdict
-from datetime import timedelta
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator, Sequence
+from datetime import datetime, timedelta
+from typing import NamedTuple
 
+from reports.report_data import Lane
 from reports.timeline.affected import with_members
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-    from datetime import datetime
-
-    from reports.report_data import Lane
 
 _LEFT = frozenset({"lost", "fenced", "cut-off", "standby"})  # states in which a node stops running its resources
 _SOON = timedelta(seconds=30)  # a node that goes into standby stops its resources one after the other

@@ -3,26 +3,19 @@
 The plans of a cluster that starts are left out, as they answer no failure.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
-from typing import TYPE_CHECKING
+from collections.abc import Mapping, Sequence
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of
-from ha_report.incident.history.stays import placement
+from ha_report.incident.history.stays import Stay, placement
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.time_index import TimeIndex
 from ha_report.times import SECOND, instant, microseconds
 from reports.report_data import Mark
 from reports.timeline.marks import LONGEST_QUOTE
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from ha_report.incident.history.stays import Stay
-    from ha_report.incident.incident import Incident
 
 _ROLE = when_used(
     r"\b(?:Started|Stopped|Promoted|Unpromoted|Master|Slave) (?=\S)"

@@ -3,24 +3,18 @@
 All lines count, also those that no pattern knows, as a burst of any lines is worth a look.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from datetime import datetime
 from itertools import accumulate, count
 from operator import add, sub
-from typing import TYPE_CHECKING
 
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Event, InputFile
 from ha_report.interpolation import before_each, between
 from ha_report.times import microseconds
 from reports.report_data import Density
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-    from datetime import datetime
-
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Event, InputFile
 
 BINS = (180, 1_080, 6_480)  # each a multiple of the one before
 FEW_LOGS = 32  # with more logs, lines are counted at every 72nd border only, and interpolated between them

@@ -1,25 +1,19 @@
 """Positions of the bars and marks: in percent of the timeline's width, so that it fits any screen without a script."""
 
-from __future__ import annotations
-
 import math
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from datetime import date, datetime
 from functools import lru_cache
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from ha_report.incident.model import Source
+from ha_report.incident.model import Evidence, Source
 from ha_report.translation import Phrase
 from reports.control_characters import one_line
 from reports.formatting import clock_text
+from reports.report_data import Bar, Density, Lane, Mark, Timeline
 from reports.timeline.affected import number_of_resources, with_members
 from reports.timeline.axis import Tick, ticks
 from reports.timeline.marks import GRAVITY
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator, Sequence
-    from datetime import date, datetime
-
-    from ha_report.incident.model import Evidence
-    from reports.report_data import Bar, Density, Lane, Mark, Timeline
 
 EDGE = 1.2  # percent left free on both sides for marks at the very end; timeline_axis.js has the same
 OUTSIDE = 0.3  # percent: a bar that goes on beyond the visible time ends so far behind the edge

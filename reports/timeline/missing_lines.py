@@ -4,18 +4,13 @@ A quiet log is no sign of that: a cluster in which nothing changes writes nothin
 another node reports on what this one did at that time, or where it restarts without having stopped.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
-from typing import TYPE_CHECKING
 
 from ha_report.incident.event_lookups import between, events_of, written_by
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Event
 from ha_report.times import SECOND, instant
 from reports.report_data import Bar
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Event
 
 _NEAR = 60 * SECOND  # clocks of nodes differ, and some logs have no fractions of a second
 _ACTIVITY = ("operation-result", "action-requested", "node-state")  # what others write about an active node

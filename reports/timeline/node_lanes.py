@@ -1,25 +1,19 @@
 """Lanes of nodes: the states of each node over time, and when it was in standby or the DC."""
 
-from __future__ import annotations
-
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.history.model import Membership, NodePeriod, Span
 from ha_report.incident.history.nodes import dc_times
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Evidence, Source
 from ha_report.incident.time_index import TimeIndex
 from ha_report.times import instant
 from reports.report_data import Bar
 
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping, Sequence
-
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Evidence, Source
-
-    Lines = Mapping[Source | None, Evidence]
+Lines = Mapping[Source | None, Evidence]
 
 _DRAWN_AS = {Membership.LEFT: Membership.SHUT_DOWN, Membership.PENDING: Membership.STARTING}
 

@@ -1,27 +1,21 @@
 """Bars of resources that did not run as they should: nowhere, on two nodes at once, or possibly on a node."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import accumulate
-from typing import TYPE_CHECKING
 
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.downtime import gaps_of
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import doubles, doubtful_periods
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Evidence, Source
 from ha_report.times import instant
 from reports.report_data import Bar
 
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping, Sequence
-
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Evidence, Source
-
-    Lines = Mapping[Source | None, Evidence]
-    NamedBar = tuple[str, Bar]  # the name of the resource, and the bar
+Lines = Mapping[Source | None, Evidence]
+NamedBar = tuple[str, Bar]  # the name of the resource, and the bar
 
 
 NOT_RUNNING = ("down", "unsure", "disabled", "removed")  # states of a resource without a node, the gravest first

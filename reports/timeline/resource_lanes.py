@@ -4,28 +4,23 @@ The lane of a group or clone sums up its members: the node that runs the group, 
 and the node that has it promoted.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections import defaultdict
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import datetime
+from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import CLONES, agent_of, parents_of, states_of
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.stays import Stay, placement
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Evidence, Source
 from ha_report.incident.resource_names import base_name
 from ha_report.times import instant
 from reports.report_data import Bar, Lane, Mark
 from reports.timeline.outages import NOT_RUNNING, uncovered
 
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping, Sequence
-    from datetime import datetime
-
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Evidence, Source
-
-    Stays = Mapping[str, Sequence[Stay]]  # by resource
+Stays = Mapping[str, Sequence[Stay]]  # by resource
 
 
 class LaneData(NamedTuple):

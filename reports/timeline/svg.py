@@ -6,27 +6,32 @@ timeline_words.html.j2.
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import date, datetime
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from markupsafe import Markup, escape
 
+from ha_report.incident.model import Evidence
 from reports.formatting import clock_text
+from reports.report_data import Bar, Lane, Mark
 from reports.timeline.brief import brief_timeline
-from reports.timeline.connections import connections
-from reports.timeline.layout import TOP, WITH_NODE_LETTER, duration_text, evidence_text, first_row, span_text
+from reports.timeline.connections import Connection, connections
+from reports.timeline.layout import (
+    TOP,
+    WITH_NODE_LETTER,
+    Box,
+    ShownMark,
+    Text,
+    TimelineLayout,
+    duration_text,
+    evidence_text,
+    first_row,
+    span_text,
+)
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator, Sequence
-    from datetime import date, datetime
-
-    from ha_report.incident.model import Evidence
-    from reports.report_data import Bar, Lane, Mark
-    from reports.timeline.connections import Connection
-    from reports.timeline.layout import Box, ShownMark, Text, TimelineLayout
-
-    SentenceMacro = Callable[..., str]  # of the template; it escapes what it prints
+SentenceMacro = Callable[..., str]  # of the template; it escapes what it prints
 
 _SNAPSHOT_SIGNS = {"online": "✓", "offline": "✕"}  # of a node that only one snapshot shows, for no length of time
 _HATCHED = ("possibly", "unsure", "twice", "silent", "unclean", "busy", "parted")

@@ -3,19 +3,13 @@
 Each column shows the most severe state or event of its time.
 """
 
-from __future__ import annotations
-
-from datetime import timedelta
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Mapping, Sequence
+from datetime import datetime, timedelta
+from typing import NamedTuple
 
 from reports.control_characters import one_line
 from reports.language import ENGLISH, Language
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-    from datetime import datetime
-
-    from reports.report_data import Lane, Timeline
+from reports.report_data import Lane, Timeline
 
 COLUMNS, NAMES = 60, 16  # on a terminal of 80 columns
 MOST_NODES, MOST_RESOURCES = 8, 10  # lines

@@ -4,8 +4,6 @@ A form of export only finds the entries.  Viewers list the newest first (`gcloud
 Loki's query_range), several streams one after the other, or in no order.
 """
 
-from __future__ import annotations
-
 import marshal
 from array import array
 from collections.abc import Callable, Iterable, Iterator, Sequence

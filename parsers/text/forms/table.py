@@ -1,7 +1,5 @@
 """Finds the entries in tables that log viewers export: Kibana, Graylog, Splunk, Loki, journal viewers, spreadsheets."""
 
-from __future__ import annotations
-
 import csv
 from collections.abc import Iterator
 from functools import lru_cache
