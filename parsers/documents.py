@@ -211,7 +211,7 @@ def _parsed_cib(data: bytes) -> tuple[xml_tree.Document, Moment | None]:
     from parsers.configuration import cib_snapshot  # noqa: PLC0415 - as above
 
     tree = xml_tree.parse(data)
-    return tree, tree.root and cib_snapshot.moment_of(tree.root)
+    return tree, cib_snapshot.moment_of(tree.root) if tree.root else None
 
 
 LARGEST = 64 << 20  # bytes that are read; real ones have some kilobytes

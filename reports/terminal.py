@@ -116,7 +116,7 @@ def failure_lines(group: FailureGroup, report: Report, terminal: Terminal) -> It
 def other_findings(report: Report, terminal: Terminal, *, everything: bool) -> Iterator[str]:
     """Yield title and cause of the other findings, and the titles of mere advice."""
     say = terminal.say
-    told = report.verdict.cause if report.verdict.is_healthy else ""
+    told = (report.verdict.cause or "") if report.verdict.is_healthy else ""
     findings = [each for each in report.other_findings if each not in report.advice and each.title not in told]
     if findings:
         yield from terminal.heading(say("Also found"))

@@ -65,7 +65,7 @@ def program(window: Window, only: Collection[str] | None = None, key: str = "") 
     "logs" and the name of any log stand for all logs, and "NAME/" for a folder.  What is named is collected even from a slow
     node.  Files get checksums only with a `key`.
     """
-    phases = {}
+    phases: dict[str, tuple[Item, ...]] = {}
     for name, rows in collected_items.PHASES.items():
         phases |= {"audit": (_NEEDS,)} if window.for_audit and name == "needs" else {}
         phases[name] = _chosen(rows, window.quick, only)

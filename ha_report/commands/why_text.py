@@ -183,7 +183,7 @@ class Page:
                 for source in finding.evidence[:3]
             ]
             for number, step in enumerate(all_steps(finding, self._nodes)[0], 1):
-                lines += step_lines(number, step, self._terminal)
+                lines += step_lines(step._replace(number=number), self._terminal)
             lines.append("")
         return "\n".join(lines[:-1])
 

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
+from ha_report import demo
 from ha_report.commands.main import main
 from tests.placement.cibs import ONLINE, cib, operation, primitive, started, state
 from tests.placement.elements import ran
@@ -109,6 +110,13 @@ def test_without_a_cib_it_says_what_is_missing(tmp_path):
     done = why(log, "app")
     assert done.exit_code != 0
     assert "pe-input-*.bz2" in done.output
+
+
+def test_without_a_cib_it_prints_the_finding_with_numbered_steps():
+    done = why(demo.path("nic") / "node02/pacemaker.log", "r_ip")
+    assert done.exit_code == 0
+    assert "r_ip could not start on node02" in done.output
+    assert "\n  1. " in done.output
 
 
 def test_a_constraint_is_named_by_its_id_once(banned):
