@@ -21,6 +21,7 @@ from ha_report.diagnosis.advice.tools_and_versions import (
     package_version,
     shells,
 )
+from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.nodes.members_left import name_of
 from ha_report.knowledge.model import Effect
@@ -185,7 +186,8 @@ def require_quorum(incident: Incident) -> Iterator[str]:
     With two nodes, none has a majority alone.  So corosync first needs the setting two_node, or a quorum device.
     Heartbeat and corosync 1 have neither.
     """
-    if len(known_nodes(incident)) > _TWO:
+    stacks = (file.facts for file in incident.facts if isinstance(file.facts, StackFacts))
+    if len(known_nodes(incident)) > _TWO or any(facts.two_node or facts.device_votes for facts in stacks):
         yield Phrase("Make a partition without quorum stop its resources:")
         yield from set_property(incident, "no-quorum-policy", "stop")
     elif _has_votequorum(incident):
