@@ -7,6 +7,7 @@ from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import Command, agent_log, look_closer, watch
+from ha_report.diagnosis.advice.logs_and_checks import has_log
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis, Status
 from ha_report.diagnosis.investigation.statements import Origin, Statement
 from ha_report.incident.claim import Depth, Tested
@@ -21,6 +22,7 @@ from ha_report.incident.nodes.node_paths import has_fixed_content, is_program
 from ha_report.incident.operations.failures import is_logged
 from ha_report.incident.phrases import clock, listed
 from ha_report.incident.service_names import is_one_of
+from ha_report.incident.system_facts import ConfigFile
 from ha_report.incident.trouble import TroubleKind
 from ha_report.incident.troubles import UNKNOWN_FENCE_AGENT
 from ha_report.translation import Phrase
@@ -253,11 +255,10 @@ def _remedy(incident: Incident, explanation: Explanation, frame: Frame, own: tup
         return *frame.before, *(() if is_cure else advice), *fault.fix, *frame.after
     steps = (*frame.before, *known.fix, *(own if known.time_helps else frame.after)) if known else own
     spoken = headline or (known.said if known and known.row and not known.row.restates else None)
-    if (
-        spoken
-        and trouble.resource
-        and (spoken.origin is Origin.SERVICE or (spoken.source and spoken.source.file in incident.gathered))
-    ):
+    is_read = has_log(incident, trouble.node, trouble.time_us) or (
+        spoken and (spoken.origin is Origin.SERVICE or (spoken.source and spoken.source.file in incident.gathered))
+    )
+    if trouble.resource and is_read:
         steps = _without(agent_log(incident, trouble.resource), steps)
     first = (*advice, *(fault.fix if fault else ()))
     reason = headline or explanation.reason
@@ -268,7 +269,7 @@ def _remedy(incident: Incident, explanation: Explanation, frame: Frame, own: tup
         elif known.row and known.row.restates and reason.origin is Origin.SERVICE and not known.time_helps:
             steps = *frame.before, *frame.after
         if known is None or steps == (*frame.before, *frame.after):
-            first = first or _about(trouble, reason)
+            first = first or _about(incident, trouble, reason)
     # The steps after a failed stop protect the data, and stay first.
     kept = len(frame.before) if steps[: len(frame.before)] == frame.before else 0
     kept = kept or sum(trouble.operation == "stop" and not step.endswith(":") for step in steps[:1])
@@ -293,14 +294,23 @@ def _advice(explanation: Explanation) -> tuple[str, ...]:
     return ()
 
 
-def _about(trouble: Trouble, reason: Statement) -> tuple[str, ...]:
+def _about(incident: Incident, trouble: Trouble, reason: Statement) -> tuple[str, ...]:
     """Return the step for a reason of which the files show no more."""
     message = Message.of(reason.words.rstrip("!"))
     words = {"node": trouble.node or Phrase("the node"), "words": message.words}
     paths = [path for path in message.paths if has_fixed_content(path) and not is_program(path)]
     if paths and Error.EXHAUSTED not in message.errors:
         return (Phrase('On {node}, correct {paths}. The error is "{words}".', paths=listed(paths), **words),)
+    if files := [file.path for file in _own_files(incident, trouble)]:
+        return (Phrase('On {node}, look in {paths} for the setting behind "{words}".', paths=listed(files), **words),)
     return (Phrase('On {node}, correct the setting or file behind "{words}".', **words),)
+
+
+def _own_files(incident: Incident, trouble: Trouble, *, only_protected: bool = False) -> list[ConfigFile]:
+    """Return the first configuration files that have the name of the service."""
+    files = config_files(incident, trouble.node or "").values()
+    own = (file for file in files if any(is_one_of(part, trouble.speakers) for part in file.path.split("/")))
+    return [file for file in own if file.is_protected or not only_protected][:_MOST_OTHER_FAULTS]
 
 
 def _not_gathered(incident: Incident, explanation: Explanation) -> Iterator[Part]:
@@ -308,11 +318,7 @@ def _not_gathered(incident: Incident, explanation: Explanation) -> Iterator[Part
     trouble = explanation.trouble
     if explanation.fault or explanation.cause.status is Status.SHOWN or not trouble.lasts or not trouble.node:
         return
-    files = [
-        file
-        for path, file in config_files(incident, trouble.node).items()
-        if file.is_protected and any(is_one_of(part, trouble.speakers) for part in path.split("/"))
-    ][:_MOST_OTHER_FAULTS]
+    files = _own_files(incident, trouble, only_protected=True)
     if files:
         sentence = Phrase(
             "The bundle lacks the text of {paths}, which only some accounts may read. collect --service-config all gathers it.",
@@ -322,7 +328,7 @@ def _not_gathered(incident: Incident, explanation: Explanation) -> Iterator[Part
 
 
 def _without(search: Command, steps: tuple[str, ...]) -> tuple[str, ...]:
-    """Return the steps without the one that searches the cluster's log: the service wrote its reason elsewhere."""
+    """Return the steps without the one that searches the cluster's log: the files have that log, or the reason."""
     place = steps.index(search) if search in steps else 0
     if not place or any(isinstance(step, Command) for step in (steps[place - 1], *steps[place + 1 : place + 2])):
         return steps

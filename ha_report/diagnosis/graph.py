@@ -13,14 +13,18 @@ from math import inf
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.confidence import rank_of
+from ha_report.diagnosis.investigation.hypothesis import Basis
 from ha_report.diagnosis.subjects import affected_nodes, affected_resources, explained_failures, failures_of_each
 from ha_report.incident.claim import Depth, Topic
+from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.operations.failure import Failure
+from ha_report.incident.lines.named_things import Message
+from ha_report.incident.nodes.node_paths import from_the_top
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.resource_names import base_name
 from ha_report.knowledge.base import daemon_symptoms, links
+from ha_report.times import microseconds
 
 if TYPE_CHECKING:
     from ha_report.diagnosis.rule import Rule
@@ -127,24 +131,35 @@ def repeats(claims: Claims, rules: Mapping[str, Rule]) -> Iterator[Edge]:
 
 
 def foreshadowed(incident: Incident, claims: Claims) -> Iterator[Edge]:
-    """Yield an edge from a failed start to the failed monitor before it on that node, if both have the same cause."""
+    """Yield an edge from a failed start or stop to the failed monitor before it on that node, if both have the same cause."""
     known = failures(incident)
-    monitors: dict[tuple[str | None, ...], int] = {}
-    starts: list[tuple[int, list[Failure]]] = []
-    for (number, finding), numbers in zip(claims.items(), failures_of_each(incident, claims.values()), strict=True):
-        failed = [known[each] for each in numbers]
-        if len(failed) == 1 and failed[0].operation == "monitor" and not failed[0].is_probe and _cause_of(finding):
-            monitors[failed[0].resource, failed[0].node, _cause_of(finding)] = number
-        elif failed and all(failure.operation == "start" for failure in failed):
-            starts.append((number, failed))
-    for source, failed in starts:
-        key = (failed[0].resource, claims[source].node, _cause_of(claims[source]))
-        if key in monitors and 0 <= _seconds_between(claims[monitors[key]], claims[source]) <= _TOGETHER_S:
-            yield Edge(source, Relation.FORESHADOWED, monitors.pop(key))
+    explained = dict(zip(claims, failures_of_each(incident, claims.values()), strict=True))
+    monitors: dict[tuple[str | None, str | None], list[int]] = defaultdict(list)
+    for number, own in explained.items():
+        if own and (first := known[min(own)]).operation == "monitor" and not first.is_probe:
+            monitors[first.resource, first.node].append(number)
+    for source, own in explained.items():
+        if {known[each].operation for each in own} in ({"start"}, {"stop"}):
+            earlier = monitors[known[min(own)].resource, claims[source].node]
+            for target in earlier:
+                if len(explained[target] - own) == 1 and _foreshadows(claims[target], claims[source]):
+                    earlier.remove(target)
+                    yield Edge(source, Relation.FORESHADOWED, target)
+                    break
+
+
+def _foreshadows(monitor: Finding, later: Finding) -> bool:
+    is_inherited = any(each.is_chosen and each.basis == Basis.EARLIER.value for each in later.claim.tested)
+    is_same = _cause_of(monitor) is not None and _cause_of(monitor) == _cause_of(later)
+    return (is_inherited or is_same) and 0 <= _seconds_between(monitor, later) <= _TOGETHER_S
 
 
 def _cause_of(finding: Finding) -> str | None:
-    return finding.claim.faulty or finding.symptom
+    return finding.claim.faulty or finding.symptom or next(iter(_messages(finding)), None)
+
+
+def _messages(finding: Finding) -> list[str]:
+    return [part.words for part in finding.parts if part.words]
 
 
 def _seconds_between(first: Finding, second: Finding) -> float:
@@ -153,11 +168,14 @@ def _seconds_between(first: Finding, second: Finding) -> float:
 
 
 def causes(incident: Incident, claims: Claims) -> Iterator[Edge]:
-    """Yield an edge to each claim from the surest other one that a link of the knowledge base names as its cause."""
+    """Yield an edge to each claim from the surest other one that is its cause, by a link or by a thing that it names."""
+    by_thing: dict[tuple[str | None, str], list[int]] = defaultdict(list)
     by_id: dict[str | None, list[int]] = defaultdict(list)
     for number, finding in claims.items():
         by_id[finding.rule].append(number)
         by_id[finding.symptom].append(number)
+        for thing in _broken_things(incident, finding):
+            by_thing[finding.node, thing].append(number)
     for target, effect in claims.items():
         found = [
             source
@@ -167,10 +185,34 @@ def causes(incident: Incident, claims: Claims) -> Iterator[Edge]:
             for source in by_id.get(name, ())
             if source != target and TESTS[link.test](incident, claims[source], effect)
         ]
+        needed = (source for thing in _needed_things(effect) for source in by_thing.get((effect.node, thing), ()))
+        found += [source for source in needed if _was_broken_then(claims[source], effect)]
         if found:
             yield Edge(
                 min(found, key=lambda source: (rank_of(claims[source].confidence), source)), Relation.CAUSES, target
             )
+
+
+def _broken_things(incident: Incident, finding: Finding) -> list[str]:
+    """Return the mount point or address that a failed resource provides, and the thing that is proved to be faulty."""
+    if finding.severity != "error" or finding.claim.topic is not Topic.FAULT:
+        return []
+    parameters = parameters_of(incident, base_name(finding.resource or "")) or {}
+    return [thing for thing in (parameters.get("directory"), parameters.get("ip"), finding.claim.faulty) if thing]
+
+
+def _needed_things(finding: Finding) -> Iterator[str]:
+    """Yield the addresses and paths in the messages of a failure without a proved fault, and the folders above the paths."""
+    for message in map(Message, _messages(finding) if finding.resource and not finding.claim.faulty else ()):
+        yield from map(str, message.addresses)
+        yield from (part for path in message.paths for part in from_the_top(path) if part != "/")
+
+
+def _was_broken_then(cause: Finding, effect: Finding) -> bool:
+    """A monitor can notice a fault some time after a service has."""
+    is_over = effect.time is not None and (cause.claim.over_us or inf) < microseconds(effect.time)
+    is_near = -_CLOCKS_S <= _seconds_between(cause, effect) <= _TOGETHER_S
+    return cause.resource != effect.resource and is_near and not is_over
 
 
 def as_deep_as(cause: Finding, effect: Finding) -> Finding:

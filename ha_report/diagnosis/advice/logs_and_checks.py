@@ -30,6 +30,7 @@ _RUN_BY_CRM_RESOURCE = ("ocf", "lsb")  # classes of agents that it can run
 DETAIL_LOG = "/var/log/pacemaker/pacemaker.log"
 # Pacemaker 1.1 writes to corosync's log if corosync.conf names one, as Red Hat's and Debian's do.
 _LOGS_OF_1_1 = ("/var/log/pacemaker.log", "/var/log/cluster/corosync.log", "/var/log/corosync/corosync.log")
+SYSTEM_LOGS = ("/journal.log", "/syslog", "/messages")
 KERNEL = "_TRANSPORT=kernel"  # for journalctl; its --dmesg shows nothing from before the last boot
 # Agents whose monitor only looks, by heartbeat/* of resource-agents.  Many others act: that of controld reboots the node,
 # Raid1 adds disks again, mysql and pgsql set promotion scores, VirtualDomain writes to the CIB.
@@ -70,8 +71,7 @@ def look_closer(incident: Incident, resource: str, node: str | None, time_us: in
     if checks := check(incident, resource):
         yield Phrase("Run the agent's own checks on {node}:", node=node or Phrase("the node"))
         yield from (command.on(node) for command in checks)
-    logs = (entry for entry in incident.inputs if entry.node == node and entry.logs(time_us))
-    is_read = any(entry.path in incident.gathered or entry.logs((time_us or 0) - _WHOLE_RUN) for entry in logs)
+    is_read = has_log(incident, node, time_us)
     if not is_read:
         yield Phrase(
             "Search the log on {node} for {resource}{at}:",
@@ -81,7 +81,7 @@ def look_closer(incident: Incident, resource: str, node: str | None, time_us: in
         )
         yield agent_log(incident, resource).on(node)
     kind, _, unit = (agent_of(incident, resource) or "").partition(":")
-    if kind == "systemd":
+    if kind == "systemd" and not has_log(incident, node, time_us, *SYSTEM_LOGS):
         if is_read:
             yield Phrase("Read the journal of its unit on {node}:", node=node)
         yield journal(incident, time_us, "--unit", unit).on(node)
@@ -92,6 +92,16 @@ def look_closer(incident: Incident, resource: str, node: str | None, time_us: in
             node=node,
             at=Phrase(" at {time}", time=clock(time_us)) if time_us is not None else "",
         )
+
+
+def has_log(incident: Incident, node: str | None, time_us: int | None, *names: str) -> bool:
+    """Say whether the files have what a node logged during an operation; with `names`, in a log that is called so."""
+    logs = (entry for entry in incident.inputs if entry.node == node and entry.logs(time_us))
+    return any(
+        entry.path in incident.gathered or entry.logs((time_us or 0) - _WHOLE_RUN)
+        for entry in logs
+        if entry.path.endswith(names or "")
+    )
 
 
 def agent_log(incident: Incident, resource: str) -> Command:

@@ -12,9 +12,9 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.cache import per_incident
 from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.lines.quotes import NEARBY_LINES
 from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_at, stamp_of, stamps_of
-from ha_report.incident.lines.system_log import system_lines
-from ha_report.incident.model import Evidence, Source
+from ha_report.incident.model import Evidence
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.run_periods import last_good_stay
 from ha_report.incident.phrases import shortened
@@ -29,8 +29,8 @@ if TYPE_CHECKING:
 _REACTION = 30 * SECOND  # from a failed monitor to the begin of the stop that it causes
 _SLACK_S, _LONGEST_S = 2, 30  # from a job to the monitor that finds the service dead, beyond its interval and at all
 _ZONE_STEP_S = 900
-_MOST_DEATHS, _MOST_JOB_LINES = 5, 5000
-_LOGS_OF_CRON = ("syslog", "messages", "cron", "cron.log")
+_MOST_DEATHS, _MOST_JOB_LINES, _MOST_STRETCHES = 5, 5000, 20
+_LOGS_OF_CRON = ("syslog", "messages", "cron", "cron.log", "journal.log")
 _CRON = when_used(r"(?i)\bCROND?\[\d+\]: \(\S+\) CMD \((?P<job>.+)\)")
 _ANY_JOB = when_used(r" CMD \(|: Starting ")
 _TIMER = when_used(r"systemd\[1\]: Starting (?P<job>.+?)(?: - .*|\.\.\.)$")  # jobs.txt has only the units of timers
@@ -99,8 +99,7 @@ def _jobs(incident: Incident, trouble: Trouble, time_us: int) -> Iterator[tuple[
     zones_s = {0, *(round(seconds / _ZONE_STEP_S) * _ZONE_STEP_S for seconds in ahead)}
     clocks = [Stamp((time_us // SECOND + zone_s) % DAY_S, None) for zone_s in zones_s]
     days = {stamp_at(time_us, incident.zone).day, stamp_at(time_us).day, None}
-    of_cron = system_lines(incident, trouble.node, time_us, _CRON)
-    for line in (*of_cron, *_listed_jobs(incident, trouble.node)):
+    for line in _job_lines(incident, trouble):
         written, found = stamp_of(line.text), _CRON.search(line.text) or _TIMER.search(line.text)
         if (
             written
@@ -112,12 +111,18 @@ def _jobs(incident: Incident, trouble: Trouble, time_us: int) -> Iterator[tuple[
 
 
 @per_incident
-def _listed_jobs(incident: Incident, node: str | None) -> list[Evidence]:
-    """Return the lines on jobs in jobs.txt, and those of cron at the end of a system log, which may have no event."""
-    found: list[Evidence] = []
+def _job_lines(incident: Incident, trouble: Trouble) -> list[Evidence]:
+    """Return the lines on jobs: those of cron around the failure and at the end of a system log, and all of jobs.txt."""
+    quotes = incident.quotes
+    stretches = [(file, line - NEARBY_LINES, line + NEARBY_LINES, _CRON) for file, line in trouble.sources]
     for file in incident.inputs:
         is_list = file.format == "system-jobs"
-        if file.node == node and file.skipped is None and (is_list or posixpath.basename(file.path) in _LOGS_OF_CRON):
-            end = Source(file.path, max(file.lines, 1))
-            found += incident.quotes.matching(end, _MOST_JOB_LINES, _ANY_JOB if is_list else _CRON)
-    return found
+        if file.node == trouble.node and (is_list or posixpath.basename(file.path) in _LOGS_OF_CRON):
+            stretches.append((file.path, file.lines - _MOST_JOB_LINES, file.lines, _ANY_JOB if is_list else _CRON))
+    return [
+        line
+        for file, first, last, pattern in stretches[-_MOST_STRETCHES:]
+        if last <= _MOST_JOB_LINES or not quotes.only_from_the_beginning(file, [(first, last)])
+        for line in quotes.stretch(file, max(first, 1), last)
+        if pattern.search(line.text) and incident.fields_of(line.text).node in (None, trouble.node)
+    ]

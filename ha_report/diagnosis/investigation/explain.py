@@ -17,7 +17,6 @@ from ha_report.incident.finding import Aspect
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import Level, Weight, clause_of, is_general, is_mentioned
 from ha_report.incident.operations.failure_wording import reported_reason
-from ha_report.incident.phrases import clock
 from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.knowledge.model import FAULT, OPEN_CAUSE
 from ha_report.translation import Phrase
@@ -91,14 +90,10 @@ def _of_earlier(incident: Incident, trouble: Trouble, confidence: str) -> Hypoth
     if found is None or found.cause.basis is Basis.RULE or found.cause.status is Status.OPEN or _restates(found.cause):
         return None
     cause = found.cause
-    sentence = Phrase(
-        "The cluster was stopping it because its monitor had failed at {time}.", time=clock(found.trouble.time_us)
-    )
     return cause._replace(
         basis=Basis.EARLIER,
         confidence=OPEN_CAUSE if confidence == OPEN_CAUSE else "likely",
         clause=Phrase("it had just failed its monitor, as {why}", why=cause.clause),
-        cause=Phrase.joined([sentence, cause.cause]),
         said=cause.said or found.headline,
         row=None,
         time_helps=False,

@@ -18,6 +18,10 @@ if TYPE_CHECKING:
 # What running programs write themselves.
 _WRITTEN = when_used(r"/(?:var/(?!www/)|run/|dev/|proc/|sys/|tmp/)|.*(?:\.(?:pid|log|lock|state|sock)$|/logs?/)")
 _PASSING = when_used(r"/(?:(?:var/)?run|dev|proc|sys)/|.*\.(?:pid|lock|state|sock)$")
+# Directories of the system; with their usual owner and mode, a new ctime means nothing.
+_OF_SYSTEM = when_used(
+    r"(?:/(?:etc|usr|var|opt|srv|lib|lib64|s?bin|libexec|local|share|log|spool|cache|systemd|system))+"
+)
 # Commands that only read, and shells, as sudo does not log what is typed into them.
 _READS = when_used(
     r"(?:cat|less|more|head|tail|[ez]?grep|zcat|ls|stat|df|du|ps|top|ss|netstat|lsof|id|true|test|dmesg|journalctl|diff"
@@ -54,7 +58,8 @@ def _files(facts: SystemFacts) -> Iterator[Change]:
             continue
         if status.kind == "file" and not _WRITTEN.match(status.path):
             yield Change(modified_us, FILE, "modified", status.path, sources=(status.source,))
-        if changed_us is not None and changed_us > modified_us + SECOND:
+        is_as_shipped = _access(status) == "root:root 0755" and _OF_SYSTEM.fullmatch(status.path)
+        if changed_us is not None and changed_us > modified_us + SECOND and not is_as_shipped:
             yield Change(changed_us, FILE, CHANGED, status.path, after=_access(status), sources=(status.source,))
 
 

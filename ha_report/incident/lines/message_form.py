@@ -15,9 +15,7 @@ _SEARCHED = 2048  # characters of a message
 _STAMP = when_used(r"^(?:[\d\[\]:/ ._-]|\b[A-Z][a-z]{2}\b|(?<=\d:)[A-Z] |(?<=\d)T){0,40}?(?<![\d:])\d{1,2}:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?(?: \d{4}(?=\])| [A-Z]{3,4}(?= \[))?\]?:?\s+")  # fmt: skip
 _TAGS = when_used(r"^(?:\[[^\]]{0,40}\]:?\s+|\d+#\d+: |\(\d+\) : |\d+ (?=\[)|[#*] |[a-z]+\d\| |1\d{9}: |\(\w+\.c[.:]\d+\) |(?:LOG|ERROR|FATAL|PANIC|CRIT|CRITICAL|SEVERE|WARNING|WARN|INFO):?\s+)+")  # fmt: skip
 # Agents log several lines of a program as one; a date or a level shows where the next began.
-_NEXT_LINE = when_used(
-    r"\s(?=\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d:\d\d\S* (?:\S+ )?\[)|; (?=\[(?:ALERT|NOTICE|WARNING|ERROR|EMERG)\])"
-)
+_NEXT_LINE = when_used(r"\s(?=\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d:\d\d\S* (?:\S+ )?\[)|; (?=\[[A-Z]{4,8}\])")
 _WRITER = when_used(r"^(?:.{0,40}?\d\d:\d\d:\d\d\S* )?(?:[\w.-]{1,80} )?[\w./-]{1,80}\[\d+\]: ")
 _LEVEL = when_used(
     r"(?=[\[:=<]|\b[ACDEFHINPSWdefinpw])(?:"  # how they all begin; to ask that first is three times as fast
@@ -88,6 +86,12 @@ def level_of(text: str) -> Level:
     """Return the first level that a message names."""
     found = _LEVEL.search(text[:_SEARCHED])
     return Level[found.lastgroup.upper()] if found and found.lastgroup else Level.NONE
+
+
+def grave_lines(text: str) -> list[str]:
+    """Return the lines of a program that were logged as one, without those of a low level unless there are no others."""
+    lines = _NEXT_LINE.split(text)
+    return [line for line in lines if level_of(line) is not Level.LOW] or lines
 
 
 def clause_of(text: str) -> str:

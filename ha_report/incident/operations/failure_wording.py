@@ -3,6 +3,7 @@
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clearest_message, without_traceback
+from ha_report.incident.lines.message_form import grave_lines
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message, lines_of_agent
@@ -25,7 +26,6 @@ _REPORTED = {
     "monitor": Phrase("reported an error during a monitor"),
 }
 # Words that name a cause.  What an agent logs after that is mostly a consequence.
-_NEXT_LEVEL = when_used(r"; (?=\[(?:ALERT|NOTICE|WARNING|ERROR|EMERG)\])")  # the lines of a program, logged as one
 _CAUSE = when_used(
     r"timed? ?out|[Nn]o such|[Nn]ot found|refused|denied|[Pp]ermission|[Uu]nable to connect|[Cc]annot connect|unreachable|already|[Ii]nvalid"
     r"|[Nn]o space|[Rr]ead-only|[Kk]ey verification|not installed|does ?n[o']t exist|missing|expired|corrupt|too (?:old|many)"
@@ -69,8 +69,7 @@ def reported_reason(incident: Incident, failure: Failure) -> str | None:
 
 def _clearest(messages: list[str]) -> str | None:
     """Return the first message that names a cause, else the clearest that is not empty."""
-    lines = (line for message in messages for line in _NEXT_LEVEL.split(message) if not line.startswith("[NOTICE]"))
-    useful = [without_traceback(line) for line in lines if line and not _is_empty(line)]
+    useful = [without_traceback(line) for text in messages for line in grave_lines(text) if not _is_empty(line)]
     return next((message for message in useful if names_cause(message)), clearest_message(useful))
 
 

@@ -187,4 +187,5 @@ TESTS = {
     "program_missing": NamedTest(claims.program_missing),
     "no_space": NamedTest(claims.no_space),
     "no_memory": NamedTest(claims.no_memory),
+    "no_huge_pages": NamedTest(claims.no_huge_pages, ("setting", "file")),
 }

@@ -10,6 +10,8 @@ import posixpath
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
+from ha_report.diagnosis.investigation.faults.settings import service_lines
+from ha_report.diagnosis.investigation.statements import statements_of
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import machine_facts
 from ha_report.incident.model import Source
@@ -19,6 +21,7 @@ from ha_report.incident.nodes.node_lookups import (
     listeners_on,
     mount_of,
     packages_of,
+    sysctl_of,
     unit_of,
 )
 from ha_report.incident.nodes.node_paths import from_the_top, is_program, provider_of, status_of, statuses_of
@@ -31,6 +34,7 @@ if TYPE_CHECKING:
 _UNKNOWN = TestResult(None)
 _NEARLY_FULL = 90  # percent; ext4 keeps the last 5 for root
 _MEMORY = when_used(r"Mem(Total|Available): +(\d{1,15}) kB")
+_NEEDS_HUGE_PAGES = when_used(r"(?i)\S*(?:huge|large)[_-]?pages\W+(?:on|only)\W*")
 _MOST_LINES = 20_000  # of sysstats.txt
 
 
@@ -136,6 +140,18 @@ def no_memory(inquiry: Inquiry) -> TestResult:
     words = {"node": inquiry.node, "size": f"{available // 1024:,}"}
     fact = Phrase("When the files were gathered, {size} MiB were available on {node}.", **words)
     return TestResult(holds=False, fact=fact, sources=(Source(file, line),))
+
+
+def no_huge_pages(inquiry: Inquiry) -> TestResult:
+    """Test whether the service is set to use huge pages, of which the node has none."""
+    reserved = sysctl_of(inquiry.incident, inquiry.node, "vm.nr_hugepages") if _has_facts(inquiry) else None
+    if reserved is None or reserved.value != "0":
+        return TestResult(holds=False)
+    fact = Phrase("{node} has no huge pages reserved (vm.nr_hugepages is 0).", node=inquiry.node)
+    if line := next((line for line in service_lines(inquiry) if _NEEDS_HUGE_PAGES.fullmatch(line.text)), None):
+        return TestResult(True, fact, (line.source, reserved.source), {"setting": line.text, "file": line.path})
+    is_named = any("huge page" in line.words + line.hint for line in statements_of(inquiry.incident, inquiry.trouble))
+    return TestResult(None, fact, (reserved.source,)) if is_named else TestResult(holds=False)
 
 
 def _has_facts(inquiry: Inquiry) -> bool:

@@ -73,7 +73,7 @@ def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
                 yield find(inquiry, path, bearing)
     for text in (*inquiry.messages, *inquiry.context):
         if "ermission denied" in text.words:
-            yield from (_not_run_there(inquiry, path, text) for path in text.paths)
+            yield from (no_exec(inquiry, path) for path in text.paths if _is_run(inquiry, path, text))
     yield from _closed_since(inquiry)
     yield foreign_entries(inquiry)
 
@@ -107,22 +107,25 @@ def _closed_since(inquiry: Inquiry) -> Iterator[Fault | None]:
             yield closed_to_service(inquiry, path)
 
 
-def _not_run_there(inquiry: Inquiry, path: str, message: Message) -> Fault | None:
+def _is_run(inquiry: Inquiry, path: str, message: Message) -> bool:
+    status = status_of(inquiry.incident, inquiry.node, path)
+    if status is None:
+        return is_program(path) or _OF_RUNNING.search(message.words) is not None
+    return status.kind == "file" and bool((status.mode or 0) & _OWNER_RUNS)
+
+
+def no_exec(inquiry: Inquiry, path: str) -> Fault | None:
     """Return the file system of a program, if it is mounted noexec; also one that the cluster has unmounted since."""
     incident = inquiry.incident
     provider, mount = provider_of(incident, path, inquiry.resource), mount_of(incident, inquiry.node, path)
-    status = status_of(incident, inquiry.node, path)
-    is_runnable = status is not None and status.kind == "file" and (status.mode or 0) & _OWNER_RUNS
-    if not (is_runnable or (status is None and (is_program(path) or _OF_RUNNING.search(message.words)))):
-        return None
     options = provider.parameters.get("options", "").split(",") if provider else []
     words = {"path": path, "node": inquiry.node}
     if provider and "noexec" in options:
-        directory, source = provider.parameters.get("directory", ""), provider.source
+        directory, source = provider.parameters.get("directory", ""), provider.parameter_sources.get("options")
         others = ",".join(option for option in options if option != "noexec") or "defaults"
         step = Phrase("Remove noexec from the options of {resource}:", resource=provider.id)
         fix = step, *set_parameter(incident, provider.id, "options", others)
-    elif mount and "noexec" in mount.options:
+    elif mount and "noexec" in mount.options and not provider:
         directory, source = mount.directory, mount.source
         fix = (
             Phrase(
@@ -135,7 +138,7 @@ def _not_run_there(inquiry: Inquiry, path: str, message: Message) -> Fault | Non
         return None
     fact = Phrase("No program can be run from {mount}, whatever its mode is.", mount=directory)
     title = Phrase("{path} is on {mount}, which is mounted noexec", mount=directory, **words)
-    return Fault(Bearing.PROVED, path, title, (inquiry.fact(fact, source),), fix)
+    return Fault(Bearing.PROVED, path, title, (inquiry.fact(fact, source),), fix, kind="no-access")
 
 
 def _paths_of_service(inquiry: Inquiry) -> Iterator[str]:

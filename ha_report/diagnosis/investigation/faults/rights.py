@@ -26,8 +26,8 @@ from ha_report.incident.nodes.node_paths import (
     statuses_of,
 )
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.system_facts import Account
 from ha_report.incident.nodes.unit_setup import unit_name, unit_on
+from ha_report.incident.system_facts import Account
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -100,14 +100,15 @@ def foreign_entries(inquiry: Inquiry) -> Fault | None:
     if account is None or account.uid == 0:
         return None
     paths = [path for message in inquiry.messages for path in message.paths]
-    for row in system_of(inquiry.incident, inquiry.node).folder_entries:
+    rows = system_of(inquiry.incident, inquiry.node).folder_entries  # one for each owner and mode
+    for row in rows:
         folder = status_of(inquiry.incident, inquiry.node, row.folder)
         is_meant = any(is_below(path, row.folder) for path in paths) or not paths
         if is_meant and folder and folder.owner == account.name != row.owner and "w" not in row.mode[4:]:
             words = {"path": row.folder, "owner": row.owner, "account": account.name, "node": inquiry.node}
             fact = Phrase(
                 "{path} belongs to {account}, but {owner} owns {count} of the entries in it on {node}.",
-                count=row.number,
+                count=sum(each.number for each in rows if (each.folder, each.owner) == (row.folder, row.owner)),
                 **words,
             )
             step = Phrase("Give these entries to {account} on {node}:", **words)

@@ -34,6 +34,10 @@ _WORD = when_used(r"[\w/][\w./-]*\w")
 _DISTINCTIVE = when_used(r".*(?:[a-z][_./-][a-z]|[a-z][A-Z]|\d{4}|\d\.\d+\.\d)")  # no word of ordinary prose
 _QUOTED = when_used(r"[\"'`]([\w./-]{3,80})[\"'`]")
 _LINE_NUMBER = when_used(r"(?i)\bline:? (\d{1,6})\b")
+_UNKNOWN = when_used(
+    r"(?i)\b(?:unknown|unrecogni[sz]ed) (?:config\w* )?(?:field|option|directive|keyword|parameter|setting)\W{1,3}([\w.-]*\w)[\"'`]"
+)
+_PART = when_used(r"[A-Z]?[a-z]{4,}")  # of a name such as keystorePassword or huge_pages
 _OLD_VALUE = when_used(r"[\d.]{4,}|[\da-f]*:[\da-f:]+|/.+/.+|[\w-]+(?:\.[\w-]+)+")  # a port, address, path or host
 
 
@@ -44,7 +48,7 @@ def setting_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     yield from _differences(inquiry, {line.path for line in lines})
     for message in inquiry.messages if inquiry.node == inquiry.trouble.node else ():
         if Error.DENIED not in message.errors:
-            yield from (_rejected(inquiry, *place) for place in _places(message, lines))
+            yield from (_rejected(inquiry, message, *place) for place in _places(message, lines))
     yield _mentioned(inquiry, lines)
 
 
@@ -156,7 +160,10 @@ def _is_named(inquiry: Inquiry, difference: LineDifference) -> bool:
 
 def _names(message: Message, word: str) -> bool:
     if _DISTINCTIVE.match(word):
-        return has_word(message.words, word) or ("_" in word and has_word(message.words, word.replace("_", " ")))
+        ending = "" if "/" in word or "." in word else " ".join(_PART.findall(word)[-2:]).lower()
+        return any(
+            has_word(message.words, each) for each in (word, word.replace("_", " "), ending if " " in ending else word)
+        )
     return word in (*_QUOTED.findall(message.words), *map(str, message.ports))
 
 
@@ -212,7 +219,7 @@ def _places(message: Message, lines: Sequence[ConfigLine]) -> list[tuple[str, in
     return [(named[0], int(number[1]))] if len(named) == 1 else []
 
 
-def _rejected(inquiry: Inquiry, path: str, number: int) -> Fault | None:
+def _rejected(inquiry: Inquiry, message: Message, path: str, number: int) -> Fault | None:
     """Return the line of a configuration file that a message names."""
     if not has_fixed_content(path) or is_below(path, *_OF_PROGRAMS) or path.endswith(_SCRIPTS):
         return None
@@ -228,6 +235,15 @@ def _rejected(inquiry: Inquiry, path: str, number: int) -> Fault | None:
         )
     step = Phrase('Correct line {line} of {path} on {node}: "{text}".', node=inquiry.node, **_words(line))
     title = Phrase('it rejects line {line} of {path}, "{text}"', **_words(line))
+    if unknown := _UNKNOWN.search(message.words):
+        title = Phrase('line {line} of {path} has "{name}", which it does not know', name=unknown[1], **_words(line))
+        step = Phrase(
+            'Correct the spelling of "{name}" in line {line} of {path} on {node}. If it is right, the installed software'
+            " lacks it: remove the setting, or install the version or module that has it.",
+            name=unknown[1],
+            node=inquiry.node,
+            **_words(line),
+        )
     parts = *where_set(inquiry, line), *_new_siblings(inquiry, path)
     return Fault(Bearing.NAMED, path, title, parts, (step,), only_locates=True)
 

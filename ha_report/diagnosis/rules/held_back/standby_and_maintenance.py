@@ -60,7 +60,7 @@ def nodes_in_standby(incident: Incident) -> Iterator[Finding]:
             if by_failure
             else Phrase("It joins in standby whenever Pacemaker starts there: PCMK_node_start_state says so.") + went
             if any(event.reason == "environment" for event in events)
-            else Phrase("An administrator requested this; nothing failed.{went}", went=went),
+            else Phrase("An administrator requested this.{went}", went=went),
             node=node.name,
             time=utc(since.time_us) if since else None,
             evidence=(

@@ -50,7 +50,6 @@ _NOT_EXECUTABLE = when_used(r"unable to execute file|Cannot execute '[^']+': Per
 _MENTIONS_ABSENCE = when_used(
     r"not found|not installed|not exist|n't exist|missing|[Nn]o \S+ (?:script|unit|binary|program)|No such"
 )
-_OF_PARAMETER = when_used(r"(?i)param|option|argument|OCF_RESKEY|valid|not set|must|required|mandatory")
 
 
 def agent_missing(incident: Incident) -> Iterator[Finding]:

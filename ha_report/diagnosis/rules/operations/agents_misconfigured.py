@@ -27,7 +27,6 @@ from ha_report.diagnosis.build_finding import (
 )
 from ha_report.diagnosis.investigation.address_attempts import attempt_of
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.operations.agents import _OF_PARAMETER
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.addresses import is_address
 from ha_report.incident.configuration_lookups import agent_of, parameters_of, resource_of
@@ -43,6 +42,7 @@ from ha_report.translation import Phrase
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
+_OF_PARAMETER = when_used(r"(?i)param|option|argument|OCF_RESKEY|valid|not set|must|required|mandatory")
 _COMMON = 4  # shorter names and values can be in a sentence by chance
 # Messages of agents that name the wrong parameter.
 _PARAMETERS = (
@@ -163,9 +163,8 @@ def _correct(incident: Incident, resource: str, name: str | None, reason: str) -
         yield Phrase("Correct the parameter {name}:", name=name)
         yield from set_parameter(incident, resource, name, "VALUE")
     elif reason and (agent_of(incident, resource) or "").startswith(SERVICE_CLASSES):  # these have no parameters
-        yield Phrase("Fix the error that the agent reports{where}.", where="")
+        return
     elif reason and not _OF_PARAMETER.search(reason):  # agents also return 6 for a state that no node can start from
-        yield Phrase("Fix the error that the agent reports{where}.", where="")
         yield Phrase("This shows how {resource} is configured:", resource=resource)
         yield show_resource(incident, resource)
     else:

@@ -278,7 +278,7 @@ def _look_closer(incident: Incident, failure: Failure) -> Iterator[str]:
             "The agent rejects its configuration, so another stop would also fail. Correct the parameter first."
         )
     elif failure.operation == "stop":
-        yield Phrase("Fix what keeps it from stopping. After the clean-up, the cluster retries the stop.")
+        yield Phrase("After the clean-up, the cluster retries the stop.")
 
 
 RULES = (

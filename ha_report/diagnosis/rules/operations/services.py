@@ -11,8 +11,9 @@ from collections.abc import Iterator
 from functools import partial
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import journal, networking
+from ha_report.diagnosis.advice import journal, look_closer, networking
 from ha_report.diagnosis.advice.failed_primary import steps_for_data
+from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.build_finding import (
     Conclusion,
     clean_up,
@@ -271,6 +272,9 @@ def _command_to_end(incident: Incident, trouble: Trouble) -> Change | None:
 
 def _why_ended(incident: Incident, failures: list[Failure]) -> Iterator[str]:
     first = failures[0]
+    if has_log(incident, first.node, first.time_us, *SYSTEM_LOGS):
+        yield from look_closer(incident, first.resource, first.node, first.time_us)
+        return
     yield Phrase(
         "Read the service's own log on {node} around {time}, and the kernel log:",
         node=listed(failure.node or Phrase("its node") for failure in failures),

@@ -167,7 +167,6 @@ def _why_silent(incident: Incident, failures: list[Failure]) -> Conclusion:
         sources=tuple(runs),
         remedy=(
             *look_closer(incident, first.resource, first.node, first.time_us),
-            Phrase("Read the service's own log as well."),
             *clean_up(incident, failures),
         ),
         references=("OCF resource agent API: 1, OCF_ERR_GENERIC, tells nothing but that it failed",),

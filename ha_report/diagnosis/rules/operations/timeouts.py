@@ -19,7 +19,7 @@ from ha_report.diagnosis.build_finding import (
 )
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.impact.fenced_nodes import blocked_or_fenced
-from ha_report.diagnosis.investigation.leads import is_stuck, last_progress, leads_of
+from ha_report.diagnosis.investigation.leads import has_given_up, is_stuck, last_progress, leads_of
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.operations.simultaneous_failures import failed_alike
 from ha_report.files.safe_regex import when_used
@@ -75,7 +75,7 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
     busy = [] if in_vain else _busy(incident, first, limit)
     load = () if in_vain else (*_stalls(incident, failures), *quotes(incident, busy[:2]))
     progress = None if in_vain else last_progress(incident, trouble)
-    places = () if reason else sources_of(first)[:1]
+    places = () if reason or has_given_up(incident, trouble) else sources_of(first)[:1]
     logged = [line for place in places for line in last_lines(incident, first.resource, place)][-2:]
     has_clue = bool(reason or busy or leads_of(incident, trouble))
     working = Phrase("The service was still busy: {words}.", words=progress.words) if progress else ""

@@ -9,17 +9,17 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import repairs, set_parameter, system, units
+from ha_report.diagnosis.advice import repairs, system, units
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault
-from ha_report.diagnosis.investigation.faults.paths import missing_path, other_content
+from ha_report.diagnosis.investigation.faults.paths import missing_path, no_exec, other_content
 from ha_report.diagnosis.investigation.faults.rights import wrong_rights
 from ha_report.diagnosis.investigation.faults.software import missing_account
 from ha_report.diagnosis.investigation.faults.units.sandbox import hidden_path
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import OF_RUN, JournalLine, UnitInquiry
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model import OcfRc
-from ha_report.incident.nodes.node_lookups import first_missing, mount_of, unit_of
-from ha_report.incident.nodes.node_paths import cluster_links, is_below, is_volatile, provider_of, status_of
+from ha_report.incident.nodes.node_lookups import first_missing, unit_of
+from ha_report.incident.nodes.node_paths import cluster_links, is_below, is_volatile, status_of
 from ha_report.incident.nodes.unit_setup import OWN_FOLDERS, paths_in, unit_on
 from ha_report.incident.system_facts import UnitSetting
 from ha_report.times import SECOND
@@ -322,7 +322,7 @@ def _not_executed(case: UnitInquiry, program: str | None, error: str, line: Jour
     if fault := hidden_path(case, program, Bearing.PROVED):
         return fault
     if Error.DENIED in errors:
-        rights = _no_exec(case, program) or wrong_rights(inquiry, program, Bearing.PROVED)
+        rights = no_exec(inquiry, program) or wrong_rights(inquiry, program, Bearing.PROVED)
         return _through(case, rights, command) if rights else None
     status = status_of(inquiry.incident, case.node, program)
     if status is None or not status.exists or case.written_us(program) > line.time_us + SECOND:
@@ -344,30 +344,3 @@ def _not_executed(case: UnitInquiry, program: str | None, error: str, line: Jour
     if other := other_content(inquiry, program, Bearing.PROVED):
         return other._replace(title=title, parts=(fact, *other.parts), kind=OF_RUN)
     return Fault(Bearing.PROVED, program, title, (fact,), fix, kind=OF_RUN)
-
-
-def _no_exec(case: UnitInquiry, program: str) -> Fault | None:
-    """Return the option noexec of the file system that holds a program, be it one that the cluster mounts."""
-    inquiry = case.inquiry
-    provider = provider_of(inquiry.incident, program, inquiry.resource)
-    options = provider.parameters.get("options", "").split(",") if provider else []
-    if provider and "noexec" in options:
-        folder, others = (
-            provider.parameters.get("directory", ""),
-            ",".join(word for word in options if word != "noexec"),
-        )
-        words = {"provider": provider.id, "folder": folder}
-        fact = inquiry.fact(
-            Phrase("{provider} mounts {folder} with noexec.", **words), provider.parameter_sources.get("options")
-        )
-        step = Phrase("Remove noexec from the options of {provider}:", **words)
-        fix = step, *set_parameter(inquiry.incident, provider.id, "options", others or "defaults")
-    elif (mount := mount_of(inquiry.incident, case.node, program)) and "noexec" in mount.options and not provider:
-        words = {"folder": mount.directory, "node": case.node}
-        folder = mount.directory
-        fact = inquiry.fact(Phrase("On {node}, {folder} is mounted with noexec.", **words), mount.source)
-        fix = (Phrase("Move the program elsewhere, or mount {folder} on {node} without noexec.", **words),)
-    else:
-        return None
-    title = Phrase("{path} is on a file system that is mounted with noexec", path=program)
-    return Fault(Bearing.PROVED, folder, title, (fact,), fix, kind="no-access")

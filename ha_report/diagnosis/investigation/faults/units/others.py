@@ -73,7 +73,7 @@ def failed_dependency(case: UnitInquiry) -> Fault | None:
     if reason:
         text = clause_of(reason.words)
         title = Phrase("{title}: {why}", title=title, why=text)
-        fix = (Phrase("Fix the error that {unit} reports on {node}.", **words),)
+        fix = (Phrase('On {node}, correct the setting or file behind "{words}".', node=case.node, words=text),)
         deeper = closest(path_faults(case.inquiry._replace(messages=(Message.of(text),), context=())))
         if deeper and deeper[0].bearing is Bearing.PROVED and case.inquiry.trouble.lasts is not False:
             parts, fix = [*parts, *deeper[0].parts], deeper[0].fix or fix
