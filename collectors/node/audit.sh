@@ -7,6 +7,8 @@
 #
 # Sources: systemd.exec(5), systemd.unit(5), execve(2) on scripts, ldd(1), openssl-x509(1), proc(5).
 
+# shellcheck disable=SC2030,SC2031,SC2020  # the callees of a loop run in its subshell; tr maps several characters to one
+
 : "${work=}" "${value=}" "${agent_file=}" "${remote_folders=}" "${automatic_folders=}"
 
 # shellcheck disable=SC2034  # for paths.sh
@@ -69,6 +71,7 @@ needs_of_unit() {
         WorkingDirectory RuntimeDirectory StateDirectory LogsDirectory CacheDirectory Requires Requisite BindsTo |
         while IFS='=' read -r unit_key unit_value; do
             set -f
+            # shellcheck disable=SC2046  # the files of /proc have no blanks in their names
             case $unit_key:$unit_value in
             *:) ;;
             Id:*) [ -n "${2-}" ] || grep -l -F "/$unit_value" $(set +f; echo /proc/[0-9]*/cgroup) | processes_in ;;
@@ -82,6 +85,8 @@ needs_of_unit() {
                 for unit_word in $unit_value; do echo "made $unit_top/${unit_word%%:*}"; done ;;
             EnvironmentFiles:/*'(ignore_errors=no)' | WorkingDirectory:/*)
                 case $unit_value in *[*?[]*) ;; *) printf 'required %s\n' "${unit_value% (*}" ;; esac ;;
+            Exec*:*/mkdir\ * | Exec*:*/install\ *)
+                for unit_word in $unit_value; do case $unit_word in /*) echo "made $unit_word" ;; esac; done ;;
             Exec*:*'path=/'*'ignore_errors=no'*) unit_value=${unit_value#*path=}; printf 'program %s\n' "${unit_value%% ;*}" ;;
             FragmentPath:* | DropInPaths:*)  # Pacemaker adds one of its own while the unit runs
                 for unit_word in $unit_value; do
@@ -123,6 +128,7 @@ existing_files() {
         case $existing in
         /etc/ssl* | /etc/pki* | /etc/default | /etc/sysconfig | /etc/init.d | /etc/rc* | /etc/systemd* | */bin | */sbin) ;;
         /etc/*) files_in "$existing" '*' 'deeper deeper' | sed 's/^/file /' ;;
+        /var/log/*) files_in "$existing" '*.log' '' | head -n 10 | sed 's/^/file /' ;;
         /opt/* | /srv/www/* | /var/www/* | /usr/local/*/*) files_in "$existing" '*' deeper | head -n 30 | sed 's/^/file /' ;;
         esac
     done
@@ -138,7 +144,7 @@ needs_of_files() {
         esac
         [ ! -f "$file_path" ] || is_remote "$file_path" || printf '%s %s\n' "$file_kind" "$file_path"
     done | head -n $most_read | while read -r file_kind file_path; do
-        [ ! -x "$file_path" ] && [ "$file_kind" != program ] || needs_of_program "$file_path" </dev/null >&6
+        if [ -x "$file_path" ] || [ "$file_kind" = program ]; then needs_of_program "$file_path" </dev/null >&6; fi
         read_file "$file_path" head -c 65536 </dev/null | grep -I -v '^[[:space:]]*[#;]'
     done 6>"$work/of-programs.$need_id" | needs_of_text
     cat "$work/of-programs.$need_id"
@@ -162,7 +168,8 @@ needs_of_program() {
     *python*:*)
         lines_with '^ *\(import\|from\) ' "$1" | sed 's/ import .*//; s/^ *[a-z]* //' | tr -cs 'A-Za-z0-9_' '\n' | sort -u |
             while read -r program_word; do
-                [ -z "$program_word" ] || for program_folder in "${1%/*}" /usr/lib*/python3*/*-packages /usr/local/lib*/python3*/*-packages; do
+                [ -z "$program_word" ] || for program_folder in "${1%/*}" "${program_head%/bin/*}"/lib*/python3*/*-packages \
+                    /usr/local/lib*/python3*/*-packages; do
                     printf '%s\n' "$program_folder/$program_word/__init__.py" "$program_folder/$program_word.py"
                 done
             done ;;
@@ -197,7 +204,7 @@ certificates_and_processes() {
             last_value=$(read_file "$last_path" openssl x509 -noout -enddate </dev/null) &&
                 echo "certificate $(date -d "${last_value#*=}" +%s) $last_path" ;;
         *.pid | */pid)
-            last_value=$(read_file "$last_path" head -n 1 </dev/null | tr -cd 0-9)
+            last_value=$(work='' read_file "$last_path" head -n 1 </dev/null | tr -cd 0-9)
             [ -z "$last_value" ] || echo "/proc/$last_value/comm" | processes_in ;;
         esac
     done

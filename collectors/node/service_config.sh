@@ -256,6 +256,7 @@ configured_paths() {
 } 2>/dev/null
 
 # Several items need the text, so it is read once.
+# shellcheck disable=SC2031  # see read_configuration
 service_configurations() {
     if [ -e "$work/configurations" ]; then cat "$work/configurations"; return; fi
     all_configurations | tee "$work/configurations.${lane-}" && mv "$work/configurations.${lane-}" "$work/configurations"

@@ -93,6 +93,27 @@ def test_what_is_stale_on_the_spare_is_named(name, tmp_path):
     assert [bool(re.match(expected, problem)) for problem in found] == [True], found
 
 
+@pytest.mark.parametrize(("address", "is_named"), [("192.0.2.1", True), ("192.0.2.50", False)])
+def test_a_configuration_that_listens_on_an_address_of_one_node_is_named(address, is_named, tmp_path):
+    nodes = {"node01": HOME | {"sockets.txt": HOME["sockets.txt"].replace("0.0.0.0:8080", f"{address}:8080")}}
+    files = {
+        f"{node}/{name}": text.replace("workers = 4", f"listen = {address}")
+        for node, own in (nodes | {"node02": files_of(2)}).items()
+        for name, text in own.items()
+    }
+    found = told(rehearsed(tmp_path, CIB, files))
+    assert ["which only node01 has" in problem for problem in found] == [True] * is_named
+
+
+def test_a_route_that_the_cluster_sets_is_not_missing(tmp_path):
+    group = GROUP.replace(UNIT, service("way", "Route", destination="198.51.100.0/24") + UNIT)
+    spare = files_of(2) | {"ip_route.txt": "192.0.2.0/24 dev eth0 proto kernel scope link\n"}
+    files = {
+        f"{node}/{name}": text for node, own in (("node01", HOME), ("node02", spare)) for name, text in own.items()
+    }
+    assert told(rehearsed(tmp_path, cib(group, states=[running("fs", "ip", "way", "app")]), files)) == []
+
+
 def test_what_differs_on_purpose_is_no_problem(tmp_path):
     own_pair = OTHER_KEY, ("paths.txt", "a-c", "a-d")
     tuning = ("sysctl.txt", "swappiness = 10", "swappiness = 60")

@@ -9,14 +9,17 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.advice import networking, system
 from ha_report.diagnosis.investigation.faults.addresses import address_faults
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.incident.addresses import ADDRESS_AGENTS
-from ha_report.incident.configuration_lookups import machine_facts
+from ha_report.diagnosis.investigation.faults.settings import has_word
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.addresses import ADDRESS_AGENTS, addresses
+from ha_report.incident.config_differences import config_files
+from ha_report.incident.configuration_lookups import agent_type, configurations, machine_facts
 from ha_report.incident.lines.named_things import Message
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_lookups import host_entry
-from ha_report.incident.nodes.node_network import bare_name, ip_of, network_at
+from ha_report.incident.nodes.node_network import bare_name, ip_of, network_at, network_of
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.nodes.service_needs import hosts_named, listeners, ports_of
+from ha_report.incident.nodes.service_needs import hosts_named, listeners, needs_of, ports_of
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
@@ -24,6 +27,7 @@ if TYPE_CHECKING:
     from ha_report.incident.system_facts import Setting
 
 _ANY_ADDRESS = ("0.0.0.0", "[::]", "*", "::")  # noqa: S104 - as ss prints them
+_LISTENS = when_used(r"(?i)listen|bind|interface")
 
 
 def stale_network(inquiry: Inquiry) -> Iterator[Fault | None]:
@@ -34,12 +38,44 @@ def stale_network(inquiry: Inquiry) -> Iterator[Fault | None]:
         return
     for port in ports_of(inquiry.incident, inquiry.peers[0], inquiry.resource):
         yield _taken(inquiry, port)
+        yield _bound_to_home(inquiry, port.address.strip("[]"))
         yield _firewall(inquiry, str(port.port))
     hosts = [host for host, _, _ in hosts_named(inquiry.incident, inquiry.peers[0], inquiry.resource)]
     hosts = [host for host in dict.fromkeys(hosts) if host.partition(".")[0] not in (inquiry.node, *inquiry.peers)]
     named = address_faults(inquiry._replace(context=tuple(map(Message, hosts))))
-    yield from (fault._replace(kind=fault.kind or "no-route") for fault in named if fault)
+    yield from (
+        fault._replace(kind=fault.kind or "no-route")
+        for fault in named
+        if fault and not _is_routed(inquiry, fault.thing)
+    )
     yield from (_other_address(inquiry, host) for host in hosts)
+
+
+def _is_routed(inquiry: Inquiry, address: str) -> bool:
+    """Say whether a resource of the cluster sets the route to an address."""
+    resources = (each for configured in configurations(inquiry.incident) for each in configured.resources)
+    routes = (each.parameters.get("destination", "") for each in resources if agent_type(each.agent) == "Route")
+    networks = (network_of(*route.partition("/")[::2]) for route in routes)
+    return (ip := ip_of(address)) is not None and any(network and ip in network for network in networks)
+
+
+def _bound_to_home(inquiry: Inquiry, address: str) -> Fault | None:
+    """Return a line that has the service listen on an address that stays with the node where it runs."""
+    incident, node = inquiry.incident, inquiry.node
+    own, good = (network_at(incident, each, None) for each in (node, inquiry.peers[0]))
+    if own is None or good is None or own.holds(address) or not good.holds(address):
+        return None
+    if any(ip_of(other) == ip_of(address) for _, other in addresses(incident)):
+        return None
+    needed = {need.thing for need in needs_of(incident, node, inquiry.resource, "file", "required")}
+    lines = (line for path, file in config_files(incident, node).items() if path in needed for line in file.lines)
+    used = next((line for line in lines if has_word(line.text, address) and _LISTENS.search(line.text)), None)
+    if used is None:
+        return None
+    words = {"path": used.path, "node": node, "peer": inquiry.peers[0], "address": address}
+    fact = Phrase("{path} on {node} has the service listen on {address}, which only {peer} has.", **words)
+    step = Phrase("In {path} on {node}, replace {address} with the address of the service or of that node.", **words)
+    return Fault(Bearing.NEARBY, address, "", (inquiry.fact(fact, used.source),), (step,), kind="other-setting")
 
 
 def _interface(inquiry: Inquiry, node: str) -> Interface | None:

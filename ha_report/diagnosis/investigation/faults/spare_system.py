@@ -14,7 +14,7 @@ from ha_report.incident.constraints import tied_to
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_lookups import account_of, packages_of, sysctl_of
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.nodes.service_needs import account_names, needs_of
+from ha_report.incident.nodes.service_needs import account_names, needs_of, ports_of
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
 
@@ -209,6 +209,9 @@ def _sysctls(inquiry: Inquiry, names: dict[str, bool]) -> Iterator[Fault]:
     for name, is_lower_worse in names.items():
         own, good = (sysctl_of(inquiry.incident, node, name) for node in (inquiry.node, inquiry.peers[0]))
         if not (own and good and own.value.isdecimal() and good.value.isdecimal()) or own.value == good.value:
+            continue
+        ports = ports_of(inquiry.incident, inquiry.peers[0], inquiry.resource) if name.endswith("port_start") else []
+        if ports and min(row.port for row in ports) >= int(own.value):
             continue
         if (int(own.value) < int(good.value)) == is_lower_worse:
             differs = inquiry.difference(_other_setting(inquiry, own, good), own.source, good.source)
