@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice import cleanup, watch
 from ha_report.diagnosis.advice.failed_primary import steps_for_data
@@ -19,6 +19,7 @@ from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.present import end_of_failures, is_forgotten, may_still_run
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.operations.failure import Failure
@@ -27,9 +28,6 @@ from ha_report.incident.operations.failures import failures, lines_of_agent, res
 from ha_report.incident.phrases import listed
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _MOST_EVIDENCE = 12
 _AGENT_LINES = 3  # quoted for each failure

@@ -1,7 +1,5 @@
 """Chooses the cluster to report on where the files have several, and names the others."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from ha_report.errors import UserError

@@ -1,13 +1,7 @@
 """How sure a finding is: reports show the confidence in its cause, and it ranks by that in what happened."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
+from ha_report.incident.finding import Finding
 from ha_report.knowledge.model import OPEN_CAUSE
-
-if TYPE_CHECKING:
-    from ha_report.incident.finding import Finding
 
 __all__ = ["CONFIDENCES", "OPEN_CAUSE", "rank_of", "with_shown_confidence"]
 

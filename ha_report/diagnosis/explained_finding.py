@@ -1,10 +1,8 @@
 """Puts the explanation of a trouble into words: the title, the labelled parts and the steps of its finding."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import PurePosixPath
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice import Command, agent_log, look_closer, watch
 from ha_report.diagnosis.advice.logs_and_checks import has_log
@@ -14,6 +12,7 @@ from ha_report.incident.claim import Depth, Tested
 from ha_report.incident.config_differences import config_files
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_form import Weight, is_mentioned, shape_of
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.lines.whole_messages import advice_in
@@ -23,13 +22,9 @@ from ha_report.incident.operations.failures import is_logged
 from ha_report.incident.phrases import clock, listed
 from ha_report.incident.service_names import is_one_of
 from ha_report.incident.system_facts import ConfigFile
-from ha_report.incident.trouble import TroubleKind
+from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.incident.troubles import UNKNOWN_FENCE_AGENT
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.trouble import Trouble
 
 _MOST_OTHER_FAULTS = 3  # sentences on them
 _MOST_NODES = 3  # whose lines are quoted

@@ -1,18 +1,13 @@
 """What rules and symptoms conclude, in words: for lists, where their names would not tell enough."""
 
-from __future__ import annotations
-
 import inspect
 import re
 from functools import cache
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.engine import rules
+from ha_report.diagnosis.rule import Rule
 from ha_report.files.safe_regex import when_used
 from ha_report.knowledge.base import cached_by_site, daemon_symptoms, symptoms
-
-if TYPE_CHECKING:
-    from ha_report.diagnosis.rule import Rule
 
 _PLACE = when_used(r"\{(\w+)(?:\|([^{}]*))?\}")
 _BARE = when_used(r"(?<!server )(?<!device )(?<!node )(?<!nodes )\{(\w+)\}")  # not a name that follows its noun

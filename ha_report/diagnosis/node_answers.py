@@ -1,25 +1,19 @@
 """Answers for each resource and node whether it runs there, and why: what `ha-report why` says, as rows for the reports."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.investigation.faults.start import start_faults
 from ha_report.diagnosis.placement_remedies import remedies
 from ha_report.incident.configuration_lookups import primitives_in
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
 from ha_report.incident.node_answers import AnswerReason, ClusterAnswers, NodeAnswer, ResourceAnswers, Statement
+from ha_report.placement.model import Resource
 from ha_report.placement.moments import latest, up_to_date
-from ha_report.placement.reasons.reason import NodeVerdict, Reason
+from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.placement.model import Resource
-    from ha_report.placement.reasons.reason import Answer
 
 # Pairs of resource and node that are explained: a hundred of them take ten milliseconds on the page.
 FEW_ANSWERS = 300  # up to this, all; beyond it, only resources that are held back

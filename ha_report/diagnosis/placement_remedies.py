@@ -1,9 +1,6 @@
 """The commands that change what keeps a resource from a node."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import (
     CLEAN_UP,
@@ -31,12 +28,10 @@ from ha_report.diagnosis.investigation.faults.start import start_faults
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.constraints import BY_DRBD
 from ha_report.incident.history.last_state import cluster_nodes
+from ha_report.incident.incident import Incident
 from ha_report.incident.phrases import listed
+from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.placement.reasons.reason import Reason
 
 _Remedy = Callable[["Incident", "Reason"], Iterable[str]]
 

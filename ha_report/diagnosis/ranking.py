@@ -1,22 +1,23 @@
 """The one ranking of claims.  Every output leads with the first."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
 from enum import IntEnum
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.confidence import rank_of
+from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.subjects import affected_resources
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.event_lookups import END_OF_TIME, cluster_events
+from ha_report.incident.finding import Finding
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.downtime import is_history
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.overtaken import is_quotation_overtaken
 from ha_report.incident.history.present import starts_under_way
 from ha_report.incident.history.service_state import down_resources, impaired_resources
+from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.lost_nodes import tells_loss_of_node
 from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.operations.failures import failures
@@ -24,11 +25,6 @@ from ha_report.incident.operations.old_records import may_all_be_recovered
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.story.chapters import chapters, is_outdated
 from ha_report.times import microseconds
-
-if TYPE_CHECKING:
-    from ha_report.diagnosis.rule import Rule
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.incident import Incident
 
 SEVERITIES = ("error", "warning", "notice")
 _LONG_BEFORE = timedelta(days=2)

@@ -1,10 +1,8 @@
 """Makes one finding of a fault that came back after a long pause, or that the daemons of several nodes report."""
 
-from __future__ import annotations
-
 from collections import defaultdict
+from collections.abc import Iterator, Sequence
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP
 from ha_report.diagnosis.build_finding import LONGEST_PAUSE_US, cleanups
@@ -12,17 +10,13 @@ from ha_report.diagnosis.graph import Claims, Edge, Relation
 from ha_report.diagnosis.subjects import failures_of_each
 from ha_report.incident.claim import Topic
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_form import shape_of
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import date_and_clock, listed
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.operations.failure import Failure
 
 Merged = tuple[Finding, list[Edge]]  # the claim that stays, and an edge from it to each of the others
 

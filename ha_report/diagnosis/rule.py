@@ -1,16 +1,11 @@
 """Defines a rule: a function from the incident to findings, with its description."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from ha_report.incident.claim import Depth, Topic
-
-if TYPE_CHECKING:
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.incident import Incident
+from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident
 
 
 @dataclass(frozen=True)

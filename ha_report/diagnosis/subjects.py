@@ -1,24 +1,19 @@
 """What a claim is about: the resources and nodes that it affects, and the failed operations that it explains."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
-from typing import TYPE_CHECKING
 
 from ha_report.incident.claim import Topic
+from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.history.model import Cause
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.waiting import waiting_for
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.resource_names import base_name
-
-if TYPE_CHECKING:
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.incident import Incident
 
 
 def affected_resources(incident: Incident, finding: Finding) -> frozenset[str]:

@@ -1,23 +1,18 @@
 """The trace of a diagnosis: each claim with its hypotheses and edges, and why it led or lost."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from enum import Enum
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.confidence import CONFIDENCES, with_shown_confidence
+from ha_report.diagnosis.engine import Diagnosis
 from ha_report.diagnosis.ranking import SEVERITIES, Rank
 from ha_report.diagnosis.subjects import affected_resources
 from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident
 from ha_report.times import utc
-
-if TYPE_CHECKING:
-    from ha_report.diagnosis.engine import Diagnosis
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.incident import Incident
 
 
 def trace_of(incident: Incident, diagnosis: Diagnosis, claims: Sequence[Finding]) -> Iterator[str]:

@@ -1,11 +1,8 @@
 """Puts the graph into words: how often a claim was repeated, what caused it, and what no claim tells."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from itertools import islice
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.diagnosis.confidence import OPEN_CAUSE, with_shown_confidence
@@ -18,8 +15,9 @@ from ha_report.diagnosis.investigation.network_cards import pasted_card_fault
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.listing import last_status
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_form import Weight, is_mentioned
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.quorum import needs_quorum
@@ -28,10 +26,6 @@ from ha_report.incident.resource_names import base_name
 from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.incident import Incident
 
 _OF_NETWORK = (Topic.SPLIT, Topic.NETWORK, Topic.LOST_NODE)
 _OF_ERROR = when_used(r"(?i)\b(?:emerg|crit|fatal|err(?:or)?|warn(?:ing)?|stderr|kernel|failed|can't|cannot|unable)\b")

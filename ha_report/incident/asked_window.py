@@ -1,7 +1,5 @@
 """The window that --from and --to ask for.  A time of day means today, or the logs' last day if today lies outside them."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta, timezone, tzinfo
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The result of an audit: the rehearsed failures with what becomes of each service, and the problems that were found."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from datetime import datetime
 from enum import Enum

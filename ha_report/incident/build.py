@@ -1,7 +1,5 @@
 """Builds the incident from the rows that the parsers made."""
 
-from __future__ import annotations
-
 from datetime import timedelta, timezone
 
 from ha_report.files.rotation import file_order
@@ -12,14 +10,7 @@ from ha_report.incident.history.hidden_resources import add_failed_and_inactive
 from ha_report.incident.history.listing import last_status, listed_nodes, listed_resources
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
 from ha_report.incident.lines.quotes import Quotes
-from ha_report.incident.model import (
-    ClusterFacts,
-    Event,
-    FailCount,
-    FailedOperation,
-    InputFile,
-    Snapshot,
-)
+from ha_report.incident.model import ClusterFacts, Event, FailCount, FailedOperation, InputFile, Snapshot
 from ha_report.incident.nodes.leftover_nodes import strangers_among, without_leftovers
 from ha_report.incident.operations.attribute_agent_lines import attributed
 from ha_report.incident.operations.failed_operations import failed_operations

@@ -3,19 +3,14 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Configuration
 from ha_report.incident.configuration_lookups import CLONES, primitives_in, resource_of
+from ha_report.incident.incident import Incident, Readings
 from ha_report.incident.model import ResourceState, Snapshot
 from ha_report.incident.resource_names import base_name
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from ha_report.incident.incident import Incident, Readings
 
 _ADDRESS = when_used(r"[\d.:]+")
 

@@ -1,7 +1,5 @@
 """The result of a check: whether something in the cluster's set-up will make the next failover fail."""
 
-from __future__ import annotations
-
 from enum import Enum
 from typing import NamedTuple
 

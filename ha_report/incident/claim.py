@@ -1,7 +1,5 @@
 """A claim: what a finding says, as data.  All decisions read the claim, and none reads the finding's sentences."""
 
-from __future__ import annotations
-
 from enum import Enum, IntEnum
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Finds DC, stack, quorum and versions in logs alone, for incidents without a status output."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 
 from ha_report.incident.model import ClusterFacts, Event

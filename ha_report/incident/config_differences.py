@@ -4,16 +4,14 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
+from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.node_network import network_at
 from ha_report.incident.nodes.node_system import system_of
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.system_facts import ConfigFile, ConfigLine
+from ha_report.incident.system_facts import ConfigFile, ConfigLine
 
 _KEY = when_used(r"[^\s=:]*")
 _TOKEN = when_used(r"[\w.-]+")

@@ -1,7 +1,5 @@
 """Parts of sentences: lists of names, numbers with a noun, times of day, and messages of agents."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from functools import reduce

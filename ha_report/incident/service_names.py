@@ -1,17 +1,12 @@
 """The names under which the service of a resource logs."""
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from pathlib import PurePosixPath
-from typing import TYPE_CHECKING
 
 from ha_report.incident.configuration_lookups import agent_type, parameters_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.unit_setup import programs_of_unit
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 SERVICE_CLASSES = ("systemd", "service", "lsb")
 # Programs that log under another name than their unit, in the packages of Debian, Red Hat and SUSE.

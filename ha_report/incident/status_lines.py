@@ -1,16 +1,11 @@
 """Finds the lines of the last status output that show something, as proof."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING
 
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence, NodeState, Snapshot, Source
 from ha_report.incident.nodes.fence_devices import fence_devices
 from ha_report.incident.resource_names import has_name
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 
 def line_of(incident: Incident, name: str, *words: str) -> tuple[Evidence, ...]:

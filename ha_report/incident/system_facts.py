@@ -3,8 +3,6 @@
 Each row has its `source`.  A missing row proves nothing: what was looked for and not found has a row that says so.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from ha_report.incident.model import Source

@@ -1,7 +1,5 @@
 """Finds the rows that touch a time without looking at all of them: a long log has thousands of stays and periods."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterable
 from itertools import accumulate

@@ -1,17 +1,13 @@
 """A trouble: anything that went wrong, with what it takes to look for its cause."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import Enum
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import agent_type
 from ha_report.incident.model import Event, Source
-
-if TYPE_CHECKING:
-    from ha_report.incident.operations.failure import Failure
+from ha_report.incident.operations.failure import Failure
 
 
 class Period(NamedTuple):

@@ -1,9 +1,6 @@
 """Makes troubles of failed operations, and of what else the files report."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
@@ -11,17 +8,15 @@ from ha_report.incident.configuration_lookups import agent_of, agent_type
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.overtaken import is_overtaken
 from ha_report.incident.history.stays import stays_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes import fence_devices
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import lines_of_agent
 from ha_report.incident.operations.run_periods import period_of
 from ha_report.incident.service_names import service_names
 from ha_report.incident.trouble import Period, Trouble, TroubleKind
 from ha_report.times import SECOND, microseconds
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.operations.failure import Failure
 
 UNKNOWN_FENCE_AGENT = "stonith:fence_unknown"
 _SCRIPT = when_used(r"/resource\.d/+[\w.-]+/+([\w.-]+)")

@@ -1,7 +1,5 @@
 """Tells which real name was meant by one that is one letter off."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from itertools import takewhile
 from operator import eq

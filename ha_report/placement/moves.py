@@ -1,14 +1,13 @@
 """Finds each decision of the cluster to start, stop or move a resource, and why it decided so."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import primitives_in
 from ha_report.incident.event_lookups import distinct_events, events_of
 from ha_report.incident.history.stays import moves as moves_of_history
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Source
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.story.step import Step
@@ -19,9 +18,6 @@ from ha_report.placement.reasons.explain import Explainer, units_of
 from ha_report.placement.reasons.reason import NodeVerdict, Reason, Situation
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _NEAR = 5 * SECOND  # between the scheduler's input and the log lines about its decision
 _SOON = 120 * SECOND  # between a cause and the decision that follows, with a fencing between them

@@ -5,19 +5,14 @@ Constraints name the clone of a resource: pcs refuses a resource that is inside 
 Sources: crm(8); pcs(8).
 """
 
-from __future__ import annotations
-
 from shlex import quote
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.shell_syntax import for_each_shell
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version
 from ha_report.incident.configuration_lookups import clone_of, is_promotable
+from ha_report.incident.incident import Incident
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _PROMOTED = (0, 11)  # pcs: the role is "Promoted", and was "master"
 

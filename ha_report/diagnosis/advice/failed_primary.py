@@ -4,21 +4,16 @@ Sources: PostgreSQL's documentation on failover (26.3) and pg_rewind; `pgsql_not
 `pgsql_promote()` in heartbeat/pgsql of resource-agents.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.fixed_commands import databases
 from ha_report.incident.configuration_lookups import parameters_of, states_of
 from ha_report.incident.event_lookups import END_OF_TIME, between, results_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import PROMOTED, OcfRc
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.operations.failure import Failure
 
 _POSTGRESQL = ("pgsql", "pgsqlms")
 

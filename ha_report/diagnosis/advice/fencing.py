@@ -3,23 +3,18 @@
 Sources: daemons/fenced and tools/stonith_admin.c of Pacemaker; the options that agents of fence-agents list with --help.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from shlex import quote
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.nodes import set_property, watch
 from ha_report.diagnosis.advice.resources import show_resource
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_1_0, pacemaker_version
 from ha_report.incident.configuration_lookups import agent_of, parameters_of, properties_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fence_devices import fence_devices, host_map
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 # Parameters of fence agents, by their old and new names, with the same option on the command line.
 _OPTIONS = {

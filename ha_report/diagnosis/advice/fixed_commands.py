@@ -1,7 +1,5 @@
 """The commands of `ha_report/knowledge/data/commands/`, for rules: `system.DISKS` is `disks` of system.toml."""
 
-from __future__ import annotations
-
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.knowledge.base import commands
 

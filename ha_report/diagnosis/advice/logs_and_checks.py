@@ -4,24 +4,19 @@ Sources: tools/crm_resource_runtime.c, lib/common/logging.c and mcp/corosync.c o
 systemd.time(7).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from shlex import quote
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, has_systemd, is_1_0, is_debian, is_heartbeat
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.phrases import clock
 from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _BEFORE = 120 * SECOND
 _AFTER = 60 * SECOND

@@ -3,11 +3,8 @@
 Sources: crm(8); pcs(8); Pacemaker Explained, "Cluster Options"; corosync's votequorum(5).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from shlex import quote
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.fixed_commands import cluster, cluster_daemons, networking, repairs
@@ -23,12 +20,10 @@ from ha_report.diagnosis.advice.tools_and_versions import (
 )
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import known_nodes
+from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.members_left import name_of
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _CRM_VERBS = {"unstandby": "online", "unmaintenance": "ready"}
 _TWO = 2

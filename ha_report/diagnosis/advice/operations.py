@@ -3,11 +3,8 @@
 Sources: crm(8); pcs(8).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from shlex import quote
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.resources import show_resource
@@ -15,10 +12,8 @@ from ha_report.diagnosis.advice.shell_syntax import for_each_shell, pcs_for, set
 from ha_report.diagnosis.advice.tools_and_versions import package_version, shells
 from ha_report.incident.configuration import ConfiguredOperation
 from ha_report.incident.configuration_lookups import resource_of
+from ha_report.incident.incident import Incident
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _SET_OPERATION = (4, 2, 1)  # crmsh: "configure set" knows operations
 

@@ -4,22 +4,18 @@ During a running instance, such a command can mount a file system twice, start a
 That destroys data.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from shlex import quote
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.fixed_commands import databases
 from ha_report.diagnosis.advice.nodes import watch
 from ha_report.diagnosis.advice.resources import cleanup, locate, start, stop
 from ha_report.incident.configuration_lookups import clone_of, parameters_of
+from ha_report.incident.incident import Incident
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 
 class Step(NamedTuple):

@@ -3,10 +3,7 @@
 Sources: tools/crm_resource.c of Pacemaker 1.0 to 3.0; crm(8); pcs(8); Pacemaker Explained for the effects.
 """
 
-from __future__ import annotations
-
 from shlex import quote
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.restarts import is_fence_device, restart_warning
@@ -14,11 +11,9 @@ from ha_report.diagnosis.advice.shell_syntax import for_each_shell, pcs_for, set
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version, shells
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import configurations, parameters_of, parents_of, resource_of, states_of
+from ha_report.incident.incident import Incident
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 # Meta attributes of clones, which are often mistaken for parameters of the agent.
 CLONE_ATTRIBUTES = (

@@ -3,18 +3,13 @@
 Sources: pcs/cli/routing/stonith.py and check_is_not_stonith() of pcs 0.9 to 0.12.
 """
 
-from __future__ import annotations
-
 from shlex import quote
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.restarts import is_fence_device
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version, shells
+from ha_report.incident.incident import Incident
 from ha_report.knowledge.model import Effect
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _STONITH_META = (0, 11, 3)  # pcs: "stonith meta" and "stonith op"; from 0.12 on, "resource" refuses fence devices
 

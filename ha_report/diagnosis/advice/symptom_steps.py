@@ -1,18 +1,13 @@
 """Makes sentences and commands of the steps in a symptom's remedy, for the cluster at hand."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.command_type import Command, filled_in, is_command, real
+from ha_report.incident.incident import Incident
 from ha_report.knowledge.base import commands
 from ha_report.knowledge.model import Advice, Run, Shell, Step
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 
 def lines_of(incident: Incident, steps: Iterable[Step], names: Mapping[str, str]) -> Iterator[str]:

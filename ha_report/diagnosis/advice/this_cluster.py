@@ -3,22 +3,17 @@
 Rows and rules are written for Pacemaker on corosync under systemd.
 """
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterable
 from itertools import groupby, pairwise
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.logs_and_checks import KERNEL, system_log
 from ha_report.diagnosis.advice.nodes import LINKS, QUORUM, show_links
 from ha_report.diagnosis.advice.tools_and_versions import has_systemd, is_debian, is_heartbeat, runs_pacemaker
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.incident import Incident
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _HEARTBEAT_NODES = Command("cl_status nodestatus NODE")
 _OF_SYSTEMD = ("systemctl", "journalctl", "coredumpctl")

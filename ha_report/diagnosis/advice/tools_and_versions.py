@@ -1,17 +1,13 @@
 """Finds the tools of a cluster and their versions, which decide about the syntax of commands."""
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import VersionFacts
 from ha_report.incident.configuration_lookups import configurations
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident
 
 Shell = Literal["crm", "pcs"]
 # Red Hat's family dropped crmsh with release 6.4, and its packages end in ".el7" and the like.

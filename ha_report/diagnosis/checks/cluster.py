@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Iterable
 from functools import wraps
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from ha_report.diagnosis.advice.tools_and_versions import package_version
 from ha_report.diagnosis.checks.verdicts import NO_CIB, Verdicts
@@ -20,6 +20,7 @@ from ha_report.incident.configuration_lookups import (
     parents_of,
 )
 from ha_report.incident.constraints import LEFT_BY_MOVES
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.phrases import listed
@@ -31,9 +32,6 @@ from ha_report.placement.model import Kind, Resource, Role
 from ha_report.placement.moments import scheduled
 from ha_report.placement.reasons.reason import holders
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 TWO = 2
 REMOTE = "ocf:pacemaker:remote"

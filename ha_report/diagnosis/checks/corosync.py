@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Mapping
 from functools import wraps
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ha_report.diagnosis.advice import (
     COROSYNC_FILES,
@@ -36,13 +36,11 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Link, StackFacts
 from ha_report.incident.configuration_lookups import node_list, properties_of, property_source
 from ha_report.incident.history.last_state import is_node_up
+from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.system_facts import Setting
 from ha_report.knowledge.checks import check_texts
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _SHARED = ("totem.", "quorum.", "nodelist.")
 _OF_NODE = when_used(r"nodelist\.node\.(\d+)\.(.+)")

@@ -1,9 +1,6 @@
 """Checks of what keeps resources from moving: old constraints, old failures, maintenance, absent nodes, capacity."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import (
     CLEAN_UP,
@@ -30,6 +27,7 @@ from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Ve
 from ha_report.incident.configuration import Constraint
 from ha_report.incident.configuration_lookups import primitives_in, properties_of, property_source, states_of
 from ha_report.incident.constraints import LEFT_BY_MOVES, is_of_promotion
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
 from ha_report.incident.phrases import listed
 from ha_report.incident.status_lines import line_of as status_line
@@ -39,9 +37,6 @@ from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.values import boolean, is_true, line_of
 from ha_report.placement.model import Kind, Resource
 from ha_report.placement.moments import Scheduled, scheduled
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 
 @needs_configuration

@@ -1,9 +1,6 @@
 """Checks of fencing."""
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import (
     add_fence_devices,
@@ -42,6 +39,7 @@ from ha_report.incident.configuration_lookups import (
     property_source,
     states_of,
 )
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.fence_devices import (
     BOARD_AGENTS,
@@ -56,9 +54,6 @@ from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
 from ha_report.placement.cib.values import boolean, milliseconds, score_of
 from ha_report.placement.moments import scheduled
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _NAME = re.compile(r"[^\s,;]+")
 HOST_LISTS = {"pcmk_host_list": _NAME, "pcmk_host_map": re.compile(r"(?:^|[\s;])([^\s;:=]+)[:=]")}

@@ -1,11 +1,8 @@
 """Checks of the nodes' operating systems: names, free space, what starts at boot, and versions."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
 from pathlib import PurePosixPath
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.checks.cluster import (
@@ -21,15 +18,13 @@ from ha_report.diagnosis.checks.verdicts import PASSED, Fault, Lacks, Verdict, V
 from ha_report.incident.check_result import Level
 from ha_report.incident.configuration import ConfiguredResource, FileSystem, Version, VersionFacts
 from ha_report.incident.configuration_lookups import agent_type, machine_facts, node_list
+from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.nodes.node_network import ip_of
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.phrases import listed
 from ha_report.incident.system_facts import HostEntry, UnitFile
 from ha_report.knowledge.checks import check_texts
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _FULL_PERCENT = 90
 _CLUSTER_FOLDERS = ("/", "/var/lib/pacemaker", "/var/log", "/run", "/dev/shm", "/tmp")  # noqa: S108 - only names

@@ -1,9 +1,7 @@
 """Checks of resources: monitors, timeouts, parameters, constraints, stickiness and thresholds."""
 
-from __future__ import annotations
-
+from collections.abc import Iterator
 from difflib import get_close_matches
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import (
     add_colocation,
@@ -35,7 +33,7 @@ from ha_report.diagnosis.checks.cluster import (
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, Words
 from ha_report.incident.cache import per_incident
 from ha_report.incident.check_result import Level
-from ha_report.incident.configuration import ConfiguredOperation, ConfiguredResource
+from ha_report.incident.configuration import ConfiguredOperation, ConfiguredResource, Constraint
 from ha_report.incident.configuration_lookups import (
     CLONES,
     agent_of,
@@ -47,18 +45,13 @@ from ha_report.incident.configuration_lookups import (
     resource_of,
 )
 from ha_report.incident.constraints import LEFT_BY_MOVES, is_tied, ties
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import PROMOTED
 from ha_report.incident.phrases import listed
 from ha_report.incident.system_facts import Agent
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import INFINITY, boolean, milliseconds, score_of, total
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from ha_report.incident.configuration import Constraint
-    from ha_report.incident.incident import Incident
 
 _SHORT_MS = 20_000  # Pacemaker's own default; most agents of resource-agents advise as much or more
 # ocf_suse_SAPStartSrv(7) forbids a monitor, as its failure would restart the SAP instance.

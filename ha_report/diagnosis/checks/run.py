@@ -1,21 +1,16 @@
 """Runs the checks, and puts their verdicts into words."""
 
-from __future__ import annotations
-
 import importlib
 from collections.abc import Callable, Iterator, Mapping
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.diagnosis.checks.verdicts import Fault, Lacks, Verdicts
 from ha_report.incident.cache import per_incident
 from ha_report.incident.check_result import CheckOutcome, CheckResult, Level
 from ha_report.incident.event_lookups import quotes
+from ha_report.incident.incident import Incident
 from ha_report.knowledge.checks import check_texts
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 # Each is a module of this package and a file of texts.  A module is imported when one of its checks runs.
 SUBJECTS = ("failover", "spares", "machines", "fencing", "sbd", "corosync", "resources", "storage", "measurements")

@@ -6,7 +6,6 @@ import re
 from collections import defaultdict
 from collections.abc import Callable
 from functools import wraps
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import QUORUM, cluster_daemons, fence_devices, set_parameter, set_property
 from ha_report.diagnosis.checks.cluster import (
@@ -36,12 +35,10 @@ from ha_report.incident.configuration_lookups import (
     properties_of,
     property_source,
 )
+from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fence_devices import fences_by_watchdog, fencing_is_off
 from ha_report.incident.phrases import listed
 from ha_report.placement.cib.values import boolean, is_true, milliseconds, whole_number
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _NO_SETTINGS, _NO_HEADER = Lacks("sbd.env"), Lacks("sbd.txt")
 _DISK = when_used(r"[^\s,;]+")

@@ -4,16 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import add_order, cluster_daemons, look_again, networking, system
 from ha_report.diagnosis.checks.cluster import Service, needs_configuration, on_each, services, using
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, Words, failing_if
+from ha_report.diagnosis.investigation.faults import inquiry
 from ha_report.diagnosis.investigation.faults.start import start_faults, start_proof
 from ha_report.incident.addresses import addresses, interfaces_in_segment, needs_route
 from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration import ListeningPort
 from ha_report.incident.configuration_lookups import agent_type
 from ha_report.incident.constraints import is_tied
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_lookups import account_of, agent_on, host_entry, unit_of
 from ha_report.incident.nodes.node_network import last_networks, network_at
@@ -22,11 +24,6 @@ from ha_report.incident.nodes.service_needs import certificates_of, has_same_set
 from ha_report.incident.phrases import date_and_clock, listed
 from ha_report.placement.moments import scheduled
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.diagnosis.investigation.faults import inquiry
-    from ha_report.incident.configuration import ListeningPort
-    from ha_report.incident.incident import Incident
 
 _SOON_US = 30 * 86400 * SECOND
 _ACCOUNTS = ("user", "pgdba")

@@ -1,9 +1,6 @@
 """Checks of DRBD, of shared file systems, and of the replication of SAP HANA."""
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import (
     add_colocation,
@@ -16,20 +13,13 @@ from ha_report.diagnosis.advice import (
     turn_on_fencing,
     watch_attributes,
 )
-from ha_report.diagnosis.checks.cluster import (
-    TWO,
-    clone_of,
-    full_nodes,
-    is_whole,
-    meta_of,
-    needs_configuration,
-    using,
-)
+from ha_report.diagnosis.checks.cluster import TWO, clone_of, full_nodes, is_whole, meta_of, needs_configuration, using
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdict, Verdicts, failing_if
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import ConfiguredResource, DrbdConnection
 from ha_report.incident.configuration_lookups import machine_facts, properties_of, property_source
 from ha_report.incident.constraints import is_tied, outermost
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.status_lines import line_of as status_line
@@ -37,9 +27,6 @@ from ha_report.incident.system_facts import Setting
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import is_true, line_of, whole_number
 from ha_report.placement.moments import scheduled
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _CLUSTER_FILE_SYSTEMS = ("gfs2", "ocfs2")
 _CONNECTED = when_used(r"Connected|Established|Sync|PausedSync|Verify|WFBitMap|WFSyncUUID|StartingSync|Ahead|Behind")

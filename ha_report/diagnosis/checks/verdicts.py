@@ -1,7 +1,5 @@
 """What the function of a check yields for each thing that it looks at.  One that yields nothing does not apply."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 

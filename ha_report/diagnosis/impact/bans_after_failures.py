@@ -1,10 +1,7 @@
 """The bans that follow from failures, and the starts that show a ban to be over."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import failure_timeout_of, parents_of
@@ -12,15 +9,13 @@ from ha_report.incident.event_lookups import first_about
 from ha_report.incident.history.model import Period
 from ha_report.incident.history.present import is_forgotten
 from ha_report.incident.history.stays import next_start
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import clock, listed
 from ha_report.incident.resource_names import base_name
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _INFINITY = {"INFINITY", "+INFINITY", "1000000"}
 

@@ -1,9 +1,6 @@
 """Words and steps on a machine that went down and booted: how it ended, and why it has not rejoined."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import cluster_daemons, start_cluster, system
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
@@ -11,14 +8,12 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.history.boot_ends import BootEnd, Ending, Request
 from ha_report.incident.history.present import Outside, outside_cluster
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
+from ha_report.incident.nodes.boots import Boot
 from ha_report.incident.phrases import clock, listed
+from ha_report.incident.system_facts import Panic
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.nodes.boots import Boot
-    from ha_report.incident.system_facts import Panic
 
 _OF_CLUSTER = {
     "quorum": Phrase("it had lost its quorum"),

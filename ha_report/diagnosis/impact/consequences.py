@@ -3,10 +3,7 @@
 The sentences are added to the cause of the finding, and the lines that prove them to its evidence.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.impact.bans_after_failures import Aftermath, add_bans
 from ha_report.diagnosis.impact.fenced_nodes import HAVE_OUTCOME, fenced_for
@@ -20,6 +17,7 @@ from ha_report.incident.history.last_state import is_down_now, is_left_alone, st
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.history.waiting import waiting_for
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import PROMOTED, UNPROMOTED
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.operations.failure import Failure
@@ -27,9 +25,6 @@ from ha_report.incident.operations.old_records import may_all_be_recovered
 from ha_report.incident.phrases import clock, listed, some
 from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _LEAVES_RUNNING = ("stop", "migrate_to", "migrate_from", "monitor")
 

@@ -1,9 +1,7 @@
 """Says whether a node was fenced after it was lost or an operation failed there, and where its resources went."""
 
-from __future__ import annotations
-
-from collections.abc import Iterable, Sequence
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import parents_of, properties_of
 from ha_report.incident.event_lookups import events_of, quotes
@@ -12,8 +10,11 @@ from ha_report.incident.history.boot_ends import boot_after
 from ha_report.incident.history.downtime import downtime_after_leaving
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.present import may_still_run
-from ha_report.incident.model import Event
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.fence_devices import fencing_is_off
+from ha_report.incident.nodes.fencing import Fencing
+from ha_report.incident.nodes.lost_nodes import Departure
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import later
 from ha_report.incident.operations.fenced_for_failure import decision_to_fence
@@ -21,14 +22,6 @@ from ha_report.incident.phrases import clock, listed, some
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Source
-    from ha_report.incident.nodes.fencing import Fencing
-    from ha_report.incident.nodes.lost_nodes import Departure
 
 # Rules say for these what the cluster did next, also where no line of the scheduler gives the reason.
 HAVE_OUTCOME = ("stop", "demote")

@@ -1,27 +1,19 @@
 """Words and steps on a machine that stood still, for the findings on lost nodes and on the network."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from math import ceil
-from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import (
-    cluster_daemons,
-    system,
-)
+from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.incident import Incident
+from ha_report.incident.nodes.fencing import Fencing
+from ha_report.incident.nodes.lost_nodes import Departure
 from ha_report.incident.nodes.partitions import Partition
 from ha_report.incident.nodes.stalls import SECOND_MS, Stall, milliseconds, paused
 from ha_report.incident.nodes.token_timeout import token_timeout
 from ha_report.incident.phrases import clock
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.nodes.fencing import Fencing
-    from ha_report.incident.nodes.lost_nodes import Departure
 
 WHY_STILL = Phrase("The machine was overloaded, or its hypervisor paused it for a snapshot, backup or migration.")
 _MARGIN, _STEP_S = 1.5, 5  # an advised timeout is this much longer than the pause, in round seconds

@@ -1,21 +1,15 @@
 """Tells a finding whose trouble is over as such, without the steps that restore a service at a price."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.impact.fenced_nodes import was_fenced
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Topic
 from ha_report.incident.finding import Aspect, Finding
 from ha_report.incident.history.present import later_success
+from ha_report.incident.incident import Incident
 from ha_report.incident.phrases import clock
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _STOPS = when_used(r" (?:stop|disable|Stopped)\b")  # other commands that interrupt change a setting
 _RESTARTS = when_used(r" (?:--)?restart\b")

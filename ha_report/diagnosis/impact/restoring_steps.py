@@ -1,18 +1,12 @@
 """Says which steps of a remedy bring a service back; the others fix the cause."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.subjects import affected_nodes, affected_resources
 from ha_report.incident.claim import Topic
+from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.service_state import impaired_resources
-
-if TYPE_CHECKING:
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident
 
 
 def with_restoring_steps(incident: Incident, finding: Finding) -> Finding:

@@ -3,27 +3,23 @@
 A failure explains why a resource stopped.  These reasons explain why it stays down, which can be something else.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.impact.shown_reasons import bans_on, rule_of, shown_reasons
 from ha_report.diagnosis.placement_remedies import is_after_failure, remedies
 from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration import Constraint
 from ha_report.incident.constraints import constraints, constraints_on
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
 from ha_report.incident.resource_names import base_name
 from ha_report.placement.moments import latest
 from ha_report.placement.reasons.reason import NodeVerdict, Reason
-
-if TYPE_CHECKING:
-    from ha_report.incident.configuration import Constraint
-    from ha_report.incident.incident import Incident
 
 _MOST_RESOURCES = 100  # that are explained; each takes a walk through all others
 _AGAINST_PROMOTION = ("not-to-be-promoted", "promotion-ban")

@@ -3,18 +3,18 @@
 The scheduler needs a whole CIB.  These are the same reasons for pastes; placement/ evaluates their rules, too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
+from ha_report.incident.cib_tree import Element
+from ha_report.incident.configuration import Constraint
 from ha_report.incident.configuration_lookups import TRUE, known_nodes, properties_of, property_source
 from ha_report.incident.constraints import MINUS_INFINITY, constraints, constraints_on, holder_names, is_of_promotion
 from ha_report.incident.event_lookups import distinct_events, events_of
-from ha_report.incident.model import FailCount, NodeState, Source
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Evidence, FailCount, NodeState, Source
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of
 from ha_report.placement.cib.elements import Implied
@@ -23,12 +23,6 @@ from ha_report.placement.cib.values import INFINITY, score_of
 from ha_report.placement.reasons.reason import Reason, ban_reason, health_reason
 from ha_report.times import instant
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.cib_tree import Element
-    from ha_report.incident.configuration import Constraint
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Evidence
 
 _EXPRESSION = when_used(
     r"\b(?P<test>not_defined|defined)\s+(?P<name>[#\w.-]+)|(?P<attribute>[#\w.-]+)\s+(?P<operation>lte|gte|lt|gt|eq|ne)\s+"

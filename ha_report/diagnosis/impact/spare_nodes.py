@@ -1,9 +1,7 @@
 """Says which nodes could take a resource over: those that are up, in neither standby nor maintenance mode."""
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import clear_bans, node_command
 from ha_report.diagnosis.investigation.faults.start import start_faults
@@ -11,16 +9,12 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import failure_timeout_of, parents_of, properties_of
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.present import is_forgotten
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
+from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.operations.failure import Failure
-    from ha_report.placement.reasons.reason import Reason
 
 _PASSIVE = ("standby", "maintenance")
 _EVERYWHERE = ("clone", "master", "bundle")

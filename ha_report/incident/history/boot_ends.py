@@ -4,16 +4,15 @@ Sources: `inquisitor_child()` of sbd, which feeds the watchdog while it has most
 `set_servant_health()`; src/core/job.c and src/shutdown/shutdown.c of systemd.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from enum import Enum
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import sbd_settings
 from ha_report.incident.event_lookups import END_OF_TIME, between, written_by
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.stamps import DAY_S, clock_of
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.nodes.boots import Boot, boots_by_node, next_boot
@@ -23,9 +22,6 @@ from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.system_facts import Panic
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _CLOCKS = 2 * SECOND
 _JOINING = 10 * SECOND  # a node that started its cluster is a member after this time at the earliest

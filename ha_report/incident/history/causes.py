@@ -1,18 +1,13 @@
 """Why a resource stopped, where the result of its operation does not show it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING
 
 from ha_report.incident.event_lookups import between, events_about, events_of
 from ha_report.incident.history.model import Cause, Span
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Event
 from ha_report.incident.time_index import TimeIndex
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Event
 
 _LONGEST_STOP = 600 * SECOND  # from the scheduler's decision to the end of the stop
 _AT_ONCE = 3 * SECOND  # from a change of the configuration to the scheduler's decision

@@ -1,19 +1,13 @@
 """Which resources may run on several nodes at once."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import CLONES, configurations, members_in
 from ha_report.incident.event_lookups import events_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import PROMOTED, UNPROMOTED, Snapshot
 from ha_report.incident.resource_names import base_name
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from ha_report.incident.incident import Incident
 
 _OF_CLONES = ("promote", "demote", "notify")
 

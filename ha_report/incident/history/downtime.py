@@ -1,10 +1,8 @@
 """When each resource ran nowhere, why, and whether that was meant."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from datetime import datetime
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import serves
@@ -15,13 +13,11 @@ from ha_report.incident.history.last_state import cluster_nodes, is_down_now
 from ha_report.incident.history.model import AWAY, Cause, NodePeriod, Period, Span, State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import Stay, placement, stays_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.time_index import TimeIndex
 from ha_report.times import SECOND, utc
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 DOWN, UNSURE = "down", "unsure"
 _NO_ROUND_TRIP = 120 * SECOND  # too short for a resource to move to a node without a log, and back

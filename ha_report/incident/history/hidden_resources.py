@@ -3,17 +3,13 @@
 Sources: `print_simple_status()` and "Active Resources" of tools/crm_mon*.c; `pe__cluster_counts` of lib/pengine/pe_output.c.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import ResourceState, Source
 from ha_report.incident.resource_names import base_name
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _LINES = 400  # of a status that are read
 _COUNT = when_used(r"(?<!\d)(?P<all>\d{1,5}) [Rr]esources?(?: instances?)? configured(?: \((?P<more>[^)]*)\))?")

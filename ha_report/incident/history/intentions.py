@@ -1,21 +1,17 @@
 """When each resource was not meant to run: target-role kept it stopped, or it was deleted."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import is_disabled, primitives_in, resource_of
 from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of
 from ha_report.incident.history.model import Observation, Span, State
 from ha_report.incident.history.statuses import Status, shown_resources, statuses
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Revision, Source
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 DISABLED, REMOVED = "disabled", "removed"
 _UNDER_WAY = 600 * SECOND  # a start can end this long after the resource was disabled

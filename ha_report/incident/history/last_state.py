@@ -1,24 +1,20 @@
 """Where a resource runs and whether a node is up when the files end: known, known not, or unknown."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from itertools import takewhile
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import configurations, known_nodes, parents_of, resource_of, states_of
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.model import ANY_NODE, AWAY, DOES_NOT_RUN, RUNS, Membership, NodePeriod, State
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import PROMOTED, UNPROMOTED, Source
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.node_views import last_views
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _DOWN = (Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED)
 _SAME_END = 60 * SECOND  # between the ends of the logs of one collection

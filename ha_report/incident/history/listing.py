@@ -1,10 +1,7 @@
 """The lists of nodes and resources when the files end: the last status, with what the history knows beyond it."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
-from typing import TYPE_CHECKING
 
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.history.intentions import REMOVED
@@ -12,13 +9,11 @@ from ha_report.incident.history.last_state import is_down_now
 from ha_report.incident.history.model import AWAY, RUNS, Cause, Membership, Period, State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import Status, statuses
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import NodeState, ResourceState
 from ha_report.incident.nodes.node_views import View
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _SAME_GATHERING = 60 * SECOND
 _PING = "ping"  # a host outside the cluster that Heartbeat watches

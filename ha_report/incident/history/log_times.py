@@ -3,21 +3,16 @@
 A machine can boot with a clock that is hours off, until NTP steps it.  The order of the lines is still right.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
 from ha_report.incident.event_lookups import distinct_events, events_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 OF_CONTROLLER = (
     "operation-result",

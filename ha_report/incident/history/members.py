@@ -1,22 +1,18 @@
 """How many nodes the cluster has when the files end, which of them are down, and which do not see each other."""
 
-from __future__ import annotations
-
 from itertools import combinations
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import configurations, node_list
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.history.last_state import absence_of, cluster_nodes, is_node_up
 from ha_report.incident.history.listing import last_status
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.membership_views import separate_memberships
 from ha_report.incident.nodes.node_views import last_views
 from ha_report.incident.nodes.partitions import partitions
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 
 class NodeOutage(NamedTuple):

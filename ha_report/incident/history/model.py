@@ -1,7 +1,5 @@
 """The rows of the history: what a line or a status shows at one moment, and the periods that follow from that."""
 
-from __future__ import annotations
-
 from enum import Enum
 from typing import NamedTuple
 

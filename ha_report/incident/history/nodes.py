@@ -3,26 +3,22 @@
 The log of a node shows when its cluster started and stopped.  That it was lost is in the logs of other nodes.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.event_lookups import END_OF_TIME, events_of
 from ha_report.incident.history.log_times import OF_CONTROLLER, LogTimes, joined
 from ha_report.incident.history.model import AWAY, Membership, NodePeriod, Span
 from ha_report.incident.history.statuses import statuses
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import MEMBER, Event, Source
 from ha_report.incident.nodes.boots import Boot, boots_by_node
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.membership_views import separate_memberships
 from ha_report.incident.nodes.partitions import departures_from_cluster, partitions
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _THERE = ("member", "active", "up", "online", "standby", "maintenance")  # as peers and the scheduler report a member
 _AFTER_DEPARTURE = {

@@ -1,22 +1,17 @@
 """Whether the cluster recovered after a message that proves no outage by itself."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import cluster_events, events_of
+from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import has_outage
 from ha_report.incident.history.model import Membership
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, microseconds
-
-if TYPE_CHECKING:
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.incident import Incident
-
 
 _WORKED_ON = 300 * SECOND  # a transition that ends so much later is no longer the answer to a message
 _SHUTDOWN = 60 * SECOND  # between the end of a DC's controller and that of its node

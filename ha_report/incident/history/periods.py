@@ -3,12 +3,10 @@
 A failed operation and a lost node leave a resource possibly running.  A log or a status that was not given proves nothing.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import END_OF_TIME
@@ -38,10 +36,8 @@ from ha_report.incident.history.statuses import (
     statuses,
     with_recorded_begin,
 )
+from ha_report.incident.incident import Incident
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _LAG = 2 * SECOND  # a status can be older than its time by this much
 _COLLECTION = 600 * SECOND  # between the ends of logs that were gathered together

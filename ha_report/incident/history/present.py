@@ -1,9 +1,8 @@
 """What is left of a trouble when the files end: whether it is over, and whether the cluster still has a record of it."""
 
-from __future__ import annotations
-
 from collections import defaultdict
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_about, events_of, written_by
@@ -17,20 +16,16 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.history.stays import next_start
 from ha_report.incident.history.weak_services import flapping_services
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Event, FailCount, FailedOperation
 from ha_report.incident.nodes.boots import Boot, boots_by_node
 from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.nodes.sbd_slots import held_slots, sbd_refuses
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.resource_names import base_name
+from ha_report.incident.system_facts import UnitFile
 from ha_report.times import SECOND, microseconds
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Event, FailCount, FailedOperation
-    from ha_report.incident.operations.failure import Failure
-    from ha_report.incident.system_facts import UnitFile
 
 _NO_COUNT = ("0", "(unset)", "(null)")
 _STARTUP = 300 * SECOND  # from the start of the kernel to that of the cluster

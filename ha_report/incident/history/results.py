@@ -3,25 +3,20 @@
 Source: `pcmk__execute_graph()` of lib/pacemaker/pcmk_graph_consumer.c: a transition ends when no requested action is pending.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING
 
 from ha_report.incident.event_lookups import distinct_events, events_of
+from ha_report.incident.history.log_times import LogTimes
 from ha_report.incident.history.model import Cause, Observation, State
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import CANCELLED, PENDING, Event, FailedOperation, OcfRc, Source
 from ha_report.incident.nodes.ended_units import ends_before_monitors
 from ha_report.incident.operations.old_records import may_be_recovered
 from ha_report.incident.operations.return_codes import NO_RESULT_YET
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, microseconds
-
-if TYPE_CHECKING:
-    from ha_report.incident.history.log_times import LogTimes
-    from ha_report.incident.incident import Incident
 
 AFTER_SUCCESS: dict[str, tuple[State, str | None]] = {
     "start": (State.RUNNING, "Started"),

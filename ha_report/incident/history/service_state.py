@@ -1,10 +1,9 @@
 """The state of the cluster's services at the end of the files: what is down and since when, and what recovered."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
-from typing import TYPE_CHECKING, Literal, NamedTuple
+from collections.abc import Iterable
+from typing import Literal, NamedTuple
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import agent_of, group_of, properties_of, resource_of, serves
@@ -21,14 +20,10 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.history.stays import doubles
 from ha_report.incident.history.weak_services import Degraded, Flapping, degraded_clones, flapping_services
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import PROMOTED
 from ha_report.incident.resource_names import base_name
 from ha_report.times import microseconds
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from ha_report.incident.incident import Incident
 
 # "unsure": the files do not settle whether it runs.  "not monitored": the cluster is in maintenance mode, and its status
 # shows what ran before.

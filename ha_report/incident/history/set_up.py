@@ -1,15 +1,9 @@
 """The set-up of a new cluster: until its first service runs, errors are part of the work."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.history.stays import placement
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident
 
 
 def end_of_set_up(incident: Incident) -> int | None:

@@ -1,12 +1,10 @@
 """Where each resource ran and when, when it ran nowhere, and when it ran on two nodes at once."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 from datetime import datetime
 from itertools import groupby, pairwise
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import serves
@@ -14,12 +12,10 @@ from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.model import ANY_NODE, RUNS, Cause, Period, State
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
+from ha_report.incident.nodes.partitions import Partition
 from ha_report.times import SECOND, utc
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.nodes.partitions import Partition
 
 _AT_ONCE = SECOND  # the cluster usually stops a failed resource within this time, which settles it
 

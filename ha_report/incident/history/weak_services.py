@@ -1,26 +1,16 @@
 """Services that run, but not as they should: a clone that lacks instances, and a resource that fails again and again."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from ha_report.incident.configuration_lookups import (
-    CLONES,
-    parents_of,
-    properties_of,
-    serves,
-    states_of,
-)
+from ha_report.incident.configuration_lookups import CLONES, parents_of, properties_of, serves, states_of
 from ha_report.incident.constraints import constraints, holder_names
 from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.model import RUNS, Cause
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.incident import Incident
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _FEWEST = 3  # failures in a row that are flapping
 _LONGEST_RUN = 600 * SECOND  # between two of them

@@ -1,15 +1,11 @@
 """Finds executions of an operation by time: the one nearest to a record, or the one that failed last."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right, insort
 from collections.abc import Iterator
 from heapq import merge
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from ha_report.incident.model import OperationRecord
-    from ha_report.incident.operations.execution import Execution
+from ha_report.incident.model import OperationRecord
+from ha_report.incident.operations.execution import Execution
 
 
 class ExecutionsByRecord:

@@ -1,19 +1,14 @@
 """Finds the lines of an agent about an operation where the names of the resource do not tell: by a path, or by the moment."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import events_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.resource_names import base_name
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.operations.failure import Failure
 
 _PATH = when_used(r"(?<!\S)/[\w./-]*[\w-]")
 _SAME_MOMENT = 10_000  # microseconds: the controller logs the output right after the result

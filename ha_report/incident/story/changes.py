@@ -4,18 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from heapq import merge
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.changes.change import FILE, OF_CONFIGURATION, PACKAGE, Change
 from ha_report.incident.changes.listing import changes_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.phrases import date_and_clock, listed
 from ha_report.incident.story.step import Step
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _TOGETHER = 60 * SECOND  # between the packages of one upgrade
 _MOST_APART, _MOST_NAMED = 3, 5

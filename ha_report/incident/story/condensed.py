@@ -1,20 +1,14 @@
 """Makes a story short: one line for a move, whatever its decision, its stop and its start; and one for the start-up."""
 
-from __future__ import annotations
-
 from collections import defaultdict
+from collections.abc import Iterator, Sequence
 from itertools import takewhile
-from typing import TYPE_CHECKING
 
 from ha_report.incident.phrases import listed
 from ha_report.incident.story.order import FAILURES, PLANS, planned_nodes
+from ha_report.incident.story.step import Step
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from ha_report.incident.story.step import Step
 
 _SOON_US = 60 * SECOND  # a stop that is longer ago than this keeps its line, so that its time can be seen
 _START_UP = frozenset({"dc", "started", "promoted"})

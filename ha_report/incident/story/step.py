@@ -1,13 +1,9 @@
 """A step of the story of an incident: the key of a sentence that can be translated, and the values for it."""
 
-from __future__ import annotations
+from typing import NamedTuple
 
-from typing import TYPE_CHECKING, NamedTuple
-
+from ha_report.incident.model import Source
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.model import Source
 
 GRAVE = frozenset({
     "failed", "failed-often", "agent-error", "timed-out", "lost", "cut-off", "not-fenced", "not-fenced-often", "split", "double",

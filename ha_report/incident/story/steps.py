@@ -3,10 +3,7 @@
 A step summarises many lines of many files.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import failure_timeout_of
@@ -17,6 +14,7 @@ from ha_report.incident.history.last_state import state_before
 from ha_report.incident.history.model import Cause
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import doubles_during, moves, placement
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.nodes.fencing import Fencing, fencings, worked
 from ha_report.incident.nodes.lost_nodes import Departure, departures
@@ -30,9 +28,6 @@ from ha_report.incident.story.condensed import condensed
 from ha_report.incident.story.order import in_order
 from ha_report.incident.story.step import Step
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _USAGE = when_used(r"\s*-{1,2}\w")  # the usage of a command that the agent called with wrong options
 _ROLE = when_used(r"\bStarted (?=\S)")  # "Started node01 -> node02", as in Pacemaker 1.0

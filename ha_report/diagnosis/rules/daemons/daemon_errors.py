@@ -3,10 +3,7 @@
 The messages are explained in `ha_report/knowledge/data/daemons/`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
 from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
@@ -23,6 +20,7 @@ from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.present import membership_after
 from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.operations.failures import failures
@@ -33,9 +31,6 @@ from ha_report.incident.trouble import TroubleKind
 from ha_report.knowledge.model import DAEMON_DOWN, FAULT, NODE_DOWN
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _QUOTED = 4  # lines of each problem
 _OF_MEMBERS = ("corosync", "pacemakerd", "heartbeat")  # without them a node is no member

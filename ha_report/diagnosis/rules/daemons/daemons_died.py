@@ -4,12 +4,9 @@ Sources: `pcmk_process_exit()` of pacemakerd, heartbeat.c for its clients; `get_
 heartbeat/Filesystem: with a bind mount of the root file system, these can be all processes of the node.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import kernel_log, set_parameter, start_cluster, system, watch
 from ha_report.diagnosis.build_finding import joined
@@ -21,6 +18,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.daemon_deaths import COROSYNC, deaths, departures_caused_by
 from ha_report.incident.nodes.lost_nodes import Departure, fencings_after
@@ -31,9 +29,6 @@ from ha_report.incident.resource_names import base_name
 from ha_report.knowledge.model import DAEMON_DOWN, PACEMAKER
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _EXECUTORS = ("pacemaker-execd", "lrmd")
 _NOT_EXECUTED = ("Internal communication failure", "Not connected", "No executor connection", "Cannot execute now")

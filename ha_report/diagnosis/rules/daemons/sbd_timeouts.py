@@ -3,17 +3,12 @@
 Sources: src/sbd-md.c of sbd, for the output of `sbd dump` and the message on latency; sbd(8), for the watchdog.
 """
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING
 
+from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence, Source
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem
-    from ha_report.incident.incident import Incident
 
 _LATE = "sbd-disk-late"
 _TIMEOUT = re.compile(r"^Timeout \(watchdog\) *: *(\d{1,6})\s*$")

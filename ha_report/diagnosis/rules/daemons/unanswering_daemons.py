@@ -3,10 +3,7 @@
 Source: docs/bundle.md for the manifest.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import cluster_daemons, system, watch
 from ha_report.diagnosis.confidence import OPEN_CAUSE
@@ -16,13 +13,10 @@ from ha_report.incident.configuration_lookups import collected_nodes, machine_fa
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.last_state import has_stopped_cluster, is_node_up
+from ha_report.incident.incident import Incident
 from ha_report.incident.phrases import listed
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-
 
 # The beginnings of the names of the collected items whose commands need a daemon's answer.
 _ITEMS = {

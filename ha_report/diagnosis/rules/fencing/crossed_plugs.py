@@ -1,9 +1,7 @@
 """Fence devices that switch another machine than the one that is to be fenced."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice import list_fence_plugs, set_parameter
 from ha_report.diagnosis.rule import Rule
@@ -11,16 +9,14 @@ from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.configuration_lookups import parameters_of, resource_of
 from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Event
 from ha_report.incident.nodes.fence_devices import fence_devices, host_map
 from ha_report.incident.nodes.fencing import worked
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.phrases import clock
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Event
 
 _MAP = "pcmk_host_map"
 _AROUND = 30 * SECOND  # the device answers when the machine is off or on again, and the others notice the loss later

@@ -1,9 +1,6 @@
 """What a fence device answered when it did not work, and how to repair it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import fence_devices_now, try_fence_device
 from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
@@ -13,19 +10,11 @@ from ha_report.diagnosis.rules.fencing.fencing_by_others import PASSES_ON, steps
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import agent_of, agent_type
 from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clearest_message
-from ha_report.incident.nodes.fence_devices import (
-    BOARD_AGENTS,
-    FOR_TESTS,
-    fence_devices,
-    has_worked,
-    words_of_agent,
-)
+from ha_report.incident.nodes.fence_devices import BOARD_AGENTS, FOR_TESTS, fence_devices, has_worked, words_of_agent
 from ha_report.incident.trouble import Trouble
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _HEAD = when_used(r"^(?:\d{4}/\d\d/\d\d_[\d:]+\s+|Failed: |ERROR:? |\w+: (?=cannot|could)|external_\w+: )+")
 _UNREACHABLE = (

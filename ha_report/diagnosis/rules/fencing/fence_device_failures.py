@@ -4,27 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import confirm_off, fence_devices, fence_devices_now, system, watch
-from ha_report.diagnosis.build_finding import (
-    Conclusion,
-    clean_up,
-    findings_on,
-    related_failures,
-)
+from ha_report.diagnosis.build_finding import Conclusion, clean_up, findings_on, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.investigation.row_search import row_for
-from ha_report.diagnosis.rules.fencing.device_answers import (
-    answer_of,
-    repair,
-    with_explanation,
-)
+from ha_report.diagnosis.rules.fencing.device_answers import answer_of, repair, with_explanation
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.nodes.fence_devices import agent_statements, program_of
 from ha_report.incident.nodes.fence_devices import fence_devices as configured_devices
@@ -35,9 +26,6 @@ from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import clock
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _COMMAND_ABOVE = 12  # lines
 _AGENT = when_used(r"\bfence_[a-z]\w+")

@@ -5,10 +5,7 @@ pacemakerd does not start it again; fence-reaction=panic reboots the host instea
 agents/mpath/fence_mpath.py of fence-agents, which remove a node's key from the disks but do not switch the node off.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import (
     EDIT_COROSYNC_UNIT,
@@ -23,15 +20,13 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.incident.configuration_lookups import agent_of, agent_type
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS, device_for
 from ha_report.incident.nodes.fencing import Fencing, fencings, worked
 from ha_report.incident.phrases import clock
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _NEAR = 600 * SECOND  # until the notification reaches a node that was restarted
 

@@ -4,23 +4,18 @@ Sources: fencing/fence_pcmk of Pacemaker 1.1, which calls stonith_admin; `drbd_k
 handler: the shell answers 126 for a program that cannot be run, and 127 for one that it does not find.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import fence_devices_now, fencing_history, storage, watch
 from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Event
+from ha_report.incident.nodes.fencing import Fencing
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Event
-    from ha_report.incident.nodes.fencing import Fencing
 
 PASSES_ON = "fence_pcmk"  # the agent with which cman asks Pacemaker to fence
 _NOT_FOUND = "127"

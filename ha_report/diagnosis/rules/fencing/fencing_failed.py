@@ -6,7 +6,7 @@ Sources: daemons/fenced of Pacemaker 1.1 to 3.0, stonithd of 1.0, fence-agents' 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice import (
     add_fence_devices,
@@ -45,13 +45,9 @@ from ha_report.incident.configuration_lookups import fencing_option
 from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.present import has_returned
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
-from ha_report.incident.nodes.fence_devices import (
-    device_for,
-    has_worked,
-    statements_of,
-    waiting_resources,
-)
+from ha_report.incident.nodes.fence_devices import device_for, has_worked, statements_of, waiting_resources
 from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.operations.failure import Failure
@@ -60,9 +56,6 @@ from ha_report.incident.phrases import clock, listed, some
 from ha_report.incident.trouble import Trouble
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 
 class _Attempt(NamedTuple):

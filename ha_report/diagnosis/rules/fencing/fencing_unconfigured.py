@@ -5,10 +5,8 @@ result "No such device" (1.1 to 2.1) or "No fence device" (2.1.3 and later); `re
 `can_fence_host_with_device()` in daemons/fenced.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice import (
     CHECK_CONFIGURATION,
@@ -40,6 +38,7 @@ from ha_report.incident.history.intentions import DISABLED
 from ha_report.incident.history.last_state import is_left_alone, stopped_everywhere
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.present import has_returned
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Evidence
 from ha_report.incident.nodes.fence_devices import (
     fence_devices,
@@ -56,9 +55,6 @@ from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of, lines_marking, unclean_nodes, warning_of_pcs
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _DEFINITION = 60  # lines of a resource in a configuration
 _MOST_DEVICES = 3  # that a finding names

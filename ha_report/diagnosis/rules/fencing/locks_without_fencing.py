@@ -4,10 +4,7 @@ Sources: agents/ocf/controld of Pacemaker 1.1 to 3.0, which refuses to start whi
 a lost node is fenced; the agents clvmd, o2cb and lvmlockd, which need it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, add_fence_devices, storage, turn_on_fencing, watch
 from ha_report.diagnosis.build_finding import cleanups, joined
@@ -17,7 +14,8 @@ from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.incident.configuration_lookups import parameters_of, properties_of, property_source
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
-from ha_report.incident.model import OcfRc
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Evidence, OcfRc
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import where
@@ -25,10 +23,6 @@ from ha_report.incident.operations.failures import failures, result_lines
 from ha_report.incident.phrases import listed
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Evidence
 
 _LOCK_MANAGERS = ("controld",)
 _ON_TOP = ("clvmd", "o2cb", "lvmlockd")

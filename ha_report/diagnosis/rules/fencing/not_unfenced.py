@@ -3,30 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import (
-    fence_devices_now,
-    watch,
-)
+from ha_report.diagnosis.advice import fence_devices_now, watch
 from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.rules.fencing.device_answers import (
-    answer_of,
-    with_explanation,
-)
+from ha_report.diagnosis.rules.fencing.device_answers import answer_of, with_explanation
 from ha_report.incident import troubles
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
-from ha_report.incident.nodes.fence_devices import (
-    agent_statements,
-)
+from ha_report.incident.nodes.fence_devices import agent_statements
 from ha_report.incident.trouble import Trouble
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _UNFENCING = 60 * SECOND  # the default of stonith-timeout
 

@@ -3,10 +3,7 @@
 Sources: crm_mon(8), --fence-history; sbd(8), SBD_STARTMODE; servant_md() in src/sbd-md.c.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import boot_history, cluster_daemons, fence_devices, look_for_node, watch
 from ha_report.diagnosis.confidence import OPEN_CAUSE
@@ -17,14 +14,12 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.present import outside_cluster
+from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.nodes.sbd_slots import held_slots, sbd_refuses
 from ha_report.incident.phrases import clock
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 
 def slot_not_clear(incident: Incident) -> Iterator[Finding]:

@@ -4,10 +4,7 @@ Sources: crm_resource(8), on --move and --ban; scripts/crm-fence-peer.sh of drbd
 migration-threshold.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import (
     CLEAN_UP,
@@ -21,21 +18,19 @@ from ha_report.diagnosis.advice import (
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.rules.held_back.start_refused import RULE
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.configuration import Constraint
 from ha_report.incident.configuration_lookups import parents_of, states_of
 from ha_report.incident.constraints import BY_DRBD, LEFT_BY_MOVES, MINUS_INFINITY, constraints, holder_names
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.statuses import statuses
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.configuration import Constraint
-    from ha_report.incident.incident import Incident
 
 _PROMOTED_ONLY = when_used(r"\b(?:Master|Promoted)\b")
 

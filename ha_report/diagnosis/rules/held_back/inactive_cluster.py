@@ -3,10 +3,7 @@
 Sources: votequorum(5) of corosync, on wait_for_all and two_node; Pacemaker Explained, on standby.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import QUORUM, node_command, set_property, start_cluster, watch
 from ha_report.diagnosis.confidence import OPEN_CAUSE
@@ -27,6 +24,7 @@ from ha_report.incident.history.last_state import (
 )
 from ha_report.incident.history.model import Membership, NodePeriod
 from ha_report.incident.history.present import outside_cluster
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import CLUSTER_STOPPED, Event, Evidence, Source
 from ha_report.incident.nodes.node_views import last_views
 from ha_report.incident.nodes.quorum import is_quorum_known, needs_quorum
@@ -35,9 +33,6 @@ from ha_report.incident.phrases import clock, listed, some
 from ha_report.incident.status_lines import line_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 
 def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:

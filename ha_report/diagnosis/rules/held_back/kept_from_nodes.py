@@ -1,9 +1,6 @@
 """Findings on resources that the scheduler keeps from all nodes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import watch_attributes
 from ha_report.diagnosis.impact.scheduler_reasons import (
@@ -21,17 +18,15 @@ from ha_report.diagnosis.placement_remedies import is_after_failure
 from ha_report.diagnosis.rules.held_back.start_refused import not_started
 from ha_report.incident.configuration_lookups import properties_of, property_source, serves
 from ha_report.incident.event_lookups import quotes
+from ha_report.incident.finding import Finding
 from ha_report.incident.history.waiting import roots_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.ping_attributes import ping_attributes
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
 from ha_report.incident.status_lines import line_of
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.incident import Incident
 
 
 def kept_from_all_nodes(incident: Incident, stopped: list[str], *, only_stated: bool) -> Iterator[Finding]:

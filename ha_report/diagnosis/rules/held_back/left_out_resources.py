@@ -1,9 +1,6 @@
 """Says that resources do not run which a status does not list by name, or which the configuration has lost."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import watch
 from ha_report.diagnosis.rules.held_back.start_refused import RULE, not_started
@@ -11,10 +8,8 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.history.intentions import vanished
+from ha_report.incident.incident import Incident
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 
 def left_out_resources(incident: Incident) -> Iterator[Finding]:

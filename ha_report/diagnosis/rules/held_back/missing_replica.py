@@ -3,10 +3,7 @@
 Source: `clone_default()` of Pacemaker's lib/pengine/clone.c, which lists under "Stopped" the nodes without an instance.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import look_closer, watch
 from ha_report.diagnosis.impact.scheduler_reasons import Obstacles
@@ -15,15 +12,13 @@ from ha_report.diagnosis.rules.held_back.start_refused import RULE
 from ha_report.incident.configuration_lookups import states_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import PROMOTED
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 
 def missing_replicas(incident: Incident) -> Iterator[Finding]:

@@ -3,10 +3,7 @@
 Sources: Pacemaker Explained, on target-role, is-managed, maintenance-mode, standby and constraints.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import (
     constraints_of,
@@ -42,6 +39,8 @@ from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import is_down_now, is_node_up, stopped_everywhere
 from ha_report.incident.history.waiting import roots_of
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Evidence
 from ha_report.incident.nodes.ping_attributes import nodes_without_ping
 from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.nodes.separated_nodes import lacks_quorum_by_split
@@ -51,10 +50,6 @@ from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of, warning_of_pcs
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Evidence
 
 
 def start_refused(incident: Incident) -> Iterator[Finding]:

@@ -3,10 +3,7 @@
 Sources: Pacemaker Explained, on standby, maintenance-mode and is-managed-default.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import cleanup, node_command, set_property, watch
 from ha_report.diagnosis.impact.spare_nodes import active_nodes
@@ -17,6 +14,7 @@ from ha_report.incident.configuration_lookups import TRUE, properties_of, proper
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.downtime import downtime
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.nodes.unwatched_services import DeadService, dead_services
 from ha_report.incident.operations.failures import failures
@@ -24,9 +22,6 @@ from ha_report.incident.phrases import clock, listed, some
 from ha_report.incident.status_lines import line_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _SOON = 30_000_000  # microseconds
 

@@ -1,8 +1,6 @@
 """Builds findings on resources that the cluster does not start although nothing failed, and has what these rules share."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from ha_report.diagnosis.advice import watch
 from ha_report.incident.claim import Claim
@@ -10,16 +8,12 @@ from ha_report.incident.configuration_lookups import TRUE, properties_of, proper
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.downtime import downtime
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence
 from ha_report.incident.phrases import some
 from ha_report.incident.status_lines import line_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from ha_report.incident.incident import Incident
 
 RULE = "start-refused"
 

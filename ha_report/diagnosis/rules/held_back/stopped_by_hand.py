@@ -4,24 +4,20 @@ Sources: Pacemaker Explained, on target-role and is-managed; `pe__common_output_
 the flags "disabled" and "unmanaged" in a status.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice import manage, start, watch
 from ha_report.diagnosis.rules.held_back.start_refused import RULE, in_maintenance
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import configurations, parents_of, resource_of, states_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence
 from ha_report.incident.status_lines import line_of
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.configuration import ConfiguredResource
-    from ha_report.incident.incident import Incident
 
 _FALSE = ("false", "off", "no", "0")
 _DISABLED = when_used(r"\([^()]*\bdisabled\b|target_role=\"Stopped\"")

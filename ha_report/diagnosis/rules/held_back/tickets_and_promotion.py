@@ -3,11 +3,8 @@
 Sources: Pacemaker Explained, on ticket constraints and promotion scores; crm_ticket(8), crm_attribute(8).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, watch_attributes
 from ha_report.diagnosis.impact.scheduler_reasons import not_listed, promotion_obstacles
@@ -15,12 +12,7 @@ from ha_report.diagnosis.rules.held_back.start_refused import RULE
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim
 from ha_report.incident.configuration import Constraint
-from ha_report.incident.configuration_lookups import (
-    configurations,
-    is_promotable,
-    parents_of,
-    primitives_in,
-)
+from ha_report.incident.configuration_lookups import configurations, is_promotable, parents_of, primitives_in
 from ha_report.incident.constraints import (
     BY_DRBD,
     MINUS_INFINITY,
@@ -33,15 +25,13 @@ from ha_report.incident.constraints import (
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import is_down_now
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import PROMOTED, UNPROMOTED, ResourceState
 from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _TICKET = when_used(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")
 

@@ -4,10 +4,7 @@ A node then waits with its shutdown for good: pacemaker.service stays "deactivat
 "unrunnable stop" in lib/pacemaker/pcmk_sched_actions.c; `pcmk_shutdown_worker()` of pacemakerd.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import manage, watch
 from ha_report.diagnosis.rules.held_back.start_refused import RULE, in_maintenance
@@ -15,15 +12,13 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parents_of
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.pasted_text import pasted_text
 from ha_report.incident.model import RUNNING, Evidence, ResourceState
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _STOPPING = when_used(
     r"deactivating \(stop|Still waiting for (?:subdaemon )?\S+ (?:\([^)]*\) )?to terminate|Stopping Cluster \(pacemaker\)|Stopping Pacemaker High Availability"

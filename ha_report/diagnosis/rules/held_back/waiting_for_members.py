@@ -3,10 +3,7 @@
 Source: votequorum(5) of corosync: wait_for_all, which two_node turns on; `are_we_quorate()` of exec/votequorum.c.
 """
 
-from __future__ import annotations
-
-from collections.abc import Iterator
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, start_cluster
 from ha_report.diagnosis.confidence import OPEN_CAUSE
@@ -16,15 +13,11 @@ from ha_report.incident.claim import Claim
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Source
 from ha_report.incident.phrases import listed
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from ha_report.incident.incident import Incident
 
 _LOST = ("lost", "non-primary")
 # Without quorum a node starts nothing, so a result of an operation shows that it had quorum again.

@@ -3,10 +3,7 @@
 Sources: the DRBD User's Guide, "Connection states" and "Manual split brain recovery".
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, storage, turn_on_fencing, watch
 from ha_report.diagnosis.advice.command_type import Command
@@ -17,14 +14,12 @@ from ha_report.incident.configuration import DrbdConnection
 from ha_report.incident.configuration_lookups import agent_type, configurations
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.operations.failures import sources_of
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _BEHIND = ("Outdated", "Inconsistent")
 _Side = tuple[str | None, DrbdConnection]

@@ -4,25 +4,21 @@ Sources: SAPHana/SAPHana and man/SAPHanaSR.7 of SUSE/SAPHanaSR: hana_SID_sync_st
 hana_SID_roles is P (primary), S (secondary) or N (no replication).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice import sap, watch_attributes
 from ha_report.diagnosis.build_finding import Conclusion, finding_from, related_failures
 from ha_report.diagnosis.rule import Rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import failure_title
 from ha_report.incident.phrases import listed
 from ha_report.incident.status_lines import line_of
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.operations.failure import Failure
 
 _ATTRIBUTE = when_used(r"hana_(?P<sid>\w+)_(?P<name>sync_state|roles)")
 _AGENTS = ("SAPHana", "SAPHanaController")

@@ -3,19 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence
 from ha_report.incident.nodes.node_network import canonical_form
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message, failures, lines_of_agent, result_lines
 from ha_report.numerals import whole_number
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 Symptom = Callable[["Incident"], tuple[Evidence, ...]]
 

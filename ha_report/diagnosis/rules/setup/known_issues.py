@@ -1,9 +1,6 @@
 """Known bugs of the cluster's versions, from `ha_report/knowledge/data/known_issues.toml`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.setup.known_issue_symptoms import SYMPTOMS, UNSPECIFIC
@@ -11,6 +8,7 @@ from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration import VersionFacts
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence
 from ha_report.knowledge import base
 from ha_report.knowledge.affected_versions import (
@@ -23,9 +21,6 @@ from ha_report.knowledge.affected_versions import (
 )
 from ha_report.knowledge.model import KnownIssue
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 
 def known_issue(incident: Incident) -> Iterator[Finding]:

@@ -1,16 +1,14 @@
 """Gaps in the data: logs that are missing or end too early, damaged files, and lines that were dropped."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import NOT_IN_BUNDLE, Event, InputFile
 from ha_report.incident.nodes.members_left import other_names
 from ha_report.incident.operations.failures import failures
@@ -18,9 +16,6 @@ from ha_report.incident.phrases import clock, listed, plural
 from ha_report.numerals import whole_number
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 
 def _logs(incident: Incident) -> dict[str, list[InputFile]]:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CHECK_CONFIGURATION
 from ha_report.diagnosis.checks.run import faults_of, in_words
@@ -13,14 +12,12 @@ from ha_report.incident.check_result import CheckResult, Level
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration_lookups import configurations, primitives_in
 from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import TIMED_OUT
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.resource_names import base_name
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 # Checks by subject and id.  Those whose fault another rule finds as the cause of a failure are left to `audit`.
 _ALWAYS = (
