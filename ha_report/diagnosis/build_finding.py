@@ -17,6 +17,7 @@ from ha_report.incident.claim import Claim
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.intentions import REMOVED
+from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.present import end_of_failures, is_forgotten, may_still_run
 from ha_report.incident.incident import Incident
@@ -199,6 +200,17 @@ def _still_needed(incident: Incident, failures: list[Failure], steps: tuple[str,
         return (
             Phrase("There is nothing to do, unless you want to add {resource} again.", resource=failures[0].resource),
         )
+    restarted = {failure.node for failure in failures if not troubles.of_failure(incident, failure).lasts}
+    untried = {failure.node for failure in failures if failure.node} - restarted
+    is_repaired = failures[0].operation == "start" and whereabouts(incident, failures[0].resource).runs
+    if is_repaired and restarted and untried and not cleanups(incident, failures):
+        step = Phrase(
+            "{resource} has since started on {nodes}, but not on {others}. Check that the same repair was made there.",
+            resource=failures[0].resource,
+            nodes=listed(sorted(filter(None, restarted))),
+            others=listed(sorted(untried)),
+        )
+        return (step,)
     needless = () if cleanups(incident, failures) else (CLEAN_UP, cleanup(incident, failures[0].resource, None))
     return tuple(step for step in steps if step not in needless)
 

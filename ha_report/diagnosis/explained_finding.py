@@ -10,6 +10,7 @@ from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hyp
 from ha_report.diagnosis.investigation.statements import Origin, Statement
 from ha_report.incident.claim import Depth, Tested
 from ha_report.incident.config_differences import config_files
+from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
@@ -17,7 +18,7 @@ from ha_report.incident.lines.message_form import Weight, is_mentioned, shape_of
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.lines.whole_messages import advice_in
 from ha_report.incident.model import Evidence, Source
-from ha_report.incident.nodes.node_paths import has_fixed_content, is_program
+from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_program
 from ha_report.incident.operations.failures import is_logged
 from ha_report.incident.phrases import clock, listed
 from ha_report.incident.service_names import is_one_of
@@ -302,9 +303,14 @@ def _about(incident: Incident, trouble: Trouble, reason: Statement) -> tuple[str
 
 
 def _own_files(incident: Incident, trouble: Trouble, *, only_protected: bool = False) -> list[ConfigFile]:
-    """Return the first configuration files that have the name of the service."""
+    """Return the first configuration files that have the name of the service, or to which a parameter leads."""
     files = config_files(incident, trouble.node or "").values()
-    own = (file for file in files if any(is_one_of(part, trouble.speakers) for part in file.path.split("/")))
+    paths = [value for value in (parameters_of(incident, trouble.resource or "") or {}).values() if value[:1] == "/"]
+    own = (
+        file
+        for file in files
+        if is_below(file.path, *paths) or any(is_one_of(part, trouble.speakers) for part in file.path.split("/"))
+    )
     return [file for file in own if file.is_protected or not only_protected][:_MOST_OTHER_FAULTS]
 
 

@@ -63,6 +63,7 @@ _OF_STACK = when_used(
     r"|^(?:reboot|shutdown|poweroff|halt|ip6?tables|nft|firewall-cmd|ufw|ifdown|nmcli|date|timedatectl|hostnamectl)(?: |$)"
     r"|^systemctl (?:reboot|poweroff)|^ip .*\b(?:set|del|flush)\b|^(?:crm|pcs) (?:cluster|node|stonith) "
 )
+_ENDS = when_used(r"(?:systemctl|service) .*\bstop\b|(?:pkill|killall) ")
 _OF_ROUTES = ("ip ", "route ", "nmcli ", "ifdown ")
 _UNRESOLVED = when_used(r"(?i)resol[vu]|name or service|host ?name|unknown host|host not found")
 _UNREACHABLE = when_used(r"(?i)unreachable|no route")
@@ -113,9 +114,9 @@ def _with_check(finding: Finding, touching: Sequence[Sequence[Change]]) -> tuple
     if not (edits and is_open and finding.resource and claim.topic is Topic.FAULT):
         return steps
     step = Phrase(
-        "Check the change to {path} on {nodes}. If {resource} works with the earlier version, that change is the cause.",
+        "Check the change to {path} on {node}. If {resource} works with the earlier version, that change is the cause.",
         path=edits[-1][-1].subject,
-        nodes=listed(sorted({change.node for change in edits[-1] if change.node})),
+        node=listed(sorted({change.node for change in edits[-1] if change.node})),
         resource=finding.resource,
     )
     place = next((place for place, each in enumerate(steps) if each.endswith(":") or is_command(each)), len(steps))
@@ -212,12 +213,13 @@ def _subject(incident: Incident, finding: Finding) -> _Subject:
         *(part.words or "" for part in finding.parts),
         *(incident.fields_of(line.text).message for line in finding.evidence),
     ]
+    has_service = failed or finding.claim.topic is Topic.HELD_BACK
     return _Subject(
         topic=finding.claim.topic,
         resources=frozenset({*names, *holders}),
         neighbours=frozenset(member for holder in holders for member in members_in(incident, holder)),
         nodes=frozenset(filter(None, (finding.node, *finding.claim.nodes, *failed))),
-        programs=frozenset(_WORD.findall(" ".join(words).lower())) - _COMMON_WORDS if failed else frozenset(),
+        programs=frozenset(_WORD.findall(" ".join(words).lower())) - _COMMON_WORDS if has_service else frozenset(),
         agents=("fence-agents",)
         if agent.startswith("stonith:")
         else ("resource-agents",) * agent.startswith("ocf:heartbeat:"),
@@ -240,7 +242,8 @@ def _touch(subject: _Subject, change: Change, time_us: int) -> _Touch:
         is_reboot = change.kind == KERNEL or (change.kind == BOOT and change.time_us > time_us)
         return _Touch.SERVICE if is_near and (is_of_stack or is_reboot) else _Touch.NOT
     if subject.topic is Topic.HELD_BACK:
-        return _Touch.NOT
+        is_ended = _ENDS.match(change.command or "") and _is_of_service(subject, change.command or "")
+        return _Touch.NAMED if change.kind == COMMAND and is_ended else _Touch.NOT
     if change.kind in (BOOT, KERNEL):
         return _Touch.SURROUNDINGS
     if change.kind == FILE and change.effect == CHANGED and (change.after or "").endswith(_OPEN_TO_ALL):

@@ -14,7 +14,7 @@ from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inq
 from ha_report.diagnosis.investigation.faults.of_the_system import reported_faults, unusual_settings
 from ha_report.diagnosis.investigation.faults.parameters import changed_parameters, misspelt_parameters
 from ha_report.diagnosis.investigation.faults.paths import path_faults
-from ha_report.diagnosis.investigation.faults.settings import setting_faults
+from ha_report.diagnosis.investigation.faults.settings import only_edit, setting_faults
 from ha_report.diagnosis.investigation.faults.software import software_faults
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.diagnosis.investigation.leads import leads_of
@@ -91,7 +91,7 @@ def _faults(inquiry: Inquiry) -> list[Fault]:
         setting_faults,
         unusual_settings,
     )  # the deepest cause first
-    return closest(chain.from_iterable(find(inquiry) for find in finders))
+    return closest(chain.from_iterable(find(inquiry) for find in finders)) or closest([only_edit(inquiry)])
 
 
 @per_incident

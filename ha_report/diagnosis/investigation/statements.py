@@ -55,6 +55,7 @@ _BACKGROUND = when_used(
     r"(?i)(?:sshd|cron|anacron|su|sudo|runuser|login|systemd|dbus|polkit|chrony|ntp|snmp|rsyslog|syslog-ng|postfix|sendmail|audit"
     r"|pacemaker|crm|cib|stonith|fence_|attrd|lrmd|pengine|tengine|ccm|logd)(?:$|d\b|[-_/.]|(?<=_))"
 )
+_NOT_STARTED = when_used(r"(?i)\bpid ?file|\.pid\b")  # an agent looks for it before each start
 _SHORT = 200  # characters that `bare_message` leaves whole
 _LINES_ABOVE, _ABOVE_S = 60, 30  # of a daemon's message, in its own file
 _LINES_OF_INFO = 2
@@ -199,7 +200,8 @@ def _before_vague_error(incident: Incident, trouble: Trouble) -> Iterator[Statem
         return
     for line in last_lines(incident, trouble.resource, Source(first.file, first.line))[-_LINES_OF_INFO:]:
         words = bare_message(clause_of(words_in(line)))
-        if level_of(line.text) is Level.LOW and clarity(words) >= Clarity.REASON and is_complaint(words):
+        is_reason = clarity(words) >= Clarity.REASON and is_complaint(words) and not _NOT_STARTED.search(words)
+        if level_of(line.text) is Level.LOW and is_reason:
             yield Statement(Source(line.file, line.line), words, Level.NONE, Origin.AGENT, text=line.text)
 
 

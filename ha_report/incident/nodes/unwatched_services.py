@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import agent_of, agent_type
 from ha_report.incident.model import RUNNING, Evidence, Source
+from ha_report.incident.nodes.unit_setup import unit_name, unit_on
 from ha_report.incident.resource_names import base_name
 
 if TYPE_CHECKING:
@@ -38,12 +39,17 @@ class DeadService(NamedTuple):
 
 
 def dead_services(incident: Incident) -> Iterator[DeadService]:
-    """Yield the unmanaged resources that are shown as started on a node without a process of their program."""
+    """Yield the unmanaged resources that are shown as started on a node where their unit or program is not running."""
     for state in incident.resources:
-        program = _PROGRAMS.get(agent_type(agent_of(incident, state.id, state.agent)) or "")
-        if program is None or state.managed is not False or state.role not in RUNNING or state.node is None:
+        if state.managed is not False or state.role not in RUNNING or state.node is None:
             continue
-        lines = _processes(incident, state.node)
+        agent = agent_of(incident, state.id, state.agent)
+        if active := unit_on(incident, state.node, unit_name(agent) or "").shown("ActiveState"):
+            if active.value in ("inactive", "failed"):
+                yield DeadService(base_name(state.id), state.node, (incident.quotes.evidence(active.source),))
+            continue
+        program = _PROGRAMS.get(agent_type(agent) or "")
+        lines = _processes(incident, state.node) if program else []
         if lines and not any(re.search(rf"(?<![\w-])(?:{program})(?![\w-])", line.text) for line in lines):
             yield DeadService(base_name(state.id), state.node, tuple(lines[:1]))
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import constraints_of, networking, repairs, system
+from ha_report.diagnosis.advice.tools_and_versions import has_systemd
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import configurations
@@ -67,6 +68,12 @@ def _port_taken(inquiry: Inquiry, port: int, bearing: Bearing) -> Fault | None:
         Phrase("Stop {process} on {node}, or give it another port. To identify it:", **words),
         system.PROCESS.filled({"pid": str(holder.pid or "")}) or networking.LISTENERS,
     )
+    if holder.pid and has_systemd(inquiry.incident):
+        step = Phrase(
+            "Stop {process} on {node}, or give it another port. If it has a unit, disable that too. This shows the unit:",
+            **words,
+        )
+        fix = inquiry.here(step, system.UNIT.given(unit=str(holder.pid)))
     verify = inquiry.here(
         Phrase("Only the service itself may be listening on port {port}:", **words), networking.LISTENERS
     )

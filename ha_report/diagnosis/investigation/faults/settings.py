@@ -14,10 +14,11 @@ from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.config_differences import LineDifference, config_files, differing_lines, key_of
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.history.stays import stays_of
+from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, status_of
 from ha_report.incident.operations.failures import failures
-from ha_report.incident.operations.run_periods import last_good_stay
+from ha_report.incident.operations.run_periods import last_good_start, last_good_stay
 from ha_report.incident.phrases import clock, shortened
 from ha_report.incident.service_names import is_one_of
 from ha_report.translation import Phrase
@@ -258,6 +259,34 @@ def _new_siblings(inquiry: Inquiry, path: str) -> Iterator[Part]:
                 "{path}, in the same directory, was written at {time}.", path=other, time=clock(status.modified_us)
             )
             yield inquiry.fact(sentence, status.source)
+
+
+def only_edit(inquiry: Inquiry) -> Fault | None:
+    """Return the one configuration file that was written since the last good start, if no message gives a reason."""
+    trouble = inquiry.trouble
+    worked_us = last_good_start(inquiry.incident, inquiry.resource, None, trouble.time_us)
+    has_reason = any(clarity(message.words) >= Clarity.EVENT for message in inquiry.messages)
+    if trouble.operation != "start" or trouble.timed_out or has_reason or not worked_us:
+        return None
+    lines = service_lines(inquiry)
+    statuses = filter(None, (status_of(inquiry.incident, inquiry.node, path) for path in {line.path for line in lines}))
+    edited = [status for status in statuses if (status.modified_us or 0) > worked_us]
+    if len(edited) != 1 or (edited[0].modified_us or 0) > (trouble.time_us or 0):
+        return None
+    path = edited[0].path
+    fact = Phrase("No message gives a reason. No other gathered file of its configuration has been written since.")
+    own = [line for line in lines if line.path == path]
+    quoted = (part for line in own for part in where_set(inquiry, line) if len(own) <= _MOST_LINES)
+    step = Phrase(
+        "Check the change to {path} on {node}. If {resource} works with the earlier version, that change is the cause.",
+        path=path,
+        node=inquiry.node,
+        resource=inquiry.resource,
+    )
+    title = Phrase("it has not started since {path} was edited", path=path)
+    return Fault(
+        Bearing.NAMED, path, title, (inquiry.fact(fact, edited[0].source), *quoted), (step,), only_locates=True
+    )
 
 
 def _mentioned(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fault | None:

@@ -175,7 +175,7 @@ def _died_unwatched(incident: Incident, dead: list[DeadService], end: tuple[str,
             ),
         ),
         cause=Phrase(
-            "The node's process list shows no process for it. In maintenance mode, the cluster does not restart it."
+            "It was not running when the files were gathered. In maintenance mode, the cluster does not restart it."
         ),
         resource=dead[0].resource,
         node=dead[0].node,
