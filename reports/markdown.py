@@ -38,14 +38,14 @@ def render(report: Report, language: str = "en") -> str:
     top = fitting([*headline(report, say), *explanation(report, say, printed)], say)
     others = sum(finding.severity == "error" for finding in report.other_findings)
     room = max(min(FOR_ONE_CAUSE + others * FOR_EACH_OTHER, LONGEST) - size(top + footer), LEAST_EVIDENCE)
-    chart = gantt(report, say)
+    chart, changes, story = gantt(report, say), evidence.changes(report, say), details.story(report, say)
     sections = [
         evidence.evidence(report, say),
         evidence.differences(report, say),
-        evidence.changes(report, say),
+        changes,
         evidence.configuration(report, say),
         details.other_findings(report, say, printed),
-        details.story(report, say),
+        story._replace(pieces=[line for line in story.pieces if line not in changes.pieces]),
         Section(
             say("Timeline ({zone})", zone=report.zone_name),
             ["\n".join(fenced(chart, "mermaid"))] if chart else [],

@@ -46,7 +46,7 @@ def parts(subject: Finding | Verdict, say: Language, printed: set[str]) -> Itera
             printed.update(quotations)
             yield [label, "", *new] if new else []
         elif text := new_sentences(prose(labelled.text, say), printed):
-            yield [f"{label} {text}", ""]
+            yield [text if isinstance(subject, Verdict) and not subject.finding else f"{label} {text}", ""]
 
 
 def prose(text: str, say: Language) -> str:

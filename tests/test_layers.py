@@ -36,7 +36,7 @@ DIAGNOSIS = (
     ("placement_remedies", "explained_finding", "checks"),
     ("impact", "node_answers"),
     ("build_finding", "graph", "ranking"),
-    ("wording",),
+    ("wording", "recurrences"),
     tuple(f"rules.{path.parent.name}" for path in ROOT.glob("ha_report/diagnosis/rules/*/__init__.py")),
     ("rules",),
     ("engine",),

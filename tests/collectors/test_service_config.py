@@ -22,6 +22,7 @@ class OpenNode(Node):
     """A node in a folder that every account may enter."""
 
     def sh(self, code, shell=("dash",), path=None, service_config="failed"):
+        (self.root / "work/configurations").unlink(missing_ok=True)  # a collection reads them once
         now = int(time.time())
         script = assembled(Window(now - 3600, now + 60, now, service_config=service_config), {}, [])
         for folder in MOVED:

@@ -71,11 +71,11 @@ def healthy(**changes):
 ALL_IS_WELL = "2 of 2 nodes online, 2 of 2 resources running; nothing failed in this period"
 
 
-def test_all_reports_on_a_healthy_cluster_begin_with_the_same_words():
+def test_all_reports_on_a_healthy_cluster_have_the_same_headline():
     report = healthy()
     assert report.verdict.sentence == ALL_IS_WELL
-    assert markdown.render(report).startswith(f"# {ALL_IS_WELL}\n")
-    assert " ".join(terminal.lines(report, colour=False)[:2]).strip() == ALL_IS_WELL
+    assert f"\n# {ALL_IS_WELL}\n" in markdown.render(report)
+    assert ALL_IS_WELL in " ".join(terminal.lines(report, colour=False)[:5])
     assert f'<h1 id="sentence">{ALL_IS_WELL}</h1>' in render(report)
 
 

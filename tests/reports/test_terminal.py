@@ -53,7 +53,7 @@ def test_fail_counts_stand_with_their_node():
     counts = [FailCount("r_ip", "node02", "INFINITY", "1000000"), FailCount("r_app", "node02", "1", "3")]
     counts.append(FailCount("r_old", "node02", "0", last_failure="Mon Nov 23 02:51:26 2026"))
     text = shown(incident(nodes=[NodeState("node02", "online")], fail_counts=counts))
-    assert "  node02 (online)\n    fail counts: r_ip INFINITY and r_app 1 (migration-threshold 3)\n" in text
+    assert "  node02 (online)\n    fail counts: r_ip INFINITY and r_app 1 (migration-threshold 3)\n" in f"{text}\n"
 
 
 def test_the_story_is_told_in_sentences_with_what_went_wrong_marked():

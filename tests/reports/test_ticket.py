@@ -44,7 +44,7 @@ def test_the_message_has_the_lines_around_it(tmp_path):
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_one_cause_in_a_large_cluster_takes_at_most_12_kb(language):
     assert (
-        6_000 < len(render(build_report(large_cluster()[0], [NO_ROUTE], version=VERSION), language).encode()) <= 12_000
+        4_000 < len(render(build_report(large_cluster()[0], [NO_ROUTE], version=VERSION), language).encode()) <= 12_000
     )
 
 

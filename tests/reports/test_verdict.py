@@ -6,6 +6,7 @@ from ha_report.incident.claim import Claim, Depth, Topic
 from ha_report.incident.configuration import Configuration, ConfiguredResource
 from ha_report.incident.incident import FileFacts
 from ha_report.incident.model import FailCount, NodeState, ResourceState, Snapshot, Source
+from reports import terminal
 from reports.build_report import build_report
 from tests.reports.incidents import (
     FAILED_START,
@@ -121,18 +122,22 @@ def test_files_without_a_word_of_a_cluster_are_no_good_news():
     assert headline.severity == "warning"
 
 
+def shown(read):
+    return "\n".join(terminal.lines(build_report(read, [], version=VERSION), colour=False))
+
+
 def test_nothing_read_is_no_good_news_either():
     skipped = dataclasses.replace(log("core", None), skipped="binary")
     headline = verdict(incident(inputs=[skipped]))
     assert headline.sentence == "Nothing could be read, so it is not known whether anything failed"
-    assert "Not read: 1 file." in headline.cause
+    assert "core: skipped, binary" in shown(incident(inputs=[skipped]))
 
 
-def test_a_file_that_was_skipped_is_counted_where_nothing_failed():
+def test_a_file_that_was_skipped_is_named_where_nothing_failed():
     skipped = dataclasses.replace(log("b", "node02"), skipped="permission denied")
-    headline = verdict(incident([event(1, "Quorum acquired")], inputs=[log("a", "node01", 1), skipped]))
-    assert headline.sentence == "No failed operation found in 1 file"
-    assert "Not read: 1 file." in headline.cause
+    read = incident([event(1, "Quorum acquired")], inputs=[log("a", "node01", 1), skipped])
+    assert verdict(read).sentence == "No failed operation found in 1 file"
+    assert "b: skipped, permission denied" in shown(read)
 
 
 def test_a_verdict_on_hostile_words_is_still_one():

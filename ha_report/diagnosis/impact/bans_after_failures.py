@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from dataclasses import dataclass, field
 
-from ha_report.incident.cache import per_incident
+from ha_report.diagnosis.impact.shown_reasons import fail_counts_of
 from ha_report.incident.configuration_lookups import failure_timeout_of, parents_of
 from ha_report.incident.event_lookups import first_about
 from ha_report.incident.history.model import Period
@@ -13,7 +13,6 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import clock, listed
-from ha_report.incident.resource_names import base_name
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
 
@@ -72,8 +71,10 @@ def _add_bans_from_nodes(incident: Incident, failures: list[Failure], names: set
         )
     limits = {
         count.ban_threshold
-        for count in incident.fail_counts
-        if base_name(count.resource) in names and count.node in banned and count.value not in _INFINITY
+        for name in names
+        for node in banned
+        for count in fail_counts_of(incident).get((name, node), ())
+        if count.value not in _INFINITY
     }
     if len(limits) == 1 and (limit := limits.pop()):
         aftermath.sentences.append(Phrase("Its failures there have reached migration-threshold={limit}.", limit=limit))
@@ -107,16 +108,7 @@ def _was_banned(incident: Incident, names: set[str], node: str, since: int | Non
 
 def _is_banned(incident: Incident, names: set[str], node: str) -> bool:
     """Say whether the last snapshot has an infinite fail count of the resource on `node`."""
-    banned = _infinite_fail_counts(incident)
-    return any((name, node) in banned for name in names)
-
-
-@per_incident
-def _infinite_fail_counts(incident: Incident) -> frozenset[tuple[str, str]]:
-    """Return the resources and nodes with an infinite fail count in the last snapshot."""
-    return frozenset(
-        (base_name(count.resource), count.node) for count in incident.fail_counts if count.value in _INFINITY
-    )
+    return any(count.value in _INFINITY for name in names for count in fail_counts_of(incident).get((name, node), ()))
 
 
 def _restart(incident: Incident, failures: list[Failure], node: str) -> Period | None:

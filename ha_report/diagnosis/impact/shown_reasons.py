@@ -88,7 +88,8 @@ def rule_of(constraint: Constraint) -> Element:
 
 
 @per_incident
-def _counts(incident: Incident) -> dict[tuple[str, str], list[FailCount]]:
+def fail_counts_of(incident: Incident) -> dict[tuple[str, str], list[FailCount]]:
+    """Return the fail counts of the last snapshot by resource and node."""
     found: dict[tuple[str, str], list[FailCount]] = {}
     for count in incident.fail_counts:
         found.setdefault((base_name(count.resource), count.node), []).append(count)
@@ -97,7 +98,7 @@ def _counts(incident: Incident) -> dict[tuple[str, str], list[FailCount]]:
 
 def _fail_counts(incident: Incident, name: str, node: str) -> Iterator[Reason]:
     for count in (
-        each for holder in holder_names(incident, name) for each in _counts(incident).get((holder, node), ())
+        each for holder in holder_names(incident, name) for each in fail_counts_of(incident).get((holder, node), ())
     ):
         is_reached = score_of(count.value) >= (score_of(count.threshold) or INFINITY)
         if is_reached:

@@ -1,7 +1,7 @@
 """What is left of a trouble when the files end: whether it is over, and whether the cluster still has a record of it."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from ha_report.incident.cache import per_incident
@@ -180,16 +180,19 @@ def _later_successes(incident: Incident) -> dict[tuple[str | None, int], Fencing
     return {(node, begin_us): success for node, success in successes.items() for begin_us in failed[node]}
 
 
-def starts_under_way(incident: Incident) -> Iterator[tuple[Event, int]]:
-    """Yield the line that began each start which the last status shows as pending, and how long it had run by then."""
+@per_incident
+def starts_under_way(incident: Incident) -> list[tuple[Event, int]]:
+    """Return the line that began each start which the last status shows as pending, and how long it had run by then."""
     status = last_status(incident)
     pending = {(base_name(row.id), row.node) for row in incident.resources if row.role == "Starting"}
     if not pending or status is None or status.time_us is None:
-        return
+        return []
     events = distinct_events(events_of(incident, "action-requested", "operation-requested", "operation-result"))
     last = {
         (base_name(each.resource or ""), each.node or each.writer): each for each in events if each.operation == "start"
     }
-    for place, event in last.items():
-        if place in pending and event.kind != "operation-result" and event.time_us:
-            yield event, status.time_us - event.time_us
+    return [
+        (event, status.time_us - event.time_us)
+        for place, event in last.items()
+        if place in pending and event.kind != "operation-result" and event.time_us
+    ]

@@ -11,7 +11,6 @@ from ha_report.incident.cache import per_incident
 from ha_report.incident.config_differences import config_files, differing_lines
 from ha_report.incident.configuration_lookups import agent_type, machine_facts, resource_of
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.knowledge.stock_agents import stock_parameters
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -41,15 +40,9 @@ def _by_resource(incident: Incident, node: str) -> dict[str, list[Need]]:
     return dict(found)
 
 
-def account_names(incident: Incident, trouble: Trouble, node: str) -> list[str]:
+def account_names(incident: Incident, trouble: Trouble, node: str, defaults: dict[str, str]) -> list[str]:
     """Return the accounts of a resource, by its parameters, its agent's defaults, its unit and its configuration."""
-    facts = system_of(incident, node)
-    described = (row for agent in facts.agents if agent.name == trouble.agent for row in agent.parameters or ())
-    settings = {
-        **stock_parameters(trouble.agent),
-        **{row.name: row.default or "" for row in described},
-        **trouble.named,
-    }
+    facts, settings = system_of(incident, node), {**defaults, **trouble.named}
     names = [value for name, value in settings.items() if _OF_ACCOUNT.fullmatch(name)]
     unit = f"{(trouble.agent_type or '').removesuffix('.service')}.service User"
     names += [row.value for row in facts.unit_settings if row.name == unit]

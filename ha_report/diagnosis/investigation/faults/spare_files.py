@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.parameters import defaults_of
 from ha_report.diagnosis.investigation.faults.paths import full_disk, missing_path
 from ha_report.diagnosis.investigation.faults.rights import wrong_rights
 from ha_report.incident.config_differences import LineDifference, differing_lines
@@ -50,6 +51,7 @@ _LEFT_OVER = (
     ".dpkg-dist",
     "__pycache__",
 )
+_SETTINGS = (".conf", ".cfg", ".cnf", ".ini", ".xml", ".yaml", ".yml")  # which need not be executable
 _OF_PACKAGES = ("/usr/bin", "/usr/sbin", "/usr/lib", "/usr/lib64", "/usr/share", "/bin", "/sbin", "/lib", "/lib64")
 _MOST_LINES = 3  # that are quoted of a file
 _START_US = 2 * SECOND  # a stay begins when the start has ended, and the times of files are in whole seconds
@@ -200,7 +202,12 @@ def _other_rights(inquiry: Inquiry, path: str, *, is_run: bool) -> Fault | None:
         return None
     if (own.owner, own.group, own.mode) == (good.owner, good.group, good.mode):
         return None
-    is_dead = own.kind == "file" and good.mode & _ANYBODY_RUNS and not own.mode & _ANYBODY_RUNS
+    is_dead = (
+        own.kind == "file"
+        and not path.endswith(_SETTINGS)
+        and good.mode & _ANYBODY_RUNS
+        and not own.mode & _ANYBODY_RUNS
+    )
     is_exposed = not good.mode & _OF_OTHERS and own.mode & _OF_OTHERS  # databases refuse such keys and folders
     if not (is_dead or is_exposed or _has_fewer_rights(inquiry, own, good)):
         return None
@@ -209,7 +216,8 @@ def _other_rights(inquiry: Inquiry, path: str, *, is_run: bool) -> Fault | None:
 
 
 def _has_fewer_rights(inquiry: Inquiry, own: PathStatus, good: PathStatus) -> bool:
-    names = account_names(inquiry.incident, inquiry.trouble, inquiry.peers[0])
+    defaults = defaults_of(inquiry.incident, inquiry.trouble)
+    names = account_names(inquiry.incident, inquiry.trouble, inquiry.peers[0], defaults)
     accounts = [
         account for name in names if (account := account_of(inquiry.incident, inquiry.node, name)) and account.uid
     ]
@@ -217,7 +225,7 @@ def _has_fewer_rights(inquiry: Inquiry, own: PathStatus, good: PathStatus) -> bo
         return any(
             is_allowed(account, good, bit) and not is_allowed(account, own, bit)
             for account in accounts
-            for bit in (READ, WRITE, ENTER)
+            for bit in ((READ, WRITE) if own.path.endswith(_SETTINGS) else (READ, WRITE, ENTER))
         )
     has_other_owner = good.owner not in ("root", own.owner) or good.group not in ("root", own.group)
     return has_other_owner or bool((good.mode or 0) & ~(own.mode or 0) & 0o707)

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.parameters import defaults_of
 from ha_report.diagnosis.investigation.faults.software import missing_account, software_faults
 from ha_report.incident.addresses import ADDRESS_AGENTS
 from ha_report.incident.configuration_lookups import agent_of, agent_type
@@ -66,7 +67,7 @@ def stale_system(inquiry: Inquiry) -> Iterator[Fault | None]:
 def _accounts(inquiry: Inquiry) -> Iterator[Fault | None]:
     incident, home = inquiry.incident, inquiry.peers[0]
     of_unit = {need.thing for need in needs_of(incident, inquiry.node, inquiry.resource, "user")}
-    for name in account_names(incident, inquiry.trouble, home):
+    for name in account_names(incident, inquiry.trouble, home, defaults_of(incident, inquiry.trouble)):
         own, good = account_of(incident, inquiry.node, name), account_of(incident, home, name)
         if fault := missing_account(inquiry, name, Bearing.NEARBY, needs_peer=True):
             yield fault._replace(rc=OcfRc.UNKNOWN_ERROR) if name in of_unit else fault

@@ -111,7 +111,7 @@ def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
             "; {resources} is stopped", "; {resources} are stopped", len(unrelated), resources=listed(unrelated)
         )
         cause = Phrase(
-            "Nothing failed. The cluster promotes an instance only on a node where it has a promotion score. The"
+            "The cluster promotes an instance only on a node where it has a promotion score. The"
             " agent sets this score (master-{resource}) once the instance can be promoted. A location constraint"
             " can also set it.",
             resource=name,
