@@ -131,7 +131,12 @@ names_in_cib() {
 
 # Sets public: the command $@, in which "..." stands for arguments that a diagnosis does not need.
 public_part() {
-    public=$1 public_program=${1##*/}
+    public=''
+    case ${1##*/}:${2-}:${3-} in  # what only runs the program that follows
+    timeout:[0-9]*:[/a-z]*) public="$1 $2 "; shift 2 ;;
+    nice:[/a-z]* | nohup:[/a-z]* | setsid:[/a-z]*) public="$1 "; shift ;;
+    esac
+    public=$public$1 public_program=${1##*/}
     choose_sudo_rule "$@"
     shift
     public_hides=''

@@ -24,6 +24,10 @@ _PIECE = when_used(r"[A-Za-z0-9+]{4,}")
 _CHANGE_OF_KIND = when_used(r"[a-z](?=[A-Z+])|[0-9+](?=[A-Za-z])")
 # Subcommands of known programs that take keys or an environment.
 _TAKES_KEYS = when_used(r"(?:ip(?: -\S+){0,4} (?:xfrm|macsec|sr|l2tp)|systemctl(?: -\S+){0,4} set-environment) ")
+# What only runs the program that follows.
+_WRAPPER = when_used(
+    r"(?:\S*/)?(?:timeout [\d.]{1,9}[smhd]?|nice(?: -n -?\d\d?)?|nohup|setsid) (?=[/a-z][\w./-]*(?: |$))"
+)
 # In the arguments of known programs: the query of a URL, a value in XML, and a value that may have been generated.
 _VALUE = when_used(
     r"""://[^\s?]{1,400}\?(?P<query>[^\s"']+)|\bvalue=\\?["'](?P<xml>[^"'\\]+)|=(?P<any>[A-Za-z0-9+/]{8,})(?!\S)"""
@@ -51,10 +55,11 @@ def without_private_arguments(command: str) -> str:
 @lru_cache(maxsize=256)  # a monitor runs the same command all day
 def private_arguments(command: str) -> tuple[Span, ...]:
     """Return where a command has arguments that may be private; neighbours are one span."""
-    path, _, arguments = command.partition(" ")
-    program, first = path.rpartition("/")[2], len(path) + 1
+    begin = wrapper.end() if (wrapper := _WRAPPER.match(command)) else 0
+    path, _, arguments = command[begin:].partition(" ")
+    program, first = path.rpartition("/")[2], begin + len(path) + 1
     if keyed := _TAKES_KEYS.match(f"{program} {arguments}"):
-        return tuple(_all_but_actions(command, len(path) - len(program) + keyed.end()))
+        return tuple(_all_but_actions(command, first - 1 - len(program) + keyed.end()))
     if _is_known(program):
         values = _VALUE.finditer(command, first)
         return tuple(found.span(found.lastindex or 0) for found in values if _is_private_value(found["any"]))

@@ -23,6 +23,8 @@ COMMANDS = [
     "/usr/sbin/pcs resource update shop login=«Kx7pQ2z0» port=8080",
     "/usr/sbin/pcs resource create vip ocf:heartbeat:IPaddr2 ip=10.0.0.1 clone_of=SAPHanaTopology",
     "/usr/bin/systemctl stop nginx",
+    "/usr/bin/timeout 60 crm_resource --restart -r ldap",
+    "/usr/bin/nohup shop --login «admin Kx7pQ2z»",
     "/usr/sbin/nginx -s stop",
     "/usr/bin/podman stop shop-web",
     "/usr/bin/chmod 600 /usr/lib/ocf/resource.d/heartbeat/IPaddr2",
