@@ -13,13 +13,14 @@ from ha_report.diagnosis.chosen_cluster import of_one_cluster
 from ha_report.diagnosis.investigation.row_search import has_error
 from ha_report.errors import NothingToRead, ReversedWindow
 from ha_report.files import bundle
+from ha_report.files.bundle import some_of
 from ha_report.files.destination import NoScratch, temporary_folder
 from ha_report.incident.asked_window import AskedWindow
 from ha_report.incident.build import build, period_of, zone_of
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
 from ha_report.incident.model import NOT_IN_BUNDLE, InputFile
 from ha_report.processes import cores
-from ha_report.sources import BEYOND_LIMIT, Opened, Opener, needs_scratch, shown, some_of
+from ha_report.sources import BEYOND_LIMIT, Opened, Opener, needs_scratch, shown
 from ha_report.times import local_zone
 from ha_report.translation import Phrase
 from parsers.logs.gathering import drop_run_of_crm_report

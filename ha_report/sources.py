@@ -16,6 +16,7 @@ from collectors.archives.safe_members import Unpacked
 from collectors.archives.split_parts import Parts, join, parts_of
 from collectors.archives.unpack import HEAD_BYTES, is_archive, unpack
 from ha_report.errors import UserError
+from ha_report.files.bundle import some_of
 from ha_report.files.compression import compression_of
 from ha_report.incident.model import InputFile
 from parsers.bundles import MemberChoice, files_of
@@ -25,7 +26,6 @@ DEEPEST_NESTED = 3  # of them, inside one another
 STDIN = "-"  # the source that is standard input
 BEYOND_LIMIT = "an archive that is not unpacked"
 _BLOCK = 512  # bytes of a tar's header
-_MOST_NAMED = 6  # files in a sentence
 
 
 @dataclass
@@ -162,11 +162,6 @@ def _joined(given: str, parts: Parts, into: Path) -> Path:
         raise UserError(
             f"The parts of {given} could not be joined in {into.parent}: {problem.strerror}.\nSet TMPDIR to another folder."
         ) from problem
-
-
-def some_of(names: Sequence[str], most: int = _MOST_NAMED) -> str:
-    """Return the first of many names, and how many follow."""
-    return ", ".join(names[:most]) + (f" and {len(names) - most} more" if len(names) > most else "")
 
 
 def shown(source: str) -> str:

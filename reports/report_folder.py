@@ -4,11 +4,10 @@ The files are made in a private folder next to their destination and renamed at 
 Ctrl-C leaves half a report.  Logs may hold secrets: only the user may read what is written.
 """
 
-import os
 import re
 import shutil
 import tempfile
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from pathlib import Path
 
 from ha_report.errors import DestinationInTheWay, UserError
@@ -115,13 +114,6 @@ def _back_up(path: Path, backup: Path) -> None:
         backup.hardlink_to(path)
     except OSError:  # not every file system has hard links
         shutil.copy2(path, backup)
-
-
-def write_private(path: Path, parts: Iterable[str]) -> None:
-    """Write a new file that only the user may read."""
-    descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
-    with os.fdopen(descriptor, "w", encoding="utf-8", newline="") as file:
-        file.writelines(parts)
 
 
 def missing_parents(dest: Path) -> list[Path]:

@@ -5,6 +5,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from ha_report.files.destination import write_private
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.line_map import in_original_lines
@@ -16,7 +17,7 @@ from reports.html import page
 from reports.postmortem import as_markdown as postmortem
 from reports.postmortem.factors import Checker
 from reports.report_data import Report
-from reports.report_folder import check_destination, fill_folder, write_private
+from reports.report_folder import check_destination, fill_folder
 
 Diagnose = Callable[[Incident], Sequence[Finding]]
 Explain = Callable[[Incident], ClusterAnswers | None]
@@ -67,6 +68,6 @@ def write_files(contents: Contents, folder: Path, language: str) -> None:
     as_markdown = markdown.render(report, language)
     write_private(folder / "events.csv", csv_report.render(contents.events))
     write_private(folder / "report.json", json_report.json_parts(report))
-    write_private(folder / "report.md", [as_markdown])
-    write_private(folder / "postmortem.md", [postmortem.render(report, language)])
-    write_private(folder / "index.html", [page.render(report, language, as_markdown)])
+    write_private(folder / "report.md", as_markdown)
+    write_private(folder / "postmortem.md", postmortem.render(report, language))
+    write_private(folder / "index.html", page.render(report, language, as_markdown))

@@ -6,7 +6,6 @@ Nothing half-written stays behind, and -Z replaces only what ha-report made.
 import contextlib
 import os
 import shutil
-import sys
 import tarfile
 import tempfile
 from collections.abc import Collection, Iterator
@@ -15,12 +14,8 @@ from pathlib import Path
 
 from ha_report.errors import DestinationInTheWay, UserError
 from ha_report.files import bundle
+from ha_report.files.compression import zstd
 from ha_report.files.destination import exchange, refuse_links
-
-if sys.version_info >= (3, 14):
-    from compression import zstd
-else:
-    from backports import zstd
 
 REPORT = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
 

@@ -3,10 +3,7 @@
 The files of the nodes are packed while the report is made, which is added at the end.
 """
 
-import os
-import sys
 import tarfile
-import tempfile
 from collections.abc import Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
@@ -17,11 +14,8 @@ from threading import Event
 from collectors.archives.destination import REPORT, cannot_write
 from ha_report.errors import UserError
 from ha_report.files import bundle
-
-if sys.version_info >= (3, 14):
-    from compression import zstd
-else:
-    from backports import zstd
+from ha_report.files.compression import zstd
+from ha_report.files.destination import drafted
 
 XZ_PRESET = 2  # of logs, 9 saves a tenth and takes five times as long
 
@@ -29,7 +23,7 @@ XZ_PRESET = 2  # of logs, 9 saves a tenth and takes five times as long
 def pack(dest: Path, archive: Path) -> None:
     """Write the archive of the bundle `dest`, the manifest first; an incomplete one is removed."""
     try:
-        with _drafted(archive) as tar:
+        with drafted(archive) as file, _writing(file, archive.suffix) as tar:
             _add(tar, dest, dest.name, [entry.name for entry in dest.iterdir()])
     except OSError as error:
         raise cannot_write(archive, error) from error
@@ -70,39 +64,20 @@ class Packing:
 
     def _pack(self, folder: Path) -> None:
         try:
-            with suppress(_Dropped), _drafted(self._archive) as tar:
+            with suppress(_Dropped), drafted(self._archive) as file, _writing(file, self._archive.suffix) as tar:
                 names = {entry.name for entry in folder.iterdir()} - {*REPORT}
                 _add(tar, folder, self._dest.name, names, self._dropped)
                 self._was_read.set()
                 if not self._follows.get():
                     raise _Dropped
-                _add(
-                    tar,
-                    self._dest,
-                    self._dest.name,
-                    [name for name in REPORT if (self._dest / name).exists()],
-                    self._dropped,
-                )
+                names = {name for name in REPORT if (self._dest / name).exists()}
+                _add(tar, self._dest, self._dest.name, names, self._dropped)
         finally:
             self._was_read.set()
 
 
 class _Dropped(Exception):
     """`drop` was called."""
-
-
-@contextmanager
-def _drafted(archive: Path) -> Iterator[tarfile.TarFile]:
-    """Yield a tar that gets the archive's name once it is complete."""
-    descriptor, part = tempfile.mkstemp(prefix=f".{archive.name[:80]}-", dir=archive.parent)
-    try:
-        with os.fdopen(descriptor, "wb") as file, _writing(file, archive.suffix) as tar:
-            yield tar
-        Path(part).replace(archive)
-    except BaseException:
-        with suppress(OSError):  # what went wrong before is what counts
-            Path(part).unlink()
-        raise
 
 
 def _add(tar: tarfile.TarFile, folder: Path, as_name: str, names: Iterable[str], dropped: Event | None = None) -> None:

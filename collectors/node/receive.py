@@ -155,7 +155,7 @@ class NodeReceiver:
             record.bytes = sum(self.files[name].plain.size for name in names)
             return
         record.bytes = sum(path.stat().st_size for path in paths)
-        record.sha256 = compressed_files.sha256_of(paths) if record.bytes else None
+        record.sha256 = bundle.sha256_of(paths) if record.bytes else None
         record.redacted = dict(sum((self.files[name].redacted for name in names), Counter[str]()))
 
 

@@ -9,7 +9,6 @@ import lzma
 import os
 import re
 import select
-import sys
 import tarfile
 import time
 import zlib
@@ -18,12 +17,8 @@ from dataclasses import dataclass
 from functools import partial
 from typing import IO, Any, Protocol, cast
 
+from ha_report.files.compression import zstd
 from ha_report.files.safe_regex import when_used
-
-if sys.version_info >= (3, 14):
-    from compression import zstd
-else:
-    from backports import zstd
 
 FIRST_LINE = re.compile(
     rb"ha-report-stream 1 (?P<compressor>[a-z]+) (?P<time>\d{1,12})(?P<fraction>\.\d{1,12})?\S* (?P<node>\S+)(?: (?P<user_id>\d{1,10}))?\n"

@@ -18,6 +18,7 @@ from collectors.redaction.mask_file import BLOCK, Redactor
 from collectors.redaction.pseudonyms import LOOKED_AT, Pseudonyms
 from ha_report.files import bundle
 from ha_report.files.compression import DAMAGE, compression_of, opened
+from ha_report.files.destination import write_private
 
 RECORD = "redaction.json"
 SCHEMA = "ha-report-redaction/1"
@@ -56,7 +57,7 @@ class Cleaning:
         if self.ours:
             self.write_manifest(source, into)
         record = {"schema": SCHEMA, "redacted": self._rows(), "left_out": self._shown(self.left_out)}
-        bundle.write_private(into / RECORD, json.dumps(record, indent=1) + "\n")
+        write_private(into / RECORD, json.dumps(record, indent=1) + "\n")
 
     def _rows(self) -> list[dict[str, Any]]:
         return [
@@ -86,8 +87,8 @@ class Cleaning:
                 item["redacted"] = dict(counts)
                 path = into / self.renamed(name)
                 if path.is_file():
-                    item["bytes"], item["sha256"] = path.stat().st_size, compressed_files.sha256_of([path])
-        bundle.write_private(into / bundle.MANIFEST, json.dumps(self.strings(manifest), indent=1) + "\n")
+                    item["bytes"], item["sha256"] = path.stat().st_size, bundle.sha256_of([path])
+        write_private(into / bundle.MANIFEST, json.dumps(self.strings(manifest), indent=1) + "\n")
 
     def strings(self, value: Any) -> Any:
         """Return JSON data with its texts masked and pseudonyms put in."""

@@ -7,26 +7,23 @@ from __future__ import annotations
 
 import bz2
 import gzip
-import hashlib
 import io
 import lzma
 import os
 import sys
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
+from contextlib import nullcontext
 from dataclasses import dataclass, field
+from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING, BinaryIO, cast
 
 from collectors.archives.limits import Limits
 from collectors.redaction.hold_until_masked import BlockStore, HeldFile, reader
 from collectors.redaction.mask_file import BLOCK, Redactor
-from ha_report.files.compression import DAMAGE, MAGIC_BYTES, compression_of, decompressed
-
-if sys.version_info >= (3, 14):
-    from compression import zstd
-else:
-    from backports import zstd
+from ha_report.files.compression import DAMAGE, MAGIC_BYTES, compression_of, decompressed, zstd
+from ha_report.files.destination import new_private
 
 if TYPE_CHECKING:
     from typing_extensions import Buffer
@@ -64,7 +61,7 @@ def receive(
 ) -> ReceivedFile:
     """Return the file `name`, with the contents that `read` returns."""
     head = read(BLOCK)
-    contents = _with_head(head, read)
+    contents = chain([head], iter(lambda: read(BLOCK), b""))
     kind = compression_of(head[:MAGIC_BYTES]) if redactor else None
     received = ReceivedFile(HeldFile(store, mtime), None, kind)
     if redactor is None:
@@ -77,12 +74,6 @@ def receive(
         unpacked = _unpacked(received.packed, received)
         received.plain.fill(redactor.mask_found(name, reader(unpacked), received.redacted))
     return received
-
-
-def _with_head(head: bytes, read: Callable[[int], bytes]) -> Iterator[bytes]:
-    yield head
-    while data := read(BLOCK):
-        yield data
 
 
 def _unpacked(packed: HeldFile, received: ReceivedFile) -> Iterator[bytes]:
@@ -106,18 +97,10 @@ class _HeldStream(io.RawIOBase):
 
     def __init__(self, held: HeldFile) -> None:
         self.held = held
-        self.blocks = held.look()
-        self.waiting = b""
-        self.position = 0
+        self.seek(0)
 
     def read(self, size: int = -1) -> bytes:
-        while not self.waiting:
-            more = next(self.blocks, None)
-            if more is None:
-                return b""
-            self.waiting = more
-        given = self.waiting if size < 0 else self.waiting[:size]
-        self.waiting = self.waiting[len(given) :]
+        given = self._read(sys.maxsize if size < 0 else size)
         self.position += len(given)
         return given
 
@@ -130,16 +113,13 @@ class _HeldStream(io.RawIOBase):
     def readable(self) -> bool:
         return True
 
-    def seekable(self) -> bool:
-        return False
-
     def tell(self) -> int:
         return self.position
 
     def seek(self, place: int, whence: int = 0) -> int:
         if place or whence:
             raise io.UnsupportedOperation("it is read once")
-        self.blocks, self.waiting, self.position = self.held.look(), b"", 0
+        self._read, self.position = reader(self.held.look()), 0
         return 0
 
 
@@ -173,23 +153,6 @@ def write(
 ) -> None:
     """Write a new file that only its owner may read."""
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-    descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_NOFOLLOW, 0o600)
-    with os.fdopen(descriptor, "wb") as file:
-        if packing is None:
-            for data in contents:
-                file.write(data)
-        else:
-            with packing(file) as packed:
-                for data in contents:
-                    packed.write(data)
+    with new_private(path) as file, packing(file) if packing else nullcontext(file) as writer:
+        writer.writelines(contents)
     os.utime(path, (mtime, mtime))
-
-
-def sha256_of(paths: Iterable[Path]) -> str:
-    """Return the hash of the files, one behind the other."""
-    digest = hashlib.sha256()
-    for path in paths:
-        with path.open("rb") as file:
-            while data := file.read(BLOCK):
-                digest.update(data)
-    return digest.hexdigest()

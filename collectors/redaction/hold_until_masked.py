@@ -8,7 +8,6 @@ The cipher is SHAKE-256 as a stream (FIPS 202), each block with a number of its 
 import hashlib
 import os
 import secrets
-import sys
 import tempfile
 import threading
 from collections.abc import Callable, Iterator
@@ -16,11 +15,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import BinaryIO
 
-if sys.version_info >= (3, 14):
-    from compression import zstd
-else:
-    from backports import zstd
-
+from ha_report.files.compression import zstd
 
 MEMORY_BYTES = 128 << 20  # compressed: some 2 GB of logs
 LEVEL = 1

@@ -15,8 +15,8 @@ from ha_report.audit.trials import questions_of
 from ha_report.commands import options, screen
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.problems import exit_with_problems, print_problems
-from ha_report.errors import CHECK_FAILED, DestinationInTheWay, NotANode, UserError
-from ha_report.files.destination import refuse_links, temporary_folder, write_whole
+from ha_report.errors import CHECK_FAILED, DestinationInTheWay, NotANode
+from ha_report.files.destination import refuse_links, temporary_folder, write_page
 from ha_report.incident.audit_result import Answer, Audit, Trial
 from ha_report.incident.check_result import Level
 from ha_report.incident.incident import Incident
@@ -167,9 +167,5 @@ def _free_page(dest: Path, *, force: bool) -> Path:
 def _write(page: Path, result: Audit, language: str) -> None:
     from reports.audit.page import render  # noqa: PLC0415 - loads Jinja
 
-    try:
-        page.parent.mkdir(parents=True, exist_ok=True)
-        write_whole(page, render(result, language))
-    except OSError as error:
-        raise UserError(f"{page} could not be written: {error.strerror}.\nChoose another name with -o.") from error
+    write_page(page, render(result, language))
     click.echo(f"Wrote {page}: {language_of(language).text(words.headline(result))}", err=True)

@@ -32,7 +32,7 @@ from ha_report.commands.redact import map_of
 from ha_report.errors import PARTIAL, UserError
 from ha_report.files import bundle
 from ha_report.files.bundle import Manifest
-from ha_report.files.destination import temporary_folder
+from ha_report.files.destination import temporary_folder, write_private
 
 UNMASKED = "ha-report: secrets are not masked: check the bundle before you share it."
 
@@ -167,7 +167,7 @@ def _with_pseudonyms(redactor: Redactor | None, scratch: Path, folder: Path, job
     clean = scratch / "clean"
     try:
         Cleaning(redactor or Redactor(), pseudonyms, scratch / "nested").clean(folder, clean)
-        bundle.write_private(map_of(job.dest), pseudonyms.as_json())
+        write_private(map_of(job.dest), pseudonyms.as_json())
     except OSError as error:
         raise destination.cannot_write(job.dest, error) from error
     return clean
@@ -190,7 +190,7 @@ def _fill(job: Job, gathering: Gathering, scratch: Path, folder: Path) -> None:
         write_differences(folder, job.manifest)
         job.manifest.save(folder)
         if not completing:
-            bundle.write_private(folder / bundle.DESCRIPTION, description(job.manifest))
+            write_private(folder / bundle.DESCRIPTION, description(job.manifest))
     except OSError as error:
         raise destination.cannot_write(job.dest, error) from error
 

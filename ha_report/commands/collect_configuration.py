@@ -8,6 +8,7 @@ from pathlib import Path
 
 from ha_report.files import bundle
 from ha_report.files.bundle import ItemRecord
+from ha_report.files.destination import write_private
 from ha_report.incident.crm_shell.syntax import crm_syntax
 from parsers.text.xml_tree import parse
 
@@ -26,7 +27,7 @@ def write_configuration(folder: Path, manifest: bundle.Manifest) -> None:
         text = configuration(folder / node.name / CIB)
         if text:
             path = folder / node.name / NAME
-            bundle.write_private(path, text)
+            write_private(path, text)
             written = path.read_bytes()
             digest = hashlib.sha256(written).hexdigest()
             record = ItemRecord(NAME, bundle.OK, 0, len(written), digest, command=COMMAND)

@@ -6,6 +6,7 @@ from difflib import unified_diff
 from pathlib import Path
 
 from ha_report.files import bundle
+from ha_report.files.destination import write_private
 
 MOST_LINES = 200  # of the difference between two files
 # Only a part of these has to be the same: of the CIB its configuration, of sysinfo.txt the versions.
@@ -25,7 +26,7 @@ def write_differences(folder: Path, manifest: bundle.Manifest) -> None:
     (folder / bundle.DIFFERENCES).unlink(missing_ok=True)
     texts = ["".join(_of_file(folder, name, [node.name for node in manifest.nodes])) for name in PARTS]
     if any(texts):
-        bundle.write_private(folder / bundle.DIFFERENCES, "".join(texts))
+        write_private(folder / bundle.DIFFERENCES, "".join(texts))
 
 
 def _of_file(folder: Path, name: str, nodes: Sequence[str]) -> Iterator[str]:

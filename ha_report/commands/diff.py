@@ -14,8 +14,8 @@ from ha_report.commands.problems import exit_with_problems
 from ha_report.commands.progress import progress_bar
 from ha_report.commands.screen import wants_colour
 from ha_report.diagnosis.engine import findings_of
-from ha_report.errors import DestinationInTheWay, UserError
-from ha_report.files.destination import refuse_links, write_whole
+from ha_report.errors import DestinationInTheWay
+from ha_report.files.destination import refuse_links, write_page
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from reports.difference import text as difference_text
@@ -54,7 +54,7 @@ def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | N
     if pages:
         text = render(difference) + (TWIN if len(names) > 1 else "")
         for page in pages:
-            _write(page, text)
+            write_page(page, text)
         click.echo(f"Wrote {' and '.join(map(str, pages))}: {difference.headline}")
     else:
         click.echo(_told(difference, form), nl=False)
@@ -115,11 +115,3 @@ def _is_twin(page: Path) -> bool:
                 file.seek(-len(TWIN), os.SEEK_END)
                 return file.read() == TWIN.encode()
     return False
-
-
-def _write(page: Path, text: str) -> None:
-    try:
-        page.parent.mkdir(parents=True, exist_ok=True)
-        write_whole(page, text)
-    except OSError as error:
-        raise UserError(f"{page} could not be written: {error.strerror}.\nChoose another name with -o.") from error

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, nullcontext
 from datetime import datetime, timezone
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -20,7 +20,7 @@ from ha_report.commands import options, screen
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.errors import PARTIAL, UserError
 from ha_report.fleet.bundle_analysis import AnalysedBundle, Task, analyse
-from ha_report.fleet.bundle_sources import FoundBundle, find_bundles
+from ha_report.fleet.bundle_sources import find_bundles
 from ha_report.fleet.optional_packages import require
 from ha_report.knowledge.base import site
 from ha_report.masking.mask import Mask
@@ -78,15 +78,19 @@ def index(
     ha-report fleet index 's3://support/2026-*/*.tar.xz' --into index --scheduler tcp://dask:8786
     """  # noqa: D301 - click wants the backspace itself
     from ha_report.fleet.index import opened_for_writing  # noqa: PLC0415 - loads pyarrow
+    from ha_report.fleet.workers import analyse_all  # noqa: PLC0415 - only this command has workers
 
     require("pyarrow", "distributed")  # what lacks is said before anything is done
     with opened_for_writing(folder) as made:
-        found = _found(sources)
+        found = {bundle.name: bundle for given in sources for bundle in find_bundles(given)}.values()
         todo = [bundle for bundle in found if again or not made.is_current(bundle)]
-        tasks = [(bundle, () if again else made.candidates(bundle)) for bundle in todo]
+        tasks = [
+            Task(bundle.url, bundle.name, bundle.stamp, () if again else made.candidates(bundle), zone, site().files)
+            for bundle in todo
+        ]
         failures = known = 0
-        with _progress(len(todo), quiet) as step:
-            for batch in _batches(step(_results(tasks, zone, address, processes)), made.add):
+        with _progress(analyse_all(tasks, address=address, processes=processes), len(todo), quiet) as results:
+            for batch in _batches(results, made.add):
                 failures += sum(bundle.error is not None for bundle in batch)
                 known += sum(bundle.known for bundle in batch)
     if not quiet:
@@ -96,23 +100,6 @@ def index(
         click.echo(f"{folder}: {len(found) - unchanged:,} analysed{failed}{left}.")
     if failures:
         sys.exit(PARTIAL)
-
-
-def _found(sources: Sequence[str]) -> list[FoundBundle]:
-
-    return list({bundle.name: bundle for given in sources for bundle in find_bundles(given)}.values())
-
-
-def _results(
-    todo: Sequence[tuple[FoundBundle, tuple[str, ...]]], zone: str | None, address: str | None, processes: int | None
-) -> Iterator[AnalysedBundle]:
-    """Yield what comes of sources, each with the bundles that it may be."""
-    if not todo:
-        return
-    from ha_report.fleet.workers import analyse_all  # noqa: PLC0415 - loads Dask
-
-    tasks = (Task(bundle.url, bundle.name, bundle.stamp, known, zone, site().files) for bundle, known in todo)
-    yield from analyse_all(tasks, address=address, processes=processes)
 
 
 def _batches(
@@ -132,22 +119,15 @@ def _batches(
     yield batch
 
 
-@contextmanager
-def _progress(total: int, quiet: bool) -> Iterator[Callable[[Iterable[AnalysedBundle]], Iterable[AnalysedBundle]]]:
-    """Give what shows how far it is: a bar on a terminal, a line now and then elsewhere."""
+def _progress(
+    results: Iterable[AnalysedBundle], total: int, quiet: bool
+) -> AbstractContextManager[Iterable[AnalysedBundle]]:
+    """Give the results, and show how many have come: in a bar on a terminal, a line now and then elsewhere."""
     if quiet or not total:
-        yield lambda results: results
-    elif sys.stderr.isatty():
-        with click.progressbar(length=total, label="Analysing", file=sys.stderr, show_pos=True) as bar:
-            yield lambda results: _with_bar(results, bar)
-    else:
-        yield lambda results: _with_lines(results, total)
-
-
-def _with_bar(results: Iterable[AnalysedBundle], bar: Any) -> Iterator[AnalysedBundle]:
-    for bundle in results:
-        bar.update(1)
-        yield bundle
+        return nullcontext(results)
+    if sys.stderr.isatty():
+        return click.progressbar(results, total, "Analysing", file=sys.stderr, show_pos=True)
+    return nullcontext(_with_lines(results, total))
 
 
 def _with_lines(results: Iterable[AnalysedBundle], total: int) -> Iterator[AnalysedBundle]:
@@ -171,6 +151,12 @@ def _moment(_context: click.Context, _parameter: click.Parameter, text: str | No
         raise click.BadParameter(f"{problem}.") from problem
 
 
+_from = click.option(
+    "-f", "--from", "begin", metavar="TIME", callback=_moment, help="Only events after this time: 30d, 2026-10-01."
+)
+_to = click.option("-t", "--to", "end", metavar="TIME", callback=_moment, help="Only events before this time.")
+
+
 @fleet.command()
 @click.argument("folder", metavar="INDEX", type=click.Path(path_type=Path))
 @click.argument("question", required=False, metavar="[QUESTION]")
@@ -181,15 +167,8 @@ def _moment(_context: click.Context, _parameter: click.Parameter, text: str | No
 @click.option("--cluster", metavar="PATTERN", help="Only clusters whose names match: web*")
 @click.option("--agent", metavar="AGENT", help="Only this agent: IPaddr2, or ocf:heartbeat:IPaddr2.")
 @click.option("--operation", metavar="NAME", help="Only failures of this operation: start, stop, monitor, ...")
-@click.option(
-    "-f",
-    "--from",
-    "begin",
-    metavar="TIME",
-    callback=_moment,
-    help="Only events after this time: 30d, 2026-10-01.",
-)
-@click.option("-t", "--to", "end", metavar="TIME", callback=_moment, help="Only events before this time.")
+@_from
+@_to
 @click.option("--format", "form", type=click.Choice(["table", "csv", "json"]), default="table", show_default=True,
               help="Output format.")  # fmt: skip
 @click.option("-n", "--limit", type=click.IntRange(1), metavar="N", help="Print only the first N rows.")
@@ -272,15 +251,8 @@ def _features_of(bundle: str) -> tuple[str, Sequence[str]]:
 @click.argument("folder", metavar="INDEX", type=click.Path(path_type=Path))
 @click.option("-o", "--output", "dest", required=True, type=click.Path(path_type=Path), metavar="DEST",
               help="Directory to write the page to.")  # fmt: skip
-@click.option(
-    "-f",
-    "--from",
-    "begin",
-    metavar="TIME",
-    callback=_moment,
-    help="Only events after this time: 30d, 2026-10-01.",
-)
-@click.option("-t", "--to", "end", metavar="TIME", callback=_moment, help="Only events before this time.")
+@_from
+@_to
 @click.option("--reports", type=click.IntRange(0), default=10, show_default=True, metavar="N",
               help="Also write reports on the N worst clusters; their bundles are read again.")  # fmt: skip
 @click.option("-Z", "--force", is_flag=True, help="Replace an existing report in DEST.")

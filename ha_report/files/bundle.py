@@ -5,9 +5,8 @@ manifest says what was asked, what came, what did not and why; docs/bundle.md de
 """
 
 import json
-import os
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import asdict, dataclass, field, fields
 from datetime import datetime
@@ -16,6 +15,7 @@ from pathlib import Path
 from typing import Any
 
 from ha_report.errors import UserError
+from ha_report.files.destination import write_private
 
 SCHEMA = "ha-report-bundle/1"
 MANIFEST = "manifest.json"
@@ -34,6 +34,7 @@ CUT_OFF = "the connection was lost during the transfer"
 SPARED = "the node is slow, and no report needs it"  # node.sh writes it
 MOST_NAMED = 6  # files in a sentence
 _HASHED = 1 << 20  # bytes; of a larger file only the size is compared, as a window may need little of it
+_BLOCK = 1 << 20
 _EDITED = 0.9  # share of its size that is left of a file in which somebody only replaced names
 
 # State of a node.
@@ -138,7 +139,7 @@ class Manifest:
         """Return a sentence for each slow node on which items were skipped that no report needs."""
         names = {node.name: [item.name for item in node.items if item.is_spared] for node in self.nodes}
         return [
-            f"{node}: skipped {_listed(names[node])}, as the node is slow; no report needs that, and --retry adds it"
+            f"{node}: skipped {some_of(names[node])}, as the node is slow; no report needs that, and --retry adds it"
             for node in names
             if names[node]
         ]
@@ -188,15 +189,15 @@ def _missing_of(node: NodeRecord) -> list[str]:
     lost = [item.name for item in node.items if item.status == FAILED and not item.came and not item.bytes]
     cut_off = [item.name for item in node.items if item.is_cut_off]
     words = (
-        [f"{node.name}: not all came: {node.problem}" + (f"; missing: {_listed(lost)}" if lost else "")]
+        [f"{node.name}: not all came: {node.problem}" + (f"; missing: {some_of(lost)}" if lost else "")]
         if node.problem
         else []
     )
     if cut_off:
-        words.append(f"{node.name}: only the newest lines came of {_listed(cut_off)}")
+        words.append(f"{node.name}: only the newest lines came of {some_of(cut_off)}")
     if refused := [item.name for item in node.refused()]:
         first = sorted(refused, key=lambda name: (name not in ("logs", "cib.xml", "crm_mon.txt"), name))
-        words.append(f"{node.name}: only root may read {_listed(first)}")
+        words.append(f"{node.name}: only root may read {some_of(first)}")
     for status, what in (
         (TIMED_OUT, "took too long (see --item-timeout)"),
         (TRUNCATED, "is cut at its size limit"),
@@ -208,13 +209,12 @@ def _missing_of(node: NodeRecord) -> list[str]:
     paths: dict[str, list[str]] = {}
     for file in node.left_out:
         paths.setdefault(file["why"], []).append(file["path"])
-    return [*words, *(f"{node.name}: left out {_listed(paths[why])}: {why}" for why in paths)]
+    return [*words, *(f"{node.name}: left out {some_of(paths[why])}: {why}" for why in paths)]
 
 
-def _listed(names: Sequence[str]) -> str:
+def some_of(names: Sequence[str], most: int = MOST_NAMED) -> str:
     """Return the first of many names, and how many follow."""
-    more = len(names) - MOST_NAMED
-    return ", ".join(names[:MOST_NAMED]) + (f" and {more} more" if more > 0 else "")
+    return ", ".join(names[:most]) + (f" and {len(names) - most} more" if len(names) > most else "")
 
 
 def is_bundle(folder: Path) -> bool:
@@ -268,8 +268,11 @@ def _known(row_type: type, row: dict[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in row.items() if name in names}
 
 
-def write_private(path: Path, text: str) -> None:
-    """Write a new file that only its owner may read."""
-    descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_NOFOLLOW, 0o600)
-    with os.fdopen(descriptor, "w", encoding="utf-8") as file:
-        file.write(text)
+def sha256_of(paths: Iterable[Path]) -> str:
+    """Return the hash of the files, one behind the other."""
+    digest = sha256()
+    for path in paths:
+        with path.open("rb") as file:
+            while data := file.read(_BLOCK):
+                digest.update(data)
+    return digest.hexdigest()

@@ -20,10 +20,16 @@ from typing import Any, BinaryIO, cast
 from ha_report.processes import cores
 
 if sys.version_info >= (3, 14):
-    from compression import zstd
+    from compression import zstd as zstd  # noqa: PLC0414 - for the other modules, too
 else:
-    from backports import zstd
+    from backports import zstd as zstd  # noqa: PLC0414
 
+_STANDARD: dict[str, Callable[[BinaryIO], Any]] = {
+    "gzip": gzip.open,
+    "bzip2": bz2.BZ2File,
+    "xz": lzma.LZMAFile,
+    "zstd": zstd.ZstdFile,
+}
 # Besides this one, those of the extra `fast` that are installed.
 _FAST: dict[str, Callable[[BinaryIO], Any]] = {"zstd": lambda file: _Zstd(file)}  # noqa: PLW0108 - the class stands below
 with suppress(ImportError):
@@ -197,14 +203,6 @@ class _Decoding(io.RawIOBase):
             self._decoder = None
 
 
-def _gzip(file: BinaryIO) -> Any:
-    return gzip.GzipFile(fileobj=file)
-
-
-def _bzip2(file: BinaryIO) -> Any:
-    return bz2.BZ2File(file)
-
-
 class _Bzip2(io.BufferedReader):
     """The decoder of several threads, which read elsewhere than their file stands."""
 
@@ -239,14 +237,3 @@ class _Zstd(io.BufferedIOBase):
             data = self._frame.decompress(packed, len(room))
         room[: len(data)] = data
         return len(data)
-
-
-def _xz(file: BinaryIO) -> Any:
-    return lzma.LZMAFile(file)
-
-
-def _zstd(file: BinaryIO) -> Any:
-    return zstd.ZstdFile(file)
-
-
-_STANDARD: dict[str, Callable[[BinaryIO], Any]] = {"gzip": _gzip, "bzip2": _bzip2, "xz": _xz, "zstd": _zstd}

@@ -3,10 +3,11 @@
 import ctypes
 import errno
 import os
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory, mkdtemp, mkstemp
+from typing import BinaryIO
 
 from ha_report.errors import DestinationInTheWay, UserError
 
@@ -55,18 +56,44 @@ def temporary_folder(prefix: str = "ha-report-") -> Iterator[Path]:
         yield Path(name)
 
 
-def write_whole(path: Path, text: str) -> None:
-    """Write a file that only its owner may read, in the place of one that may be there; on OSError that one stays."""
+def new_private(path: Path) -> BinaryIO:
+    """Open a new file that only its owner may read."""
+    return os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_NOFOLLOW, 0o600), "wb")
+
+
+def write_private(path: Path, text: str | Iterable[str]) -> None:
+    """Write a text, or the parts of one, into a new file that only its owner may read."""
+    with new_private(path) as file:
+        file.writelines(map(str.encode, [text] if isinstance(text, str) else text))
+
+
+@contextmanager
+def drafted(path: Path) -> Iterator[BinaryIO]:
+    """Give a file that only its owner may read; it replaces `path` once it is whole, and on an error that stays."""
     descriptor, name = mkstemp(prefix=".ha-report-", dir=path.parent)
-    draft = Path(name)
     try:
-        with os.fdopen(descriptor, "w", encoding="utf-8", newline="") as file:
-            file.write(text)
-        draft.replace(path)
+        with os.fdopen(descriptor, "wb") as file:
+            yield file
+        Path(name).replace(path)
     except BaseException:
         with suppress(OSError):  # what went wrong before is what counts
-            draft.unlink()
+            Path(name).unlink()
         raise
+
+
+def write_whole(path: Path, text: str) -> None:
+    """Write a text as `drafted` does; raises OSError."""
+    with drafted(path) as file:
+        file.write(text.encode())
+
+
+def write_page(page: Path, text: str) -> None:
+    """Write the file that -o names, and the folders above it; raises UserError."""
+    try:
+        page.parent.mkdir(parents=True, exist_ok=True)
+        write_whole(page, text)
+    except OSError as error:
+        raise UserError(f"{page} could not be written: {error.strerror}.\nChoose another name with -o.") from error
 
 
 def exchange(new: Path, old: Path) -> None:

@@ -76,29 +76,11 @@ def failed_bundle(task: Task, error: str, contents: Contents | None = None) -> A
     failed = _without_rows(task, contents)
     if contents is None:
         failed.stamp = None
-    failed.rows["bundles"] = [
-        BundleRow(
-            bundle=failed.bundle,
-            source=task.name,
-            size_bytes=failed.size_bytes,
-            files=failed.files,
-            first_time=None,
-            last_time=None,
-            nodes=(),
-            stack=None,
-            failed_operations=0,
-            errors=0,
-            warnings=0,
-            downtime_s=None,
-            verdict=None,
-            verdict_rule=None,
-            features=(),
-            events=0,
-            problems=(),
-            error=error,
-            program=__version__,
-        )
-    ]
+    known = {"bundle": failed.bundle, "size_bytes": failed.size_bytes, "files": failed.files}
+    empty = dict.fromkeys(("nodes", "features", "problems"), ())
+    zero = dict.fromkeys(("failed_operations", "errors", "warnings", "events"), 0)
+    row = BundleRow._make((known | empty | zero).get(name) for name in BundleRow._fields)
+    failed.rows["bundles"] = [row._replace(source=task.name, error=error, program=__version__)]
     return failed
 
 

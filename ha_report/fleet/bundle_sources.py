@@ -18,10 +18,10 @@ from typing import NamedTuple
 from urllib.parse import parse_qsl, quote, urlencode, urlsplit
 
 from ha_report.errors import NothingToRead, UserError
+from ha_report.files.bundle import sha256_of
 from ha_report.files.destination import temporary_folder
 from ha_report.fleet import remote_bundles
 
-CHUNK = 1 << 20
 SECRET = re.compile(r"sig|token|key|secret|passw|credential|auth", re.IGNORECASE)
 ARCHIVE = re.compile(r"\.(?:tar(?:\.(?:gz|bz2|xz|zst))?|tgz|tbz2?|txz|tzst)$", re.IGNORECASE)
 # Names that only the top folder of a bundle has.
@@ -143,8 +143,7 @@ def _files(path: Path) -> Iterator[tuple[str, os.stat_result]]:
 def contents_of(path: Path) -> Contents:
     """Return the hash of a file, or of all names and contents in a folder, with size and number of files."""
     if not path.is_dir():
-        with path.open("rb") as file:
-            return Contents(_sha256(file), path.stat().st_size, 1)
+        return Contents(sha256_of([path]), path.stat().st_size, 1)
     digest, size, files = hashlib.sha256(), 0, 0
     for name, status in _files(path):
         digest.update(f"{name}\0{_content_of(path / name, status)}\0".encode("utf-8", "surrogateescape"))
@@ -160,17 +159,9 @@ def _content_of(path: Path, status: os.stat_result) -> str:
             return f"link {path.readlink()}"
         if not stat.S_ISREG(status.st_mode):
             return "not a regular file"
-        with path.open("rb") as file:
-            return _sha256(file)
+        return sha256_of([path])
     except OSError as problem:
         return problem.strerror or "cannot be read"
-
-
-def _sha256(file: object) -> str:
-    digest = hashlib.sha256()
-    while chunk := file.read(CHUNK):  # type: ignore[attr-defined]  # hashlib.file_digest needs Python 3.11
-        digest.update(chunk)
-    return digest.hexdigest()
 
 
 @contextmanager

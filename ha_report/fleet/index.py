@@ -32,7 +32,7 @@ class Index:
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
-        rows = _read(folder / SOURCES, SourceRow)
+        rows = _table_in(folder / SOURCES, list(SourceRow._fields)).to_pylist() if (folder / SOURCES).exists() else []
         self.sources: dict[str, SourceRow] = {row["source"]: SourceRow(**row) for row in rows}
         self._by_size: dict[int | None, set[str]] = defaultdict(set)
         for row in self.sources.values():
@@ -96,20 +96,9 @@ def _merged(path: Path, table: Any, replaced: Iterable[str]) -> Any:
     pa, compute = extra("pyarrow"), extra("pyarrow.compute")
     old = _table_in(path)
     kept = old.filter(compute.invert(compute.is_in(old["bundle"], pa.array(sorted(replaced), pa.string()))))
-    table = pa.concat_tables([kept.cast(table.schema), table]).combine_chunks()
+    table = pa.concat_tables([kept.cast(table.schema), table])
     # Sorted, so that the same bundles make the same file in whatever order they were analysed.
-    return table.take(pa.array(_order(table["bundle"].to_pylist()), pa.int64()))
-
-
-def _order(bundles: list[str]) -> list[int]:
-    return sorted(range(len(bundles)), key=bundles.__getitem__)
-
-
-def _read(path: Path, row_type: type[NamedTuple]) -> list[dict[str, Any]]:
-    if not path.exists():
-        return []
-    rows: list[dict[str, Any]] = _table_in(path, list(row_type._fields)).to_pylist()
-    return rows
+    return table.sort_by("bundle").combine_chunks()
 
 
 def _table_in(path: Path, columns: list[str] | None = None) -> Any:

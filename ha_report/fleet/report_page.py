@@ -1,7 +1,6 @@
 """The page over all clusters of an index: its data, the HTML, and fleet.json."""
 
 import json
-from collections.abc import Sequence
 from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -22,7 +21,6 @@ TEMPLATES = Path(__file__).with_name("templates")
 STYLES = ("page.css", "cards.css", "tables.css", "print.css", str(TEMPLATES / "fleet.css"))
 MOST_ROWS = 15  # of each table; `fleet query` shows all
 MOST_CLUSTERS = 500  # in the table to which the causes link
-CHART_HEIGHT, BAR_WIDTH, BAR_STEP = 120, 28, 44  # units of the SVG
 
 UNREADABLE = "SELECT source, error FROM chosen_bundles WHERE error IS NOT NULL ORDER BY source"
 TOTALS = """
@@ -45,17 +43,6 @@ CLUSTERS_OF_CAUSES = """
 SELECT rule, symptom, list_sort(list(DISTINCT cluster)) AS names
 FROM chosen_findings WHERE severity = 'error' GROUP BY rule, symptom
 """
-
-
-class Bar(NamedTuple):
-    """A month in the chart of the trend."""
-
-    month: str
-    failures: int
-    errors: int
-    x: int
-    height: float
-    error_height: float
 
 
 class WorstCluster(NamedTuple):
@@ -102,7 +89,7 @@ def page_of(index: Path, filters: Filters) -> Page:
         def rows(name: str) -> list[dict[str, Any]]:
             return by_column(run_query(connection, ready_queries()[name].sql, {"failing": True}))
 
-        bundles = {row["cluster"]: row for row in by_column(run_query(connection, WORST_BUNDLES))}
+        bundles = {name: (verdict, source) for name, source, verdict in run_query(connection, WORST_BUNDLES).rows}
         found = by_column(run_query(connection, CLUSTERS_OF_CAUSES))
         names = {(row["rule"], row["symptom"]): row["names"] for row in found}
         [totals] = by_column(run_query(connection, TOTALS))
@@ -120,7 +107,7 @@ def page_of(index: Path, filters: Filters) -> Page:
             agents=rows("by-agent"),
             versions=[{**row, "issues": known_bugs(row["package"], row["version"])} for row in rows("by-version")],
             updates=rows("after-update"),
-            worst=[worst_cluster(row, bundles.get(row["cluster"], {})) for row in rows("by-cluster")],
+            worst=[WorstCluster(row, *bundles.get(row["cluster"], (None, None))) for row in rows("by-cluster")],
             unreadable=by_column(run_query(connection, UNREADABLE)),
         )
 
@@ -138,30 +125,9 @@ def by_column(answer: Answer) -> list[dict[str, Any]]:
     ]
 
 
-def worst_cluster(row: dict[str, Any], bundle: dict[str, Any]) -> WorstCluster:
-    """Return a cluster without a report yet."""
-    return WorstCluster(row, bundle.get("verdict"), bundle.get("source"))
-
-
 def known_bugs(package: str, version: str) -> list[str]:
     """Return the known bugs that a version has, as sentences; a distribution's package may contain fixes."""
     return [issue_sentence(issue, version) for issue in issues_of(program_of(package), version)]
-
-
-def bars(trend: Sequence[dict[str, Any]]) -> list[Bar]:
-    """Return a bar for each month; the highest fills the height of the chart."""
-    most = max((max(row["failed_operations"], row["errors"]) for row in trend), default=0) or 1
-    return [
-        Bar(
-            month=row["month"],
-            failures=row["failed_operations"],
-            errors=row["errors"],
-            x=number * BAR_STEP,
-            height=round(row["failed_operations"] * CHART_HEIGHT / most, 1),
-            error_height=round(row["errors"] * CHART_HEIGHT / most, 1),
-        )
-        for number, row in enumerate(trend)
-    ]
 
 
 def render(page: Page, version: str) -> str:
@@ -171,10 +137,6 @@ def render(page: Page, version: str) -> str:
     return encodable(
         templates.get_template("fleet.html.j2").render(
             page=page,
-            bars=bars(page.trend),
-            height=CHART_HEIGHT,
-            bar_width=BAR_WIDTH,
-            step=BAR_STEP,
             most=MOST_ROWS,
             most_clusters=MOST_CLUSTERS,
             short=short_names(cluster.row["cluster"] for cluster in page.worst),

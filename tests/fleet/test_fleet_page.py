@@ -1,5 +1,6 @@
 """The data of the page over a fleet, and answers as tables."""
 
+import re
 from datetime import datetime, timezone
 
 import pytest
@@ -8,7 +9,7 @@ from ha_report.errors import DestinationInTheWay
 from ha_report.fleet.answer_formats import format_answer
 from ha_report.fleet.query import Answer, Filters, ready_queries
 from ha_report.fleet.report import check_destination, with_reports
-from ha_report.fleet.report_page import CHART_HEIGHT, Page, WorstCluster, bars, page_of
+from ha_report.fleet.report_page import Page, WorstCluster, page_of, render
 from tests.fleet.indexing import index, sql
 from tests.fleet.small_bundles import result, small_bundle
 
@@ -26,10 +27,12 @@ def test_kernels_and_distributions_are_no_versions_of_the_cluster():
     assert page.cluster_versions == [{"package": "pacemaker"}]
 
 
-@pytest.mark.parametrize(("counts", "heights"), [((4, 2), (CHART_HEIGHT, CHART_HEIGHT / 2)), ((0, 0), (0, 0))])
-def test_the_highest_bar_fills_the_chart(counts, heights):
-    [bar] = bars([{"month": "2026-10", "failed_operations": counts[0], "errors": counts[1]}])
-    assert (bar.height, bar.error_height) == heights
+@pytest.mark.parametrize(("counts", "heights"), [((4, 2), ["120.0", "60.0"]), ((0, 0), ["0.0", "0.0"])])
+def test_the_highest_bar_fills_the_chart(counts, heights, tmp_path):
+    index(tmp_path / "index", small_bundle(tmp_path / "shop", result()))
+    page = page_of(tmp_path / "index", Filters())
+    page.trend[0].update(failed_operations=counts[0], errors=counts[1])
+    assert re.findall(r'<rect class="(?:failures|errors)"[^>]* height="([\d.]+)"', render(page, "1")) == heights
 
 
 def test_a_cluster_that_failed_in_a_time_in_which_no_bundle_ends_is_listed_without_one(tmp_path):
