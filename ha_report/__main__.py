@@ -28,7 +28,7 @@ def _run() -> None:
     _end_on_signals_as_on_ctrl_c()
     # Here, as Ctrl-C may come during the imports.
     from ha_report.commands.main import main as commands  # noqa: PLC0415
-    from ha_report.commands.output_characters import replace_unknown_characters  # noqa: PLC0415
+    from ha_report.commands.screen import replace_unknown_characters  # noqa: PLC0415
 
     if sys.stdout is None:  # closed by the caller; the next file to be opened would become standard output
         sys.stdout = open(os.devnull, "w", encoding="utf-8")  # noqa: PTH123, SIM115 - open to the end

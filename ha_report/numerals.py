@@ -4,6 +4,7 @@
 """
 
 import re
+from functools import lru_cache
 
 _MOST_DIGITS = 30  # no program writes more
 _STEPS = re.compile(r"([^0-9]*)([0-9]*)")
@@ -18,3 +19,9 @@ def natural(name: str) -> tuple[list[tuple[str, int, str]], str]:
     """Return a sort key that takes digits for numbers: node2 comes before node10."""
     steps = ((word, digits.lstrip("0")) for word, digits in _STEPS.findall(name))
     return [(word, len(digits), digits) for word, digits in steps], name
+
+
+@lru_cache(maxsize=1024)  # a history repeats few values thousands of times
+def integer(text: str | None) -> int | None:
+    """Return a decimal number that may have a sign; None for other text and for more than 15 digits."""
+    return int(text) if text and re.fullmatch(r"[+-]?\d{1,15}", text) else None

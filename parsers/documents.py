@@ -20,19 +20,7 @@ from parsers.configuration import cib_configuration
 from parsers.configuration import text as configuration_text
 from parsers.layouts import UNRELATED, kind_of_section
 from parsers.logs.log_file import EXAMPLE_LENGTH, EXAMPLES
-from parsers.machine import (
-    disks,
-    drbd,
-    drbd_conf,
-    firewall,
-    manifest,
-    open_files,
-    processes,
-    sbd_settings,
-    sbd_slots,
-    sockets,
-    units,
-)
+from parsers.machine import disks, drbd, firewall, manifest, open_files, processes, sbd, sockets, units
 from parsers.membership import cluster_conf, versions
 from parsers.membership import reader as membership
 from parsers.network import reader as network
@@ -77,10 +65,10 @@ READERS: dict[str, Callable[[Sequence[str], str], Facts]] = {
     "processes": processes.read,
     "firewall": firewall.read,
     "disks": disks.read,
-    "sbd-slots": sbd_slots.read,
-    "sbd-settings": sbd_settings.read,
-    "drbd": drbd.read,
-    "drbd.conf": drbd_conf.read,
+    "sbd-slots": sbd.read_slots,
+    "sbd-settings": sbd.read_settings,
+    "drbd": drbd.read_state,
+    "drbd.conf": drbd.read_conf,
     units.FORMAT: units.read,
     "manifest": manifest.read,
     "hosts": tables.hosts,

@@ -3,13 +3,13 @@
 from collections.abc import Callable, Sequence
 
 from ha_report.incident.configuration import MachineFacts
-from parsers.machine import open_files, processes, sbd_settings, units
+from parsers.machine import open_files, processes, sbd, units
 from parsers.recognise import formats_in
 
 PASTED: dict[str, Callable[[Sequence[str], str], MachineFacts]] = {
     "open-files": open_files.read,
     "processes": processes.read,
-    "sbd-settings": sbd_settings.read,
+    "sbd-settings": sbd.read_settings,
     units.FORMAT: units.read,
 }
 

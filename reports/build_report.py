@@ -18,7 +18,6 @@ from ha_report.incident.story.step import Step
 from ha_report.incident.story.steps import steps
 from ha_report.times import instant, utc
 from reports.build_summary import summary_as_read
-from reports.chapter_tabs import older_failures
 from reports.configuration_table import settings_of
 from reports.context_lines import line_contexts
 from reports.event_rows import change_rows, quoted_rows
@@ -26,6 +25,7 @@ from reports.excerpts import excerpt_of
 from reports.postmortem.build_postmortem import postmortem_of
 from reports.report_data import Downtime, FailureGroup, InputRow, Placement, Report, StoryStep
 from reports.timeline.build_timeline import build_timeline, with_focus
+from reports.verdict import older_failures
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

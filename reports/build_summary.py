@@ -1,22 +1,21 @@
 """Builds the summary, which is all that the short outputs show, and the beginning of a report."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.service_state import service_state
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.line_map import in_original_lines
+from ha_report.incident.model import FailedOperation
 from ha_report.times import utc
 from reports.answer import Clock, answer_of
-from reports.chapter_tabs import chapter_tabs
 from reports.event_rows import event_table
 from reports.no_failure import has_logs
 from reports.node_cards import node_cards
 from reports.proof_lines import proofs_of
-from reports.repeated_failures import group_failures
-from reports.report_data import AnswerPart, Summary, Verdict
-from reports.verdict import verdict_of
+from reports.report_data import AnswerPart, FailureGroup, Summary, Verdict
+from reports.verdict import chapter_tabs, verdict_of
 
 
 def build_summary(incident: Incident, findings: Sequence[Finding], *, version: str) -> Summary:
@@ -65,3 +64,27 @@ def runs_where_it_failed(incident: Incident, verdict: Verdict) -> bool:
     if finding is None or finding.severity != "error" or finding.resource is None:
         return False
     return finding.node in whereabouts(incident, finding.resource).running
+
+
+def group_failures(failed_operations: Iterable[FailedOperation]) -> tuple[FailureGroup, ...]:
+    """Return one group for each node, resource, operation and result, in order of their first failure.
+
+    A monitor that fails every ten seconds for an hour is one fact, not 360.
+    """
+    groups: dict[tuple[object, ...], list[FailedOperation]] = {}
+    for failed in failed_operations:
+        key = (failed.node, failed.resource, failed.operation, failed.interval_ms, failed.rc, failed.status)
+        groups.setdefault(key, []).append(failed)
+    return tuple(map(_group, groups.values()))
+
+
+def _group(failures: list[FailedOperation]) -> FailureGroup:
+    """Return failures that differ only in time, call and exit reason as a group."""
+    times = [failed.time for failed in failures if failed.time]
+    return FailureGroup(
+        first=failures[0],
+        count=len(failures),
+        last_time=max(times, default=None),
+        exit_reasons=tuple(dict.fromkeys(failed.exit_reason for failed in failures if failed.exit_reason)),
+        sources=tuple(dict.fromkeys(source for failed in failures for source in failed.sources)),
+    )

@@ -11,6 +11,7 @@ import re
 from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from functools import cache
 from heapq import merge
 from itertools import groupby, islice
 from operator import attrgetter
@@ -49,11 +50,6 @@ class TimedLine(NamedTuple):
     node: str
     context: ContextLine
 
-    @property
-    def source(self) -> Source:
-        """Where the line is."""
-        return Source(self.context.line.file, self.context.line.line)
-
 
 class ContextReader:
     """Reads lines of the inputs again, with their times, until MOST_SCANNED bytes are read."""
@@ -66,28 +62,10 @@ class ContextReader:
         for event in incident.event_rows:
             if event.time_us is not None:
                 self._events[event.file].append(event)
-        # By file; made when they are first needed.
-        self._known: dict[str, list[Event]] = {}
-        self._by_number: dict[str, dict[int, Event]] = {}
-        self._by_time: dict[str, tuple[list[Event], list[int]]] = {}
-
-    def known_lines(self, file: str) -> list[Event]:
-        """Return the known lines of a file in their order; none if it is no log."""
-        if file not in self._known:
-            self._known[file] = sorted(self._events.get(file, ()), key=attrgetter("line"))
-        return self._known[file]
-
-    def _known_by_number(self, file: str) -> dict[int, Event]:
-        if file not in self._by_number:
-            self._by_number[file] = {known.line: known for known in self.known_lines(file)}
-        return self._by_number[file]
-
-    def _known_by_time(self, file: str) -> tuple[list[Event], list[int]]:
-        """Return the known lines of a file in order of time, and their times."""
-        if file not in self._by_time:
-            lines = sorted(self.known_lines(file), key=attrgetter("time_us"))
-            self._by_time[file] = lines, [known.time_us or 0 for known in lines]
-        return self._by_time[file]
+        # The known lines of a file: in their order, by their numbers, and in order of time.  None if it is no log.
+        self.known_lines = cache(lambda file: sorted(self._events.get(file, ()), key=attrgetter("line")))
+        self._known_by_number = cache(lambda file: {known.line: known for known in self.known_lines(file)})
+        self._known_by_time = cache(lambda file: sorted(self.known_lines(file), key=attrgetter("time_us")))
 
     def log_lines_near(self, quoted: set[Source]) -> Iterator[TimedLine]:
         """Yield the quoted lines of logs with their neighbours."""
@@ -108,11 +86,11 @@ class ContextReader:
         """Yield what the other nodes logged at the times of the quoted lines in `near`, each from its longest log."""
         moments = sorted({line.time_us for line in near if line.context.quoted})
         for node, file in self._longest_logs().items():
-            known, times = self._known_by_time(file)
+            known = self._known_by_time(file)
             covered = [line.time_us for line in near if line.node == node]
             missing = [moment for moment in moments if not any(abs(time - moment) <= SAME_TIME_US for time in covered)]
-            numbers = {line.line for moment in missing for line in closest(known, times, moment)}
-            yield from (Stretch(file, first, last) for first, last in islice(spans(sorted(numbers), 0, 0), 1))
+            numbers = {line.line for moment in missing for line in closest(known, moment)}
+            yield from (Stretch(file, first, last) for first, last in spans(sorted(numbers), 0, 0)[:1])
 
     def _longest_logs(self) -> dict[str, str]:
         """Return for each node the log with the most known lines."""
@@ -194,18 +172,13 @@ def by_file(sources: Iterable[Source]) -> Iterator[tuple[str, list[int]]]:
         yield file, [source.line for source in lines]
 
 
-def spans(lines: Sequence[int], before: int = CONTEXT_LINES, after: int = CONTEXT_LINES) -> Iterator[tuple[int, int]]:
-    """Yield first and last number of the stretches that hold `lines`, which are sorted, and their neighbours."""
-    start = end = None
+def spans(lines: Sequence[int], before: int = CONTEXT_LINES, after: int = CONTEXT_LINES) -> list[tuple[int, int]]:
+    """Return first and last number of the stretches that hold `lines`, which are sorted, and their neighbours."""
+    found: list[tuple[int, int]] = []
     for line in lines:
-        if end is not None and start is not None and line - before <= end + 1:
-            end = line + after
-            continue
-        if end is not None and start is not None:
-            yield start, end
-        start, end = max(line - before, 1), line + after
-    if end is not None and start is not None:
-        yield start, end
+        first = found.pop()[0] if found and line - before <= found[-1][1] + 1 else max(line - before, 1)
+        found.append((first, line + after))
+    return found
 
 
 def nearest(known: list[Event], line: int) -> Event:
@@ -214,9 +187,11 @@ def nearest(known: list[Event], line: int) -> Event:
     return min(known[max(after - 1, 0) : after + 1], key=lambda candidate: abs(candidate.line - line))
 
 
-def closest(known: list[Event], times: list[int], moment: int) -> list[Event]:
+def closest(known: list[Event], moment: int) -> list[Event]:
     """Return the few known lines at about the time `moment`, the closest first."""
-    begin, end = bisect_left(times, moment - SAME_TIME_US), bisect_left(times, moment + SAME_TIME_US + 1)
+    begin, end = (
+        bisect_left(known, moment + away, key=attrgetter("time_us")) for away in (-SAME_TIME_US, SAME_TIME_US + 1)
+    )
     return sorted(known[begin:end], key=lambda line: abs((line.time_us or 0) - moment))[:MOST_OF_OTHER_NODE]
 
 
@@ -258,11 +233,7 @@ def line_contexts(incident: Incident, quoted: Iterable[Evidence]) -> dict[Eviden
 
 def _in_log(reader: ContextReader, near: list[TimedLine], elsewhere: Iterable[Stretch]) -> LineContext:
     """Return the lines `near` a quoted one in their order, with those of other nodes between them."""
-    others = sorted((line for stretch in elsewhere for line in reader.timed_lines(stretch)), key=_time)
+    others = sorted((line for stretch in elsewhere for line in reader.timed_lines(stretch)), key=attrgetter("time_us"))
     quoted = next((line for line in near if line.context.quoted), near[0])
-    lines = tuple(line.context._replace(node=line.node) for line in merge(near, others, key=_time))
+    lines = tuple(line.context._replace(node=line.node) for line in merge(near, others, key=attrgetter("time_us")))
     return LineContext(instant(quoted.time_us), quoted.node, lines)
-
-
-def _time(line: TimedLine) -> int:
-    return line.time_us

@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from datetime import date, datetime, timezone
 from functools import reduce
+from itertools import takewhile
 from typing import Any
 
 from ha_report.incident.model import COMPLETE, FailedOperation, OcfRc
@@ -162,3 +163,14 @@ def window_text(window: tuple[datetime | None, datetime | None]) -> str:
         return f"{begin:%Y-%m-%d %H:%M:%S} {begin.tzname()}"
     until = f"{end:%H:%M:%S}" if begin.date() == end.date() else f"{end:%Y-%m-%d %H:%M:%S}"
     return f"{begin:%Y-%m-%d %H:%M:%S} – {until} {end.tzname()}"
+
+
+def common_folder(paths: Sequence[str]) -> str:
+    """Return the folder that contains all files, with "/" at its end; "" if there is none."""
+    folders = [path.split("/")[:-1] for path in paths]
+    containers = {"/".join(names[:end]) for names in folders for end in range(1, len(names) + 1)}
+    # An archive is listed with the files in it.
+    files = [names for path, names in zip(paths, folders, strict=True) if path not in containers]
+    shared = takewhile(lambda names: len(set(names)) == 1, zip(*files, strict=False))
+    folder = "".join(f"{names[0]}/" for names in shared)
+    return "" if folder == "/" else folder

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from ha_report.incident.changes.change import Change
     from ha_report.incident.finding import Finding, Part
     from ha_report.incident.history.service_state import ServiceState
-    from ha_report.incident.model import Evidence, FailedOperation, ResourceState, Source
+    from ha_report.incident.model import FailedOperation, ResourceState, Source
     from ha_report.incident.node_answers import AnswerReason, ClusterAnswers
     from ha_report.incident.node_differences import Difference
     from reports.event_table import EventTable
@@ -157,9 +157,9 @@ def iso(time: datetime | None) -> str | None:
     return None if time is None else iso_time(time)
 
 
-def place(source: Source) -> dict[str, Any]:
+def place(source: Source | None) -> dict[str, Any] | None:
     """Return the file and number of a line."""
-    return {"file": source.file, "line": source.line}
+    return {"file": source.file, "line": source.line} if source else None
 
 
 def resource_entry(resource: ResourceState, counts: CountsByResource) -> dict[str, Any]:
@@ -207,17 +207,12 @@ def finding_entry(finding: Finding) -> dict[str, Any]:
         "resource": finding.resource,
         "node": finding.node,
         "time": iso(finding.time),
-        "evidence": [quoted(line) for line in finding.evidence],
+        "evidence": [line._asdict() for line in finding.evidence],
         "remedy": list(finding.remedy),
         "restore": [line for line in finding.remedy if line in (*finding.restore, *finding.workaround)],
         "verify": list(finding.verify),
         "references": list(finding.references),
     }
-
-
-def quoted(line: Evidence) -> dict[str, Any]:
-    """Return a line with its place."""
-    return {"file": line.file, "line": line.line, "text": line.text}
 
 
 def part_entry(part: Part) -> dict[str, Any]:
@@ -227,7 +222,7 @@ def part_entry(part: Part) -> dict[str, Any]:
         "text": part.sentence,
         "speaker": part.speaker,
         "words": part.words,
-        "evidence": [quoted(line) for line in part.proof],
+        "evidence": [line._asdict() for line in part.proof],
     }
 
 
@@ -238,8 +233,7 @@ def difference_entry(difference: Difference) -> dict[str, Any]:
         "name": difference.name,
         "relevant": difference.is_relevant,
         "values": [
-            {"node": value.node, "value": value.text, "source": place(value.source) if value.source else None}
-            for value in difference.values
+            {"node": value.node, "value": value.text, "source": place(value.source)} for value in difference.values
         ],
     }
 
@@ -252,7 +246,7 @@ def story_entry(step: StoryStep) -> dict[str, Any]:
         "severity": step.severity,
         "kind": step.kind,
         "text": step.sentence,
-        "source": place(step.source) if step.source else None,
+        "source": place(step.source),
     }
 
 
@@ -297,10 +291,8 @@ def reason_entry(reason: AnswerReason) -> dict[str, Any]:
     return {
         "kind": reason.kind,
         "text": reason.text,
-        "source": place(reason.source) if reason.source else None,
-        "causes": [
-            {"text": cause.text, "source": place(cause.source) if cause.source else None} for cause in reason.causes
-        ],
+        "source": place(reason.source),
+        "causes": [{"text": cause.text, "source": place(cause.source)} for cause in reason.causes],
         "remedy": list(reason.remedy),
     }
 

@@ -5,7 +5,7 @@ from typing import Any
 
 from ha_report.incident.finding import Finding
 from reports.finding_parts import short_title
-from reports.json_report import iso, quoted, state_entry
+from reports.json_report import iso, state_entry
 from reports.local_times import in_local_time
 from reports.markdown_text import shortened
 from reports.monitoring import status_of
@@ -56,7 +56,7 @@ def _cause(finding: Finding, summary: Summary) -> dict[str, Any]:
         "over": finding.claim.over_us is not None,
         "title": shortened(finding.title, LONGEST),
         "text": shortened(finding.cause, LONGEST),
-        "evidence": [quoted(line._replace(text=shortened(line.text, LONGEST))) for line in proof],
+        "evidence": [line._replace(text=shortened(line.text, LONGEST))._asdict() for line in proof],
     }
 
 

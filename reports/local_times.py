@@ -3,7 +3,6 @@
 from collections.abc import Mapping
 from dataclasses import fields, is_dataclass, replace
 from datetime import datetime, timezone
-from functools import partial
 from typing import Any, TypeVar
 
 from ha_report.times import TimeWord
@@ -27,7 +26,6 @@ class _Localiser:
 
     def __init__(self, zone: timezone) -> None:
         self._zone = zone
-        self._word = partial(_local_word, zone=zone)
         self._rows: dict[int, tuple[Any, Any]] = {}  # by the identity of the original, which is kept alive
 
     def value(self, value: Any) -> Any:
@@ -46,6 +44,9 @@ class _Localiser:
             return replace(value, **{name: self.value(getattr(value, name)) for name in names})
         return value
 
+    def _word(self, word: str) -> str:
+        return word.in_zone(self._zone) if isinstance(word, TimeWord) else word
+
     def _row(self, row: tuple[Any, ...]) -> tuple[Any, ...]:
         if isinstance(row, EventTable):  # outputs for people print only the events of the excerpt
             return row
@@ -53,7 +54,3 @@ class _Localiser:
             return row._replace(key=self.value(row.key), shown=self.value(row.shown))
         moved = map(self.value, row)
         return type(row)(*moved) if hasattr(row, "_fields") else tuple(moved)
-
-
-def _local_word(word: str, zone: timezone) -> str:
-    return word.in_zone(zone) if isinstance(word, TimeWord) else word

@@ -9,8 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from reports import markdown_details as details
 from reports import markdown_evidence as evidence
 from reports.finding_parts import short_title
-from reports.formatting import window_text
-from reports.html.short_paths import common_folder
+from reports.formatting import common_folder, window_text
 from reports.language import Language, language_of
 from reports.local_times import in_local_time
 from reports.markdown_finding import certainty, finding_lines, parts, prose, references, remedy

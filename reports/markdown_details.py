@@ -97,15 +97,11 @@ def cluster(report: Report, say: Language) -> Section:
 def versions(report: Report, say: Language) -> str:
     """Return the name, the stack and the versions of the cluster in a line."""
     known = report.cluster
-    facts = {say("name"): known.name, say("stack"): known.stack, "DC": known.dc, say("quorum"): known.quorum}
+    quorum = None if known.quorum is None else "yes" if known.quorum else "no"
+    facts = {say("name"): known.name, say("stack"): known.stack, "DC": known.dc, say("quorum"): quorum}
     facts |= {name.replace("_", " "): version for name, version in known.versions.items()}
-    texts = [f"{name} {say(fact_text(value))}" for name, value in facts.items() if value is not None]
+    texts = [f"{name} {say(value)}" for name, value in facts.items() if value is not None]
     return prose(Phrase("{label}: {text}", label=Phrase("Cluster"), text="; ".join(texts)), say) if texts else ""
-
-
-def fact_text(value: str | bool) -> str:
-    """Return a fact as text; the quorum as "yes" or "no"."""
-    return value if isinstance(value, str) else ("yes" if value else "no")
 
 
 def card_row(card: NodeCard, say: Language) -> tuple[str, ...]:

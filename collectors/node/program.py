@@ -10,7 +10,7 @@ from collectors.node import collected_items
 from collectors.node.collected_items import Folder
 from collectors.node.item import Item
 from collectors.node.machine_items import UNIT_SETTINGS
-from ha_report.files import sudo_programs
+from ha_report.files import private_words
 
 HERE = Path(__file__).parent
 SCRIPTS = (
@@ -159,8 +159,8 @@ def _settings(window: Window, key: str) -> list[str]:
                 f"ha_logs={shlex.quote(chr(10).join(window.ha_logs))}",
                 f"extra_logs={shlex.quote(chr(10).join(window.extra_logs))}",
                 f"checksum_key={shlex.quote(key)} cib_on_disk={shlex.quote(collected_items.CIB_ON_DISK)}",
-                f"sudo_with_arguments={shlex.quote(' '.join(sudo_programs.WITH_ARGUMENTS))}",
-                f"sudo_on_files={shlex.quote(' '.join(sudo_programs.ON_FILES))}",
+                f"sudo_with_arguments={shlex.quote(' '.join(private_words.WITH_ARGUMENTS))}",
+                f"sudo_on_files={shlex.quote(' '.join(private_words.ON_FILES))}",
             ]
         )
     ]

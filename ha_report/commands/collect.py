@@ -21,8 +21,7 @@ from collectors.redaction.clean_bundle import Cleaning
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.commands import collect_options
-from ha_report.commands.collect_configuration import write_configuration
-from ha_report.commands.collect_differences import write_differences
+from ha_report.commands.collect_derived_files import write_configuration, write_differences
 from ha_report.commands.collect_job import Job, fresh_job, retry_job
 from ha_report.commands.collect_options import Options
 from ha_report.commands.collect_progress import Board

@@ -18,9 +18,8 @@ from ha_report.errors import DestinationInTheWay
 from ha_report.files.destination import refuse_links, write_page
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
-from reports.difference import text as difference_text
+from reports.difference import outputs
 from reports.difference.compare import Difference, compare
-from reports.difference.html import render
 
 TWIN = "<!-- This page was written under two names. -->\n"
 
@@ -52,7 +51,7 @@ def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | N
     pages = names if force else _free(names)
     difference, problems = _compared(before, after, zone, redact=redact)
     if pages:
-        text = render(difference) + (TWIN if len(names) > 1 else "")
+        text = outputs.render(difference) + (TWIN if len(names) > 1 else "")
         for page in pages:
             write_page(page, text)
         click.echo(f"Wrote {' and '.join(map(str, pages))}: {difference.headline}")
@@ -81,10 +80,10 @@ def _compared(before: str, after: str, zone: tzinfo | None, *, redact: bool) -> 
 def _told(difference: Difference, form: str) -> str:
 
     if form == "markdown":
-        return difference_text.markdown(difference)
+        return outputs.markdown(difference)
     if form == "json":
-        return difference_text.as_json(difference)
-    return "".join(f"{line}\n" for line in difference_text.lines(difference, colour=wants_colour()))
+        return outputs.as_json(difference)
+    return "".join(f"{line}\n" for line in outputs.lines(difference, colour=wants_colour()))
 
 
 def _names_of_page(dest: Path) -> list[Path]:

@@ -1,5 +1,7 @@
-"""What standard input and output are connected to: width, colours, the pager, and piped input."""
+"""What standard input and output are connected to: width, colours, encoding, the pager, and piped input."""
 
+import codecs
+import io
 import os
 import shutil
 import stat
@@ -14,6 +16,12 @@ NARROWEST = 40
 PAGER_HELP = "On a terminal, show long output in a pager. [default: yes]"
 # As in git: quit if the text fits, pass colours on, and leave the text on the screen.
 _LESS = "-FRX"
+# Typographic characters of reports, and what an old terminal shows instead of them.
+_SIMPLER = {
+    "–": "-", "—": "-", "…": "...", "‘": "'", "’": "'", "“": '"', "”": '"', "•": "*", "·": ".", "→": "->", "←": "<-", "×": "x", "≥": ">=",
+    "≤": "<=", "\u00a0": " ", "\u202f": " ",
+}  # fmt: skip
+_HANDLER = "ha-report.simpler"
 
 
 def is_capable(*, errors: bool = False) -> bool:
@@ -67,3 +75,18 @@ def _keyboard() -> Iterator[None]:
             yield
         finally:
             sys.stdin = before
+
+
+def _simpler(problem: UnicodeError) -> tuple[str, int]:
+    if not isinstance(problem, UnicodeEncodeError):
+        raise problem
+    missing = problem.object[problem.start : problem.end]
+    return "".join(_SIMPLER.get(character, "?") for character in missing), problem.end
+
+
+def replace_unknown_characters() -> None:
+    """Let standard output and standard error replace what their encoding lacks."""
+    codecs.register_error(_HANDLER, _simpler)
+    for stream in (sys.stdout, sys.stderr):
+        if isinstance(stream, io.TextIOWrapper):
+            stream.reconfigure(errors=_HANDLER)

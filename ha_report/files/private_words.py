@@ -8,7 +8,6 @@ from fnmatch import fnmatchcase
 from functools import lru_cache
 
 from ha_report.files.safe_regex import when_used
-from ha_report.files.sudo_programs import LEFT_OUT, ON_FILES, WITH_ARGUMENTS
 
 Span = tuple[int, int]
 
@@ -32,6 +31,19 @@ _WRAPPER = when_used(
 _VALUE = when_used(
     r"""://[^\s?]{1,400}\?(?P<query>[^\s"']+)|\bvalue=\\?["'](?P<xml>[^"'\\]+)|=(?P<any>[A-Za-z0-9+/]{8,})(?!\S)"""
 )
+# The programs whose arguments are kept: patterns of the shell, for the last part of the program's path.
+WITH_ARGUMENTS = tuple(
+    (
+        "crm crm_* crmadmin cibadmin pcs attrd_updater stonith_admin corosync* pacemaker* sbd booth geostore hb_* dlm_tool"
+        " systemctl service rc-service invoke-rc.d update-rc.d chkconfig kill pkill killall reboot shutdown poweroff halt"
+        " apt apt-get aptitude dpkg dnf yum rpm zypper"
+        " drbdadm drbdsetup mount umount lvchange vgchange lvremove vgremove multipath"
+        " ip ifup ifdown iptables ip6tables nft firewall-cmd ufw sysctl modprobe rmmod setenforce"
+    ).split()
+)
+# These keep all arguments if one is a file that matters: the others are modes, owners and more paths.
+ON_FILES = tuple("chmod chown chgrp chattr setfacl rm rmdir mv cp ln truncate touch".split())
+LEFT_OUT = "..."  # stands for arguments
 
 
 def looks_generated(word: str) -> bool:

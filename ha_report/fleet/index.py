@@ -1,7 +1,7 @@
 """Writes the index: the rows of new bundles, in place of their old ones.
 
 All changed files are written before the first one replaces an old file, and on an error all old files come back
-(`replace_files.py`).  The list of sources is replaced last.  If a run is killed, the index is whole, and the next run
+(`replacing`).  The list of sources is replaced last.  If a run is killed, the index is whole, and the next run
 reads the bundles again whose source is not in that list.
 """
 
@@ -11,20 +11,21 @@ import fcntl
 import json
 import os
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ha_report.errors import DestinationInTheWay, UserError
+from ha_report.files.destination import exchange
 from ha_report.fleet.index_layout import MARKER, SCHEMA, SOURCES, Place, arrow_schema, require
 from ha_report.fleet.optional_packages import extra
-from ha_report.fleet.replace_files import Replace, replacing
 from ha_report.fleet.tables import TABLES, SourceRow
 
 if TYPE_CHECKING:
     from ha_report.fleet.bundle_analysis import AnalysedBundle
     from ha_report.fleet.bundle_sources import FoundBundle
+Replace = Callable[[Path, Any], None]  # takes a file and its new table; without rows the file is removed
 
 
 class Index:
@@ -155,3 +156,42 @@ def _prepare(folder: Path) -> None:
 def _cannot_write(folder: Path, error: OSError) -> UserError:
     reason = os.strerror(error.errno) if error.errno else error  # what Parquet's library words is longer than a line
     return UserError(f"{folder} could not be written: {reason}.\nWhat it holds is whole; make room, or choose another.")
+
+
+@contextmanager
+def replacing() -> Iterator[Replace]:
+    """Give a function that writes a new file; at the end all replace the old ones, or on an error none."""
+    drafts: dict[Path, Path] = {}
+
+    def replace(path: Path, table: Any) -> None:
+        drafts[path] = path.with_name(f".{path.name}.draft")
+        path.parent.mkdir(parents=True, exist_ok=True)
+        drafts[path].unlink(missing_ok=True)  # of a run that was killed
+        if table.num_rows:
+            extra("pyarrow.parquet").write_table(table, drafts[path], compression="zstd")
+
+    try:
+        yield replace
+        _swap_all(drafts)
+    finally:
+        for draft in drafts.values():  # old files now, or new ones after an error
+            with suppress(OSError):  # the next run removes it
+                draft.unlink(missing_ok=True)
+
+
+def _swap_all(drafts: dict[Path, Path]) -> None:
+    with ExitStack() as undo:
+        for path, draft in drafts.items():
+            _swap(path, draft)
+            undo.callback(_swap, path, draft)
+        undo.pop_all()
+
+
+def _swap(path: Path, draft: Path) -> None:
+    """Exchange two files, of which one may not exist; a second call restores them."""
+    if path.exists() and draft.exists():
+        exchange(draft, path)
+    elif draft.exists():
+        draft.rename(path)
+    elif path.exists():
+        path.rename(draft)

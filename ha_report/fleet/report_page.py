@@ -1,13 +1,14 @@
 """The page over all clusters of an index: its data, the HTML, and fleet.json."""
 
 import json
+from collections import Counter
+from collections.abc import Iterable, Iterator
 from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any, NamedTuple
 
 from ha_report.diagnosis.in_words import cause_in_words
 from ha_report.diagnosis.rules.setup.known_issues import issue_sentence
-from ha_report.fleet.cluster_names import short_names
 from ha_report.fleet.query import Answer, Filters, open_index, plain, ready_queries, run_query
 from ha_report.knowledge.affected_versions import issues_of, program_of
 from reports.control_characters import encodable
@@ -43,6 +44,8 @@ CLUSTERS_OF_CAUSES = """
 SELECT rule, symptom, list_sort(list(DISTINCT cluster)) AS names
 FROM chosen_findings WHERE severity = 'error' GROUP BY rule, symptom
 """
+LONGEST_NODES = 24  # characters of a list of nodes that needs no shortening
+LONGEST_NAME = 48  # the same of a name that somebody chose
 
 
 class WorstCluster(NamedTuple):
@@ -173,3 +176,30 @@ def as_json(page: Page, version: str) -> str:
         "unreadable": page.unreadable,
     }
     return json.dumps(plain(document), ensure_ascii=False, indent=1) + "\n"
+
+
+def short_names(labels: Iterable[str]) -> dict[str, str]:
+    """Return for each label the shortest form that no other cluster has, too; a list of nodes can be long."""
+    forms = {label: list(dict.fromkeys(_forms(label))) for label in labels}
+    counts = Counter(form for candidates in forms.values() for form in candidates)
+    return {
+        label: next((form for form in candidates if counts[form] == 1), label) for label, candidates in forms.items()
+    }
+
+
+def _forms(label: str) -> Iterator[str]:
+    """Yield a label's forms, the shortest first: "db01 +3", "db01+db02+2 more", then all of it."""
+    if "+" in label and len(label) > LONGEST_NODES:
+        first, *others = label.split("+")
+        more = int(others[-1].split()[0]) - 1 if others[-1].endswith(" more") else 0
+        yield f"{_host(first)} +{len(others) + more}"
+        yield "+".join(map(_host, (first, *others)))
+    elif len(label) > LONGEST_NAME:
+        yield f"{label[: LONGEST_NAME - 1]}…"
+    yield label
+
+
+def _host(name: str) -> str:
+    """Return a host name without its domain; an address stays whole."""
+    host = name.partition(".")[0]
+    return name if host.isdigit() else host

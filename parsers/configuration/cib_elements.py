@@ -1,7 +1,5 @@
 """Reads values, references and places of elements in a CIB, for the readers of its sections."""
 
-import re
-from functools import lru_cache
 from typing import NamedTuple
 
 from ha_report.incident import cib_tree
@@ -26,12 +24,6 @@ class CibDocument(NamedTuple):
     def resolve(self, element: Element) -> Element:
         """Return the element that `element` refers to; the element itself if it refers to none."""
         return self.by_id.get(element.get("id-ref") or "", element)
-
-
-@lru_cache(maxsize=1024)  # a history repeats few values thousands of times
-def number(text: str | None) -> int | None:
-    """Return an integer; None for other text and for more than 15 digits."""
-    return int(text) if text and re.fullmatch(r"[+-]?\d{1,15}", text) else None
 
 
 def is_true(text: str | None) -> bool:

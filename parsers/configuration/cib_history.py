@@ -10,7 +10,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import FailCount, LastAction, OcfRc, OperationRecord, Source
 from ha_report.incident.operations.return_codes import is_masked_probe
 from ha_report.incident.resource_names import base_name
-from parsers.configuration.cib_elements import number
+from ha_report.numerals import integer
 from parsers.status.failed_actions import reason_of
 from parsers.status.history import INFINITY, fail_count
 from parsers.status.operation_results import is_failure, split_key, status_text
@@ -35,7 +35,7 @@ def fail_counts(attributes: dict[str, dict[str, str]], thresholds: dict[str, str
         found = _FAIL_ATTRIBUTE.fullmatch(name)
         if found and found["what"] == "last-failure":
             key = (found["resource"], node)
-            latest[key] = max(latest.get(key, ""), value, key=lambda text: number(text) or 0)
+            latest[key] = max(latest.get(key, ""), value, key=lambda text: integer(text) or 0)
         elif found and (count := fail_count(value)):
             counts.setdefault((found["resource"], node), []).append(count)
     return [
@@ -69,7 +69,7 @@ def last_actions(root: Element, names: Mapping[str, str], file: str) -> dict[tup
     for entry, resource, node in _entries(root, names):
         place, operation = (base_name(resource.get("id") or ""), node or ""), entry.get("operation") or ""
         known = found.setdefault(place, None)
-        if operation in _ACTIONS and number(entry.get("rc-code")) == OcfRc.OK:
+        if operation in _ACTIONS and integer(entry.get("rc-code")) == OcfRc.OK:
             time_us = epoch_us(entry.get("last-rc-change"))
             if time_us is not None and (known is None or time_us >= known.time_us):
                 found[place] = LastAction(time_us, operation, Source(file, entry.line))
@@ -78,21 +78,21 @@ def last_actions(root: Element, names: Mapping[str, str], file: str) -> dict[tup
 
 def last_operation_us(root: Element) -> int | None:
     """Return the time of the latest entry in the history."""
-    latest = max((number(entry.get("last-rc-change")) or 0 for entry in root.iter("lrm_rsc_op")), default=0)
+    latest = max((integer(entry.get("last-rc-change")) or 0 for entry in root.iter("lrm_rsc_op")), default=0)
     return epoch_us(str(latest))
 
 
 def _record(entry: Element, resource: Element, node: str | None, file: str) -> OperationRecord | None:
     """Return the record of a failure; None for any other result."""
     name, operation, interval_ms = _operation(entry, resource)
-    rc, status, expected = number(entry.get("rc-code")), number(entry.get("op-status")), _expected(entry)
+    rc, status, expected = integer(entry.get("rc-code")), integer(entry.get("op-status")), _expected(entry)
     if not operation or not is_failure(operation, interval_ms, rc, status, expected):
         return None
     if is_masked_probe(operation, interval_ms, rc, status_text(status)):
         return None
     return OperationRecord(
-        node, name, operation, interval_ms, number(entry.get("call-id")), rc, None, status_text(status),
-        reason_of(entry.get("exit-reason")), epoch_us(entry.get("last-rc-change")), number(entry.get("exec-time")),
+        node, name, operation, interval_ms, integer(entry.get("call-id")), rc, None, status_text(status),
+        reason_of(entry.get("exit-reason")), epoch_us(entry.get("last-rc-change")), integer(entry.get("exec-time")),
         expected, "cib", Source(file, entry.line),
     )  # fmt: skip
 
@@ -109,7 +109,7 @@ def _operation(entry: Element, resource: Element) -> tuple[str, str, int]:
     key = split_key(entry.get("operation_key"))
     if key is not None:
         return key
-    interval = number(entry.get("interval"))
+    interval = integer(entry.get("interval"))
     if interval is None:
         interval = duration_ms(entry.get("interval")) or 0
     return resource.get("id") or "", entry.get("operation") or "", interval

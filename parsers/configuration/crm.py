@@ -21,8 +21,17 @@ from parsers.configuration.builder import (
     without_role,
 )
 from parsers.configuration.cib_elements import CibDocument
-from parsers.configuration.crm_constraints import CONSTRAINTS, constraint
-from parsers.configuration.crm_syntax import Section, Statement, Word, rule_end, sections, statements
+from parsers.configuration.crm_constraints import constraint
+from parsers.configuration.crm_syntax import (
+    CONSTRAINTS,
+    RESOURCES,
+    Section,
+    Statement,
+    Word,
+    rule_end,
+    sections,
+    statements,
+)
 from parsers.text import xml_tree
 
 FORMAT = "crm"
@@ -242,7 +251,7 @@ def _take_node(_statement: Statement, words: Sequence[Word], document: _CrmDocum
 
 _Reader = Callable[[Statement, Sequence[Word], _CrmDocument], bool]
 _READERS: dict[str, _Reader] = {
-    **dict.fromkeys(("primitive", "rsc_template", "group", "clone", "ms", "master", "bundle"), _take_resource),
+    **dict.fromkeys(RESOURCES, _take_resource),
     **dict.fromkeys(CONSTRAINTS, _take_constraint),
     "property": _take_properties,
     "rsc_defaults": _take_defaults,

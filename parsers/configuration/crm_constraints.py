@@ -17,14 +17,7 @@ from ha_report.incident.model import Source
 from parsers.configuration.builder import full_score, without_role
 from parsers.configuration.crm_syntax import Statement, Word, rule_end
 
-_KINDS = {
-    "location": "location",
-    "colocation": "colocation",
-    "collocation": "colocation",
-    "order": "order",
-    "rsc_ticket": "ticket",
-}
-CONSTRAINTS = tuple(_KINDS)
+_KINDS = {"collocation": "colocation", "rsc_ticket": "ticket"}  # where the keyword is not the kind
 
 _NOT_A_RESOURCE = ("", "_rsc_set_")
 
@@ -38,7 +31,7 @@ class _Rule(NamedTuple):
 
 def constraint(statement: Statement, words: Sequence[Word], source: Source) -> Constraint:
     """Return the constraint in a statement; `words` are those after its keyword, at least one."""
-    kind = _KINDS[statement.keyword]
+    kind = _KINDS.get(statement.keyword, statement.keyword)
     if kind == "location":
         return _location(statement, words, source)
     scored = len(words) > 1 and _is_score(words[1])

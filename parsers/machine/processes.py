@@ -10,7 +10,7 @@ Sources: ps(1) and pgrep(1) of procps; dump_tree() of psmisc's pstree.c.
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from ha_report.files.safe_regex import when_used
@@ -102,11 +102,7 @@ def _program(command: str) -> str | None:
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:
     """Return the processes in the lists."""
-    return MachineFacts(processes=tuple(_processes(lines, file)))
-
-
-def _processes(lines: Sequence[str], file: str) -> Iterator[RunningProcess]:
     reader = _Reader(file)
     for number, line in enumerate(lines, start=1):
         reader.take(plain(line)[:LONGEST], Source(file, number))
-    yield from reader.found
+    return MachineFacts(processes=tuple(reader.found))

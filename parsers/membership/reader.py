@@ -4,9 +4,8 @@ Typical lines show which of them a file is.  Sources: corosync's corosync.conf(5
 corosync-quorumtool.c of 1.4 to 3.1; Heartbeat's ha.cf(5) and tools/cl_status.c.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
-from typing import NamedTuple
 
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.model import Source
@@ -17,22 +16,14 @@ from parsers.membership.heartbeat import is_cl_status_line, is_ha_cf_line, read_
 from parsers.membership.members_seen import is_line_of_members, members_seen, read_members
 from parsers.text.plain_text import plain
 
-
-class _Format(NamedTuple):
-    """A kind of file."""
-
-    name: str
-    is_typical_line: Callable[[str], bool]
-    read: Callable[[Sequence[StrippedLine], str], StackFacts]
-
-
+# For each kind of file: whether a line is typical of it, and its reader.
 _FORMATS = (
-    _Format("quorum", is_quorumtool_line, read_quorumtool),
-    _Format("cfgtool", is_cfgtool_line, read_cfgtool),
-    _Format("cl_status", is_cl_status_line, read_cl_status),
-    _Format("corosync.conf", is_corosync_conf_line, read_corosync_conf),
-    _Format("ha.cf", is_ha_cf_line, read_ha_cf),
-    _Format("members", is_line_of_members, read_members),
+    (is_quorumtool_line, read_quorumtool),
+    (is_cfgtool_line, read_cfgtool),
+    (is_cl_status_line, read_cl_status),
+    (is_corosync_conf_line, read_corosync_conf),
+    (is_ha_cf_line, read_ha_cf),
+    (is_line_of_members, read_members),
 )
 
 
@@ -41,7 +32,7 @@ def read(lines: Sequence[str], file: str) -> StackFacts:
     text_lines = [
         StrippedLine(number, text) for number, raw in enumerate(lines, start=1) if (text := plain(raw).strip())
     ]
-    for row in _FORMATS:
-        if any(row.is_typical_line(line.text) for line in text_lines):
-            return replace(row.read(text_lines, file), members_seen=members_seen(text_lines, file))
+    for is_typical, read_lines in _FORMATS:
+        if any(is_typical(line.text) for line in text_lines):
+            return replace(read_lines(text_lines, file), members_seen=members_seen(text_lines, file))
     return StackFacts(Source(file, 1))

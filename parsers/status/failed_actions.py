@@ -18,6 +18,7 @@ from typing import NamedTuple
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import COMPLETE, OperationRecord, Source
 from ha_report.incident.operations.return_codes import status_of
+from ha_report.numerals import integer
 from parsers.status.operation_results import STATUS_WORDS, rc_of, split_key
 from parsers.status.printed_times import duration_ms, read_time
 
@@ -129,8 +130,8 @@ def _old(found: re.Match[str]) -> Failure | None:
     if status is None and text.lower() in STATUS_WORDS:
         text, status = "", text
     return Failure(
-        found["node"], resource, operation, interval_ms, _number(found["call"]), int(found["rc"]), text or None,
-        status and status.strip(), None, found["time"], _number(found["exec"]), rc_of(text) is not None or not text,
+        found["node"], resource, operation, interval_ms, integer(found["call"]), int(found["rc"]), text or None,
+        status and status.strip(), None, found["time"], integer(found["exec"]), rc_of(text) is not None or not text,
     )  # fmt: skip
 
 
@@ -144,8 +145,8 @@ def _detailed(found: re.Match[str]) -> Failure | None:
     fields = _REASON.sub("", rest)  # the reason itself may contain "status=" or "exec="
     executed = _first(_EXEC, fields)
     return Failure(
-        found["node"], resource, operation, interval_ms, _number(_first(_CALL, rest)), int(found["rc"]), found["text"] or None,
-        _first(_STATUS, fields), reason_of(reason), _first(_TIME, fields), _number(executed), executed is not None,
+        found["node"], resource, operation, interval_ms, integer(_first(_CALL, rest)), int(found["rc"]), found["text"] or None,
+        _first(_STATUS, fields), reason_of(reason), _first(_TIME, fields), integer(executed), executed is not None,
     )  # fmt: skip
 
 
@@ -166,7 +167,3 @@ def _friendly(found: re.Match[str]) -> Failure | None:
 def _first(pattern: re.Pattern[str], text: str) -> str | None:
     found = pattern.search(text)
     return found[1].strip() if found else None
-
-
-def _number(text: str | None) -> int | None:
-    return int(text) if text and re.fullmatch(r"-?\d{1,15}", text) else None

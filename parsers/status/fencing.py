@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from datetime import tzinfo
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import Event
+from ha_report.incident.model import Event, Source
 from parsers.status.pasted_lines import StatusLine
 from parsers.status.printed_times import read_time
 from parsers.text.xml_tree import Element
@@ -40,14 +40,11 @@ def take_entry(lines: Sequence[StatusLine], position: int, file: str, zone: tzin
         return [], 0
     delegate, time = _DELEGATE.search(found["more"]), _TIME.search(found["more"])
     result = _result(
-        node=found["node"],
-        action=found["action"],
-        ended=found["ended"],
-        by=found["by"] or (delegate[1] if delegate else None),
-        reason=found["reason"],
+        found["node"], found["action"], found["ended"], text, Source(file, lines[position].number)
+    )._replace(
         time_us=read_time(found["time"] or (time[1] if time else None), zone),
-        text=text,
-        place=(file, lines[position].number),
+        reason=found["reason"] or None,
+        value=found["by"] or (delegate[1] if delegate else None),
     )
     later = _LATER.search(text)
     return [result, *([result._replace(status="OK", value=later[1], reason=None)] if later else [])], taken
@@ -58,30 +55,17 @@ def fencing_events(history: Element | None, file: str, zone: tzinfo) -> Iterator
     for element in history.findall("fence_event") if history else ():
         ended, node = element.get("status") or element.get("state") or "", element.get("target")
         if ended in _ENDED and node:
-            yield _result(
-                node=node,
-                action=element.get("action"),
-                ended=ended,
-                by=element.get("delegate"),
-                reason=element.get("exit-reason"),
+            action = element.get("action")
+            yield _result(node, action, ended, f"{action} of {node} {ended}", Source(file, element.line))._replace(
                 time_us=read_time(element.get("completed"), zone),
-                text=f"{element.get('action')} of {node} {ended}",
-                place=(file, element.line),
+                reason=element.get("exit-reason") or None,
+                value=element.get("delegate") or None,
             )
 
 
-def _result(
-    *,
-    node: str,
-    action: str | None,
-    ended: str,
-    by: str | None,
-    reason: str | None,
-    time_us: int | None,
-    text: str,
-    place: tuple[str, int],
-) -> Event:
+def _result(node: str, action: str | None, ended: str, text: str, source: Source) -> Event:
+    """Return a result without its time, its reason and who fenced."""
     return Event(
-        time_us, None, node, "crm_mon", "error" if ended == "failed" else "notice", "fencing-result", None, action, None,
-        None, None, _ENDED[ended], reason or None, by or None, text, *place,
+        None, None, node, "crm_mon", "error" if ended == "failed" else "notice", "fencing-result", None, action, None,
+        None, None, _ENDED[ended], None, None, text, *source,
     )  # fmt: skip

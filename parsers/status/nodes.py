@@ -45,14 +45,6 @@ _HEADING = when_used(r"Node:? (?P<name>\S+?)(?: \([^()]*\))?:?(?: +\w+=\S+)?")
 _IDS = when_used(r" \(\d+\)")  # behind the names in `pcs status --full`
 
 
-class NodeLine(NamedTuple):
-    """A line about a node; its resources may follow."""
-
-    name: str
-    state: str | None
-    roles: tuple[str, ...]
-
-
 class NodeFlags(NamedTuple):
     """What the scheduler knows of a node."""
 
@@ -95,7 +87,7 @@ def _nodes(names: str, state: str, roles: tuple[str, ...]) -> list[NodeState]:
     return [NodeState(_without_host(name, roles), state, roles) for name in _IDS.sub("", names).split()]
 
 
-def read_node(bare: str) -> NodeLine | None:
+def read_node(bare: str) -> NodeState | None:
     """Read `Node n (id): UNCLEAN (offline)`; the state is None where none is printed."""
     found = _NODE.fullmatch(bare)
     if found is None:
@@ -105,7 +97,7 @@ def read_node(bare: str) -> NodeLine | None:
     state = _STATE.fullmatch(found["state"] or "")
     if state is None and found["state"]:
         return None  # other text
-    return NodeLine(name, normal_state(state["state"]) if state else None, roles)
+    return NodeState(name, state["state"].replace("OFFLINE", "offline") if state else None, roles)
 
 
 def read_heading(bare: str, guests: set[str]) -> str | None:
@@ -116,11 +108,6 @@ def read_heading(bare: str, guests: set[str]) -> str | None:
     name = found["name"]
     host = name.rpartition("@")[0]
     return host if host in guests else name
-
-
-def normal_state(state: str) -> str:
-    """Return the state as crm_mon prints it, but with OFFLINE in lower case, like the other states."""
-    return state.replace("OFFLINE", "offline")
 
 
 def _without_host(name: str, roles: tuple[str, ...]) -> str:

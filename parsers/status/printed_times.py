@@ -11,6 +11,7 @@ from datetime import datetime, timedelta, timezone, tzinfo
 
 from ha_report.files.safe_regex import when_used
 from ha_report.times import microseconds
+from parsers.text.dates import offset_s
 
 MONTHS = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
 
@@ -60,13 +61,7 @@ def _ctime(match: re.Match[str], zone: tzinfo) -> datetime:
 def _iso(match: re.Match[str], zone: tzinfo) -> datetime:
     moment = datetime.fromisoformat(f"{match['date']} {match['iso_clock']}")
     microsecond = int((match["fraction"] or "0").ljust(6, "0")[:6])
-    return moment.replace(microsecond=microsecond, tzinfo=_offset(match["offset"], zone))
-
-
-def _offset(text: str | None, zone: tzinfo) -> tzinfo:
-    if text is None:
-        return zone
-    if text == "Z":
-        return timezone.utc
-    minutes = int(text[1:3]) * 60 + int(text[-2:])
-    return timezone(timedelta(minutes=-minutes if text[0] == "-" else minutes))
+    offset = offset_s(match["offset"])
+    return moment.replace(
+        microsecond=microsecond, tzinfo=zone if offset is None else timezone(timedelta(seconds=offset))
+    )

@@ -177,7 +177,7 @@ class SnapshotReader:
             return True
         node = nodes.read_node(line.bare)
         if node is not None:
-            self._add_nodes([NodeState(*node)], node.name)
+            self._add_nodes([node], node.name)
         return node is not None
 
     def _add_nodes(self, states: Sequence[NodeState], heading: str | None) -> None:

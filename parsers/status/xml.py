@@ -16,6 +16,7 @@ from ha_report.incident.model import (
     Source,
 )
 from ha_report.incident.operations.return_codes import status_of
+from ha_report.numerals import integer
 from parsers.status.failed_actions import reason_of
 from parsers.status.fencing import fencing_events
 from parsers.status.history import HistoryEntry, fail_count, with_history
@@ -59,13 +60,6 @@ def _flag(element: Element, name: str) -> bool | None:
     """Return a flag; None if this version does not have it."""
     value = element.get(name)
     return None if value is None else value.lower() in ("true", "1", "yes")
-
-
-def _number(text: str | None) -> int | None:
-    try:
-        return int(text) if text else None
-    except ValueError:
-        return None
 
 
 def _update_time(summary: Element, zone: tzinfo) -> int | None:
@@ -151,7 +145,7 @@ def _fail_count(node: str, history: Element) -> FailCount | None:
 def _operations(root: Element, file: str) -> Iterator[tuple[HistoryEntry, Source]]:
     for node, history in _histories(root):
         for element in history.findall("operation_history"):
-            call, task = _number(element.get("call")), element.get("task")
+            call, task = integer(element.get("call")), element.get("task")
             if call is not None and task:
                 yield _entry(element, node, history.attrib.get("id", ""), call, task), Source(file, element.line)
 
@@ -159,7 +153,7 @@ def _operations(root: Element, file: str) -> Iterator[tuple[HistoryEntry, Source
 def _entry(element: Element, node: str, resource: str, call: int, task: str) -> HistoryEntry:
     return HistoryEntry(
         node=node, resource=resource, operation="monitor" if task == "probe" else task,
-        interval_ms=duration_ms(element.get("interval")) or 0, call=call, rc=_number(element.get("rc")),
+        interval_ms=duration_ms(element.get("interval")) or 0, call=call, rc=integer(element.get("rc")),
         rc_text=element.get("rc_text"), time=element.get("last-rc-change"), exec_ms=duration_ms(element.get("exec-time")),
     )  # fmt: skip
 
@@ -170,10 +164,10 @@ def _failure(element: Element, file: str, zone: tzinfo) -> OperationRecord | Non
         return None
     changed = element.get("last-rc-change")
     return OperationRecord(
-        node=element.get("node") or None, resource=key[0], operation=key[1], interval_ms=key[2], call=_number(element.get("call")),
-        rc=_number(element.get("exitcode")), rc_text=element.get("exitstatus") or None, status=status_of(element.get("status") or None),
+        node=element.get("node") or None, resource=key[0], operation=key[1], interval_ms=key[2], call=integer(element.get("call")),
+        rc=integer(element.get("exitcode")), rc_text=element.get("exitstatus") or None, status=status_of(element.get("status") or None),
         exit_reason=_reason(element), time_us=read_time(changed, zone) or epoch_us(changed),
-        exec_ms=_number(element.get("exec")), expected_rc=None, reported_by="crm_mon", source=Source(file, element.line),
+        exec_ms=integer(element.get("exec")), expected_rc=None, reported_by="crm_mon", source=Source(file, element.line),
     )  # fmt: skip
 
 
@@ -189,4 +183,4 @@ def _without_key(element: Element) -> tuple[str, str, int] | None:
     """Return resource, operation and interval from `task` and the id of a history entry."""
     name, task = element.get("op_key") or element.get("id") or "", element.get("task")
     resource = name.removesuffix("_last_failure_0").removesuffix("_last_0")
-    return (resource, task, _number(element.get("interval")) or 0) if task and resource else None
+    return (resource, task, integer(element.get("interval")) or 0) if task and resource else None

@@ -81,7 +81,7 @@ def end_of_journal(text: str) -> tuple[int | None, int | None]:
     found = _JOURNAL.search(text) if "-- " in text else None
     if found is None:
         return None, None
-    return latest_date(found[1]), _offset(found[2]) if found[2][0] in "+-" else _ZONES.get(found[2])
+    return latest_date(found[1]), offset_s(found[2]) if found[2][0] in "+-" else _ZONES.get(found[2])
 
 
 def _dates(text: str) -> list[tuple[int, int | None]]:
@@ -93,13 +93,13 @@ def _dates(text: str) -> list[tuple[int, int | None]]:
         if mon in MONTHS:
             found.append((_naive(year, MONTHS[mon], day, _hour(hour, half), minute, second), _ZONES.get(zone)))
     for year, month, day, hour, minute, second, zone in _ISO.findall(text):
-        found.append((_naive(year, month, day, hour, minute, second), _offset(zone)))
+        found.append((_naive(year, month, day, hour, minute, second), offset_s(zone)))
     for year, month, day, hour, minute, second, zone in _JAPANESE.findall(text) if not text.isascii() else ():
         found.append((_naive(year, month, day, hour, minute, second), _ZONES.get(zone)))
     for day, name, early_year, hour, minute, second, half, zone, late_year in _DAY_FIRST.findall(text):
         month, year = MONTHS.get(name) or MONTHS.get(name[:3]), early_year or late_year
         if month and year:
-            offset = _offset(zone) if zone[:1] in ("+", "-") else _ZONES.get(zone)
+            offset = offset_s(zone) if zone[:1] in ("+", "-") else _ZONES.get(zone)
             found.append((_naive(year, month, day, _hour(hour, half), minute, second), offset))
     return found
 
@@ -115,7 +115,8 @@ def _naive(*parts: str | int) -> int:
     return calendar.timegm((year, month, day, hour, minute, second)) * _SECOND
 
 
-def _offset(zone: str) -> int | None:
+def offset_s(zone: str | None) -> int | None:
+    """Return the seconds east of UTC for "Z", "+08", "+0800" or "+08:00"; None without a zone."""
     if not zone or zone == "Z":
         return 0 if zone else None
     digits = zone[1:].replace(":", "").ljust(4, "0")

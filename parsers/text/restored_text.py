@@ -20,6 +20,7 @@ from parsers.recognise import HEAD, is_binary
 from parsers.text.encodings import encoding_of, lines_of
 from parsers.text.forms.characters import (
     BULLETS,
+    ESCAPED_LINES,
     LINE_SEPARATORS,
     MARKDOWN_ESCAPES,
     MISREAD,
@@ -27,7 +28,6 @@ from parsers.text.forms.characters import (
     TYPOGRAPHIC_QUOTES,
     UNUSUAL_SPACES,
 )
-from parsers.text.forms.escaped_lines import ESCAPED_LINES
 from parsers.text.forms.export import Export, ExportFacts, log_lines
 from parsers.text.forms.form import Form, Lines, NumberedLine, joined, numbered
 from parsers.text.forms.html_page import HTML_PAGE, XML_PAGE

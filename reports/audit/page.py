@@ -1,11 +1,15 @@
-"""An audit as one self-contained page, in the style of a report."""
+"""An audit as one self-contained page, in the style of a report.
+
+Its matrix has a row for each service, a column for the loss of each node, and one for the service's own failure.
+"""
 
 from functools import lru_cache, partial
+from typing import NamedTuple
 
-from ha_report.incident.audit_result import Audit, Problem
+from ha_report.incident.audit_result import Audit, Ending, Fate, Problem, Scenario, Service
 from ha_report.incident.check_result import Level
+from ha_report.translation import Phrase
 from reports.audit import words
-from reports.audit.matrix import rows_of
 from reports.control_characters import encodable
 from reports.html.environment import environment
 from reports.html.markup import breakable, phrase, prose
@@ -15,6 +19,78 @@ from reports.remedy_steps import RemedyStep, has_alternatives, remedy_steps
 
 STYLES = ("page.css", "answer.css", "cards.css", "tables.css", "evidence.css", "sections.css", "audit.css")
 SCRIPTS = ("page_data.js", "copy.js")
+_SIGNS = {"bad": "✕", "warn": "!", "soft": "○", "good": "✓"}
+
+
+class Cell(NamedTuple):
+    """What one failure does to one service."""
+
+    style: str  # "bad", "warn", "soft" or "good"
+    text: str
+    remark: str | None
+    problem: int | None  # its number on the page
+    proof: str = ""  # when the service last ran there
+
+    @property
+    def sign(self) -> str:
+        """What tells the styles apart without colours."""
+        return _SIGNS[self.style]
+
+
+class Row(NamedTuple):
+    """A service with a cell for each lost node; None where that does not affect it."""
+
+    service: Service
+    losses: list[Cell | None]
+    own: Cell | None
+
+
+def rows_of(audit: Audit) -> list[Row]:
+    """Return the services that run, those with problems first."""
+    numbered = list(enumerate(audit.scenarios))
+    problems: dict[tuple[int, str], int] = {}
+    for number, problem in enumerate((*audit.problems, *audit.accepted), 1):
+        problems = {(scenario, name): number for scenario in problem.scenarios for name in problem.resources} | problems
+
+    def cell(place: int, fate: Fate) -> Cell:
+        number = problems.get((place, fate.service))
+        return _cell(fate, number, is_accepted=number is not None and number > len(audit.problems))
+
+    losses = [
+        {fate.service: cell(place, fate) for fate in found.fates} for place, found in numbered if not found.resources
+    ]
+    own: dict[str, list[Cell]] = {}
+    for place, found in numbered:
+        if found.service is not None:
+            own.setdefault(found.service, []).extend(cell(place, fate) for fate in _own_fates(found))
+    rows = [
+        Row(
+            service,
+            [loss.get(service.name) for loss in losses],
+            min(own.get(service.name, ()), key=_rank, default=None),
+        )
+        for service in audit.services
+        if service.nodes
+    ]
+    return sorted(rows, key=lambda row: min(min(map(_rank, filter(None, (*row.losses, row.own))), default=2), 2))
+
+
+def _own_fates(scenario: Scenario) -> list[Fate]:
+    return [fate for fate in scenario.fates if fate.service == scenario.service]
+
+
+def _rank(cell: Cell) -> int:
+    return list(_SIGNS).index(cell.style)
+
+
+def _cell(fate: Fate, problem: int | None, *, is_accepted: bool) -> Cell:
+    if is_accepted:
+        return Cell("soft", words.ending(fate), Phrase("accepted"), problem)
+    if fate.level in (Level.WILL_FAIL, Level.AT_RISK) or fate.ending is Ending.NOT_NOTICED:
+        style = "bad" if fate.level is Level.WILL_FAIL else "warn"
+    else:  # only what runs already gets a tick
+        style = "good" if fate.ending is Ending.CONTINUES and fate.start is None else "soft"
+    return Cell(style, words.ending(fate), words.remark(fate), problem, fate.proof)
 
 
 def render(audit: Audit, language: str = "en") -> str:

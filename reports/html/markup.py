@@ -6,7 +6,7 @@ Times are <time> elements, which hold the instant for the scripts of the page.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from datetime import date, datetime
 from functools import lru_cache
 
@@ -18,6 +18,7 @@ from ha_report.translation import gap_behind, with_words
 from reports.control_characters import visible
 from reports.formatting import clock_text, iso_time, message_text
 from reports.language import ENGLISH, Language
+from reports.report_data import MergedEvent
 
 # A place for a time while the sentence is translated and escaped; no log has these private characters (Unicode, 23.5).
 _PLACE = when_used("\ue000(\\d{1,6})\ue001")
@@ -119,3 +120,37 @@ def _element(found: re.Match[str], times: list[TimeWord]) -> str:
     if number >= len(times):
         return found[0]
     return f'<time datetime="{iso_time(instant(times[number].time_us))}">{times[number]}</time>'
+
+
+def path_printer(folder: str) -> Callable[[str], Markup]:
+    """Return the function that prints a path without `folder`, with places where it may break."""
+    return lambda path: breakable(path.removeprefix(folder))
+
+
+def event_table_rows(
+    events: Iterable[MergedEvent],
+    key: Collection[int] | None,
+    node_name: Callable[[str | None], str],
+    signs: Mapping[str, str],
+    *,
+    printed: Callable[[str], str],
+    path: Callable[[str], str],
+    day: date | None,
+) -> Iterator[Markup]:
+    """Yield the rows of the table of events; those whose number is not in `key` are hidden at first, unless `key` is None.
+
+    Python writes them, as a template takes three times as long for a thousand rows.
+    `node_name` and `signs` give the markup of a node and of a severity, `path` that of a path, `printed` that of any other text.
+    """
+    for row, sources, numbers in events:
+        (file, line), copies = sources[0], " ".join(f"{source.file}:{source.line}" for source in sources[1:])
+        more = f' <span class="soft" title="{printed(copies)}">+{len(sources) - 1}</span>' if copies else ""
+        yield Markup(  # noqa: S704 -- each part of it is escaped
+            f'        <tr id="e{numbers[0]}" class="{row.severity}{"" if key is None or numbers[0] in key else " routine"}">\n'
+            f'          <td class="num">{printed(clock_text(row.time, day))}</td>\n'
+            f"          <td>{node_name(row.node)}</td>\n"
+            f'          <td class="message">{signs.get(row.severity, "")}{message(row.text)}</td>\n'
+            f'          <td class="kind">{printed(row.kind)}</td>\n'
+            f'          <td class="where"><span class="place">{path(file)}:{line}</span>{more}</td>\n'
+            "        </tr>\n"
+        )

@@ -27,6 +27,7 @@ from reports.finding_parts import further_reading, labelled_parts, short_title
 from reports.formatting import (
     clock_text,
     common_day,
+    common_folder,
     list_text,
     operation_text,
     result_text,
@@ -36,9 +37,7 @@ from reports.formatting import (
 from reports.html.answers_table import AnswersTable
 from reports.html.embedded_data import data_block, report_blocks
 from reports.html.environment import TEMPLATES, environment, escaped
-from reports.html.events_table import event_table_rows
-from reports.html.markup import breakable, marked, number, phrase, prose, time_element
-from reports.html.short_paths import common_folder, path_printer
+from reports.html.markup import breakable, event_table_rows, marked, number, path_printer, phrase, prose, time_element
 from reports.language import Language, language_of
 from reports.local_times import in_local_time
 from reports.node_cards import counts_by_node, counts_by_resource

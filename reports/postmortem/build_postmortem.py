@@ -1,5 +1,6 @@
 """Builds the postmortem as plain data.  Each sentence states a fact of this incident, or marks a gap for its author."""
 
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 
@@ -15,17 +16,36 @@ from reports.finding_parts import without_clue
 from reports.formatting import list_text
 from reports.no_failure import has_logs
 from reports.postmortem import impact
-from reports.postmortem.actions import recovery, repairs
-from reports.postmortem.factors import Checker, factors_of
+from reports.postmortem.factors import Checker, factors_of, recovery, repairs
 from reports.postmortem.sequence import sequence_rows
 from reports.postmortem.subject import Subject
-from reports.postmortem.terms import terms_in
 from reports.report_data import Block, Postmortem, Report
 
 MOST_SERVICES = 12  # rows of the table
 MOST_FACTS = 3  # sentences on the cause
 MOST_QUOTATIONS = 2
 MOST_OTHERS = 3  # further errors
+# In the sense of Pacemaker Explained.
+_TERMS = {
+    r"Pacemaker|corosync": Phrase("Pacemaker and corosync: the cluster software, which runs on each server (node)."),
+    r"resources?": Phrase("Resource: a service, address or file system that the cluster runs."),
+    r"agents?": Phrase("Agent: the script with which the cluster starts, stops and checks a service."),
+    r"monitors?|probes?": Phrase("Monitor, probe: a health check that the cluster runs."),
+    r"fenc\w+|stonith|sbd": Phrase(
+        "Fencing: forcing a node off or restarting it, so that it cannot damage shared data."
+    ),
+    r"quorum|quorate": Phrase("Quorum: the majority of votes that nodes normally need to run services."),
+    r"standby": Phrase("Standby: a mode in which a node stays in the cluster, but runs no services."),
+    r"maintenance mode": Phrase("Maintenance mode: a mode in which the cluster neither checks nor recovers services."),
+    r"\w*constraints?|colocation": Phrase("Constraint: a rule on where, or in which order, services run."),
+    r"promot\w+": Phrase("Promotion: making one copy of a replicated service the primary."),
+    r"clones?": Phrase("Clone: a service that runs on several nodes at once."),
+    r"tickets?": Phrase("Ticket: the permission for one site to run a service."),
+    r"token": Phrase("Token timeout: how long a node may be silent before the others consider it lost."),
+    r"CIB": Phrase("CIB: the cluster's configuration and recorded state."),
+    r"DRBD": Phrase("DRBD: the software that mirrors a disk between nodes."),
+    r"UNCLEAN": Phrase("UNCLEAN: the state of a lost node that may still be running services."),
+}
 
 
 def postmortem_of(incident: Incident, report: Report, story: Sequence[Step], checker: Checker) -> Postmortem:
@@ -208,3 +228,13 @@ def _actions(subject: Subject) -> Iterator[Block]:
     if subject.is_cause_known and not fixes and subject.report.verdict.severity == "error":
         yield _gap(Phrase("decide how to correct the cause."))
     yield from _list([*fixes, *recovery(subject, fixes)])
+
+
+def terms_in(text: str) -> list[str]:
+    """Return the explanation of each term that occurs in an English text as a word, and not within a name."""
+    words = set(re.findall(r"maintenance mode|[\w/.=-]*\w", re.sub(r"`[^`]*`", "", text), re.IGNORECASE))
+    return [
+        explanation
+        for term, explanation in _TERMS.items()
+        if any(re.fullmatch(term, word, re.IGNORECASE) for word in words)
+    ]

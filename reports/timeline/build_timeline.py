@@ -22,21 +22,19 @@ from reports.event_table import EventRow, EventTable
 from reports.formatting import message_text
 from reports.report_data import Bar, Lane, Mark, Timeline
 from reports.timeline.affected import fold_quiet, with_members
-from reports.timeline.decisions import decision_marks
 from reports.timeline.density import density_of
 from reports.timeline.marks import (
     LONGEST_QUOTE,
     change_marks,
     cleanup_marks,
+    decision_marks,
     failure_marks,
     merge_marks,
     node_marks,
     transition_marks,
 )
-from reports.timeline.missing_lines import missing_lines
-from reports.timeline.node_lanes import node_bars, node_spans
-from reports.timeline.outages import outage_bars
-from reports.timeline.resource_lanes import LaneData, resource_lanes
+from reports.timeline.node_lanes import missing_lines, node_bars, node_spans
+from reports.timeline.resource_lanes import LaneData, outage_bars, resource_lanes
 
 UNNAMED = frozenset({"(null)"})  # in logs of Pacemaker, a node whose name is not known yet
 MOST_BARS = 3_000
@@ -164,14 +162,11 @@ def _within(lane: Lane, begin: datetime, end: datetime) -> Lane:
 
 def _bounded(sections: list[list[Lane]], span: timedelta) -> list[list[Lane]]:
     """Return the lanes with close bars and marks merged, as few as MOST_BARS and MOST_MARKS require."""
-    grain = timedelta(0)
-    while _count(sections, "bars") > MOST_BARS and grain < span:
-        grain = max(grain * 2, span / FINEST)
-        sections = [[_merged(lane, "bars", grain, merge_bars) for lane in lanes] for lanes in sections]
-    grain = timedelta(0)
-    while _count(sections, "marks") > MOST_MARKS and grain < span:
-        grain = max(grain * 2, span / FINEST)
-        sections = [[_merged(lane, "marks", grain, merge_marks) for lane in lanes] for lanes in sections]
+    for field, most, merge in (("bars", MOST_BARS, merge_bars), ("marks", MOST_MARKS, merge_marks)):
+        grain = timedelta(0)
+        while _count(sections, field) > most and grain < span:
+            grain = max(grain * 2, span / FINEST)
+            sections = [[_merged(lane, field, grain, merge) for lane in lanes] for lanes in sections]
     return sections
 
 

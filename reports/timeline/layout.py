@@ -170,7 +170,7 @@ class TimelineLayout(NamedTuple):
             if group and here - at >= NEAR + count_width(times):
                 yield group, at - before > LETTERED + PLAIN
                 before, group, gravity, times = at, [], 0, 0
-            if GRAVITY[mark.kind] > gravity:  # the first of equals, as in `gravest`
+            if GRAVITY[mark.kind] > gravity:  # the first of equals, as in `_shown`
                 at, gravity = here, GRAVITY[mark.kind]
             group.append(mark)
             times += mark.times
@@ -181,11 +181,11 @@ class TimelineLayout(NamedTuple):
         return self.share(mark.time) * WIDE / 100
 
     def _shown(self, group: list[Mark], *, has_room: bool) -> Iterator[ShownMark]:
-        gravest_mark = gravest(group)
+        gravest, times = max(group, key=lambda mark: GRAVITY[mark.kind]), sum(mark.times for mark in group)
         letters = [self._letter(mark) for mark in group]
         for mark, letter in zip(group, letters, strict=True):
-            if mark is gravest_mark:
-                yield ShownMark(mark, counted(group), letter, bool(letter) and has_room and len(set(letters)) == 1)
+            if mark is gravest:
+                yield ShownMark(mark, times, letter, bool(letter) and has_room and len(set(letters)) == 1)
             else:
                 yield ShownMark(mark, 0, letter)
 
@@ -262,16 +262,6 @@ def _with_room(stretches: Iterable[FreeStretch], text: str, width: int) -> FreeS
 def _height(count: int, most: int, room: int) -> int:
     """Return the height of a bar, by the square root of its count: next to a burst of thousands, the rest is visible."""
     return max(round(room * math.sqrt(count / most)), 7) if count else 0
-
-
-def gravest(group: Sequence[Mark]) -> Mark:
-    """Return the mark that is drawn for a group."""
-    return max(group, key=lambda mark: GRAVITY[mark.kind])
-
-
-def counted(group: Sequence[Mark]) -> int:
-    """Return the number of events in a group of marks."""
-    return sum(mark.times for mark in group)
 
 
 def count_width(number: int) -> int:

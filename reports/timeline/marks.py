@@ -1,23 +1,28 @@
 """Marks of the timeline: what happened at one moment, with the log lines that report it.
 
-Failed operations, fencing, quorum, transitions, changes.  A mark holds names and values; the page
-makes a sentence of them (timeline_words.html.j2).
+Failed operations, the scheduler's decisions, fencing, quorum, transitions, changes.  A mark holds names and values; the
+page makes a sentence of them (timeline_words.html.j2).
 """
 
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Mapping, Sequence
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.dataframes import to_frame
-from ha_report.incident.event_lookups import distinct_events, events_of, file_rank
+from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of, file_rank
+from ha_report.incident.history.stays import Stay, placement
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Evidence, FailedOperation, Source
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.partitions import departures_from_cluster
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.story.changes import change_steps
-from ha_report.times import instant
+from ha_report.incident.time_index import TimeIndex
+from ha_report.times import SECOND, instant, microseconds
 from reports.formatting import operation_text, result_text
 from reports.report_data import Mark
 
@@ -43,11 +48,10 @@ _QUORUM_CHANGES = {(None, "lost"), ("has", "lost"), ("lost", "has")}
 GRAVITY = {
     "failed": 9, "not-fenced": 9, "lost": 8, "fenced": 7, "quorum-lost": 6, "stopped": 4, "change": 3, "decided": 3, "cleaned": 2, "quorum": 2, "transition": 1,
 }  # fmt: skip
-
-
-def quote(event: Event | None) -> Evidence | None:
-    """Return the message of an event as evidence."""
-    return None if event is None else Evidence(event.file, event.line, event.text[:LONGEST_QUOTE])
+_ROLE = when_used(
+    r"\b(?:Started|Stopped|Promoted|Unpromoted|Master|Slave) (?=\S)"
+)  # "Started node01 -> node02" in Pacemaker 1.0
+_REPEATED = 60 * SECOND  # the scheduler plans again after each change, until the action is done
 
 
 def failure_marks(incident: Incident, rows: Rows) -> dict[str, list[Mark]]:
@@ -195,9 +199,8 @@ def _message(incident: Incident, source: Source) -> tuple[Evidence, ...]:
 
 
 def _mark(event: Event, kind: str, words: dict[str, str], more: Iterable[Event] = ()) -> Mark:
-    lines = dict.fromkeys(quote(reported) for reported in (event, *more))
-    evidence = tuple(line for line in lines if line is not None)[:MOST_EVIDENCE]
-    return Mark(instant(event.time_us or 0), kind, tuple(words.items()), evidence)
+    lines = dict.fromkeys(Evidence(each.file, each.line, each.text[:LONGEST_QUOTE]) for each in (event, *more))
+    return Mark(instant(event.time_us or 0), kind, tuple(words.items()), tuple(lines)[:MOST_EVIDENCE])
 
 
 def merge_marks(marks: Sequence[Mark], grain: timedelta) -> list[Mark]:
@@ -213,3 +216,43 @@ def merge_marks(marks: Sequence[Mark], grain: timedelta) -> list[Mark]:
             latest[mark.kind] = len(merged)
             merged.append(mark)
     return merged
+
+
+def decision_marks(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -> dict[str, list[Mark]]:
+    """Return the marks of decisions by resource, in order of time; `failures` are the marks of failed operations.
+
+    The plans of a cluster that starts are left out, as they answer no failure.
+    """
+    marks: dict[str, list[Mark]] = defaultdict(list)
+    last: dict[str, tuple[object, int]] = {}
+    first = _first_times(incident, failures)
+    stays: dict[str, list[Stay]] = defaultdict(list)
+    for stay in placement(incident):
+        stays[stay.resource].append(stay)
+    running = {name: TimeIndex(of_one, _running) for name, of_one in stays.items()}
+    for event in distinct_events(events_of(incident, "action-planned")):
+        if event.resource is None or event.time_us is None or "#" in event.resource:  # "#011" is a tab in old syslogs
+            continue
+        name, plan = base_name(event.resource), (event.operation, event.value)
+        before, time_us = last.get(name, (None, 0))
+        last[name] = plan, event.time_us
+        if event.time_us <= first.get(name, event.time_us) or (before == plan and event.time_us - time_us < _REPEATED):
+            continue
+        if event.operation == "Stop" and not (name in running and running[name].touches(event.time_us, event.time_us)):
+            continue  # it makes sure that nothing is left on a node that was lost
+        places = _ROLE.sub("", event.value or "").removeprefix("-> ").replace(" -> ", " → ")
+        words = {"resource": name, "node": event.writer or "?", "how": event.operation or "", "places": places}
+        marks[name].append(_mark(event, "decided", words))
+    return marks
+
+
+def _running(stay: Stay) -> tuple[int, int]:
+    return stay.begin_us, END_OF_TIME if stay.end_us is None else stay.end_us - 1
+
+
+def _first_times(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -> dict[str, int]:
+    """Return when each resource ran or failed first."""
+    first = {name: microseconds(marks[0].time) for name, marks in failures.items()}
+    for stay in placement(incident):
+        first[stay.resource] = min(stay.begin_us, first.get(stay.resource, stay.begin_us))
+    return first

@@ -11,7 +11,7 @@ import ha_report
 from ha_report import demo
 from ha_report.commands.main import main
 from ha_report.commands.options import moment_of, window_of
-from ha_report.commands.output_characters import replace_unknown_characters
+from ha_report.commands.screen import replace_unknown_characters
 
 TOKYO = timezone(timedelta(hours=9))
 NOON_US = 1_795_435_200_000_000  # 2026-11-23 12:00:00 UTC

@@ -1,4 +1,4 @@
-from ha_report.fleet.cluster_names import short_names
+from ha_report.fleet.report_page import short_names
 
 
 def test_the_names_of_many_nodes_become_the_first_and_a_number():

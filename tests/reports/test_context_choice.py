@@ -51,7 +51,7 @@ def test_the_nearest_known_line_may_be_above_or_below(line, expected):
 )
 def test_of_another_node_the_three_closest_lines_within_a_second_are_shown(seconds, expected):
     known = [START._replace(line=line, time_us=round(second * SECOND)) for line, second in enumerate(seconds, 1)]
-    assert [line.line for line in closest(known, [line.time_us for line in known], 10 * SECOND)] == expected
+    assert [line.line for line in closest(known, 10 * SECOND)] == expected
 
 
 @pytest.mark.parametrize(

@@ -1,5 +1,5 @@
 from reports.report_data import Bar, Lane
-from reports.timeline.connections import Connection, connections
+from reports.timeline.svg import Connection, connections
 from tests.reports.incidents import event, incident
 from tests.reports.timelines import second, start, stop, timeline_of
 

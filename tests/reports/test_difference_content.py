@@ -5,7 +5,7 @@ import pytest
 from ha_report.incident.configuration import Configuration, ConfiguredResource, Version, VersionFacts
 from ha_report.incident.incident import FileFacts
 from ha_report.incident.model import ClusterFacts, FailCount, NodeState, ResourceState, Source
-from reports.difference import text
+from reports.difference import outputs
 from reports.difference.compare import compare
 from tests.reports.incidents import NO_ROUTE, VERSION, incident
 
@@ -20,7 +20,7 @@ def difference(before=None, after=None, old=(), new=()):
 
 
 def changes(before, after):
-    return [text.sentence_of(change) for part in difference(before, after).parts for change in part.changes]
+    return [outputs.sentence_of(change) for part in difference(before, after).parts for change in part.changes]
 
 
 def installed(**by_node):
@@ -116,8 +116,8 @@ def test_there_is_a_warning_if_the_clusters_have_different_names(name, notes):
 
 
 def test_markdown_has_the_numbers_once():
-    assert text.markdown(difference()).startswith("## Nothing differs.\n\n- Before")
-    assert text.markdown(difference(new=[LOST])).startswith("## New: node02 was lost\n\n1 new finding.\n\n- Before")
+    assert outputs.markdown(difference()).startswith("## Nothing differs.\n\n- Before")
+    assert outputs.markdown(difference(new=[LOST])).startswith("## New: node02 was lost\n\n1 new finding.\n\n- Before")
 
 
 @pytest.mark.parametrize(
@@ -125,4 +125,4 @@ def test_markdown_has_the_numbers_once():
     [("eth0", "`eth0`"), ("a|b", r"`a\|b`"), ("`date`", "`` `date` ``"), ("a``b*", r"a\`\`b\*")],
 )
 def test_no_value_ends_its_code_span_or_its_cell(value, shown):
-    assert text.code(value) == shown
+    assert outputs.code(value) == shown

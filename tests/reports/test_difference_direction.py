@@ -1,6 +1,6 @@
 import pytest
 
-from reports.difference.direction import Change, Part, direction_of, headline, worst_first
+from reports.difference.compare import Change, Part, direction_of, headline, worst_first
 
 
 @pytest.mark.parametrize(

@@ -1,8 +1,7 @@
 import re
 
-from reports.difference.compare import Difference, Side
-from reports.difference.direction import Change, Part
-from reports.difference.html import render
+from reports.difference.compare import Change, Difference, Part, Side
+from reports.difference.outputs import render
 from tests.reports.parsed_page import Page
 
 BEFORE, AFTER = Side("monday", "halab", "2026-11-23 02:00:00 UTC"), Side("tuesday", "halab", "2026-11-24 02:00:00 UTC")

@@ -11,9 +11,8 @@ from reports.report_data import Bar, Mark
 from reports.timeline.affected import with_members
 from reports.timeline.build_timeline import merge_bars
 from reports.timeline.marks import failure_marks, merge_marks, node_marks, transition_marks
-from reports.timeline.missing_lines import missing_lines
-from reports.timeline.node_lanes import node_bars, node_spans
-from reports.timeline.outages import outage_bars, uncovered
+from reports.timeline.node_lanes import missing_lines, node_bars, node_spans
+from reports.timeline.resource_lanes import outage_bars, uncovered
 from tests.reports.incidents import BEGIN, BEGIN_US, FAILED_START, NO_ROUTE, START, event, incident, log
 from tests.reports.timelines import bar, kinds, node, second, start, stop, timeline_of
 

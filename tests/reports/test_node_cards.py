@@ -1,7 +1,7 @@
 from ha_report.incident.model import FailCount, NodeState, ResourceState, Snapshot, Source
 from reports.build_report import build_report
+from reports.build_summary import group_failures
 from reports.node_cards import node_cards
-from reports.repeated_failures import group_failures
 from tests.reports.incidents import FAILED_START, VERSION, incident, log
 
 

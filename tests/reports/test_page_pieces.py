@@ -10,11 +10,11 @@ from ha_report.incident.model import Source
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 from reports.build_report import build_report
+from reports.formatting import common_folder
 from reports.html.embedded_data import data_block, event_columns
 from reports.html.environment import printable
 from reports.html.markup import marked, message, phrase, prose, time_element
 from reports.html.page import node_colour, nodes_of, render, risky_settings
-from reports.html.short_paths import common_folder
 from reports.language import language_of
 from reports.report_data import Setting
 from tests.reports.incidents import BEGIN_US, NO_ROUTE, VERSION, event, incident, nic_none

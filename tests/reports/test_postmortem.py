@@ -11,8 +11,8 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.reading import read_incident
 from reports.build_report import build_report
 from reports.postmortem.as_markdown import render
+from reports.postmortem.build_postmortem import terms_in
 from reports.postmortem.sequence import MOST_LINES
-from reports.postmortem.terms import terms_in
 from tests.reports.incidents import VERSION, quiet
 from tests.rules.small_cases import folder_of
 

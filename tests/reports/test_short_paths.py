@@ -3,8 +3,9 @@ import re
 import pytest
 
 from reports.build_report import build_report
+from reports.formatting import common_folder
+from reports.html.markup import path_printer
 from reports.html.page import render
-from reports.html.short_paths import common_folder, path_printer
 from tests.reports.incidents import VERSION
 from tests.rules.incidents import incident_of
 

@@ -49,8 +49,7 @@ from parsers.text import xml_tree
 from parsers.text.dates import latest_date, utc_offset
 from reports import csv_report, json_report, markdown, terminal
 from reports.build_report import build_report
-from reports.difference import html as difference_html
-from reports.difference import text as difference_text
+from reports.difference import outputs as difference_outputs
 from reports.difference.compare import compare
 from reports.event_rows import by_column
 from reports.html import page
@@ -204,8 +203,8 @@ def difference(data, folder):
             found = compare((before, findings_of(before)), (after, findings_of(after)), version="0")
     except UserError:
         return
-    assert "\x1b" not in difference_html.render(found) + difference_text.markdown(found)
-    json.loads(difference_text.as_json(found))
+    assert "\x1b" not in difference_outputs.render(found) + difference_outputs.markdown(found)
+    json.loads(difference_outputs.as_json(found))
 
 
 def answer(data):

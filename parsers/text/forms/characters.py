@@ -1,4 +1,4 @@
-"""Undoes what word processors, web pages and chats do to single characters."""
+"""Undoes what word processors, web pages, chats and programs do to single characters."""
 
 import html
 import re
@@ -23,6 +23,8 @@ _BULLET = when_used(r"^([ \t]*)[o§▪◦‣\uf0b7\uf0a7][ \t]+(?=[\w])", re.MUL
 _SEARCHED, _FEWEST_BULLETS = 20_000, 3
 _ESCAPED_BULLET = when_used(r"^ *\\\* ", re.MULTILINE)
 _MARKDOWN_ESCAPE = when_used(r"\\([*_\[\]'\"<>~#|`()!.-])")
+_MOST_LINES, _FEWEST_ESCAPED = 2, 3
+_ESCAPED = (("\\t", "\t"), ('\\"', '"'), ("\\'", "'"), ("\\r", ""))
 
 
 def _has_references(head: str) -> bool:
@@ -96,3 +98,20 @@ TYPOGRAPHIC_QUOTES = Form(
 UNUSUAL_SPACES = Form(
     "text with non-breaking spaces", _has_unusual_spaces, changing(lambda text: text.translate(_PLAIN_SPACES))
 )
+
+
+def _is_escaped(head: str) -> bool:
+    r"""Return whether a program made one line of a text, by printing "\n" for each newline."""
+    return head.count("\\n") >= _FEWEST_ESCAPED and head.rstrip().count("\n") < _MOST_LINES
+
+
+def _with_newlines(lines: Lines) -> Iterator[NumberedLine]:
+    for number, text in lines:
+        for part in text.split("\\n"):
+            plain = part
+            for escaped, character in _ESCAPED:
+                plain = plain.replace(escaped, character)
+            yield number, plain
+
+
+ESCAPED_LINES = Form("text with escaped newlines", _is_escaped, _with_newlines)

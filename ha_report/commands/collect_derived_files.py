@@ -1,13 +1,25 @@
-"""Writes differences.txt: what should be the same on all nodes of a cluster, and is not."""
+"""The files that `collect` makes of those that came.
 
+crm_configure.txt is the CIB as `crm configure show` prints it: crm takes a second on a node, and many nodes lack it.
+differences.txt has what should be the same on all nodes of a cluster, and is not.
+"""
+
+import hashlib
 import re
 from collections.abc import Iterator, Sequence
 from difflib import unified_diff
 from pathlib import Path
 
 from ha_report.files import bundle
+from ha_report.files.bundle import ItemRecord
 from ha_report.files.destination import write_private
+from ha_report.incident.crm_shell.syntax import crm_syntax
+from parsers.text.xml_tree import parse
 
+NAME = "crm_configure.txt"
+CIB = "cib.xml"
+BY_PCS = "pcs_config.txt"  # a cluster that has pcs needs no text for crm
+COMMAND = f"ha-report, from {CIB}; in this folder the same: CIB_file=$PWD/{CIB} crm configure show"
 MOST_LINES = 200  # of the difference between two files
 # Only a part of these has to be the same: of the CIB its configuration, of sysinfo.txt the versions.
 PARTS = {
@@ -21,8 +33,33 @@ PARTS = {
 }
 
 
+def write_configuration(folder: Path, manifest: bundle.Manifest) -> None:
+    """Write crm_configure.txt into the folder of the DC, or else of the first node with a CIB; raises OSError."""
+    nodes = [node for node in manifest.nodes if (folder / node.name / CIB).is_file()]
+    if any((folder / node.name / name).is_file() for node in manifest.nodes for name in (NAME, BY_PCS)):
+        return
+    for node in sorted(nodes, key=lambda node: not (folder / node.name / "DC").is_file()):
+        text = configuration(folder / node.name / CIB)
+        if text:
+            path = folder / node.name / NAME
+            write_private(path, text)
+            written = path.read_bytes()
+            digest = hashlib.sha256(written).hexdigest()
+            record = ItemRecord(NAME, bundle.OK, 0, len(written), digest, command=COMMAND)
+            node.items = sorted([*node.items, record], key=lambda item: item.name)
+            return
+
+
+def configuration(cib: Path) -> str:
+    """Return what crm would print; nothing where the CIB is damaged, as a part would look like the whole."""
+    document = parse(cib.read_bytes())
+    if document.root is None or document.error is not None or document.root.tag != "cib":
+        return ""
+    return crm_syntax(document.root.as_standard())
+
+
 def write_differences(folder: Path, manifest: bundle.Manifest) -> None:
-    """Write it beside the folders of the nodes, if there are several; raises OSError."""
+    """Write differences.txt beside the folders of the nodes, if there are several; raises OSError."""
     (folder / bundle.DIFFERENCES).unlink(missing_ok=True)
     texts = ["".join(_of_file(folder, name, [node.name for node in manifest.nodes])) for name in PARTS]
     if any(texts):

@@ -1,4 +1,4 @@
-"""The differences of two incidents in a terminal, as Markdown, and as JSON.
+"""The differences of two incidents in a terminal, as Markdown, as JSON, and as a page in the style of a report.
 
 No control character of a log reaches the terminal, and no pipe or line break ends a table cell early.
 """
@@ -8,12 +8,14 @@ import textwrap
 from collections.abc import Iterator
 
 from reports.control_characters import encodable, one_line
-from reports.difference.compare import Difference
-from reports.difference.direction import CHANGED, GONE, NEW, Change, Part
+from reports.difference.compare import CHANGED, GONE, NEW, Change, Difference, Part
+from reports.html.environment import environment
+from reports.html.page import asset
 
 WIDTH = 80
 SIGNS = {NEW: "+", GONE: "-", CHANGED: "~"}
 COLOURS = {"worse": "31", "better": "32"}
+STYLES = ("page.css", "cards.css", "tables.css", "difference.css", "print.css")
 
 
 def lines(difference: Difference, *, colour: bool) -> Iterator[str]:
@@ -114,3 +116,9 @@ def as_json(difference: Difference) -> str:
         "still_found": list(difference.still),
     }
     return json.dumps(document, ensure_ascii=True, indent=1) + "\n"
+
+
+def render(difference: Difference) -> str:
+    """Return the differences as one self-contained page."""
+    template = environment().get_template("difference.html.j2")
+    return encodable(template.render(difference=difference, signs=SIGNS, styles=[asset(name) for name in STYLES]))

@@ -1,12 +1,13 @@
-"""Reads `sbd -d DEVICE list` and `dump` (sbd-md.c): what each node was asked to do last, and the timeouts of a disk.
+"""Reads the variables of sbd (src/sbd.sysconfig), and `sbd -d DEVICE list` and `dump` (sbd-md.c).
 
-In sbd.txt of a bundle, the watchdogs of the node stand before these outputs.
+These show what each node was asked to do last, and the timeouts of a disk.  In sbd.txt of a bundle, the watchdogs of the
+node stand before them.
 """
 
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import MachineFacts, SbdHeader, SbdSlot
+from ha_report.incident.configuration import MachineFacts, SbdHeader, SbdSetting, SbdSlot
 from ha_report.incident.model import Source
 from ha_report.incident.system_facts import Setting
 
@@ -16,9 +17,12 @@ _SLOT = when_used(
 _DISK = when_used(r"(?:^==>|^==Dumping header on disk|\bsbd -d) (?P<disk>/\S+)")
 _TIMEOUT = when_used(r"Timeout \((?P<name>watchdog|msgwait)\) *: *(?P<seconds>\d{1,6})\s*$")
 _WATCHDOG = when_used(r"(?P<device>/dev/watchdog\d{1,3}) identity: (?P<driver>.*)")
+_SETTING = when_used(
+    r"""[ \t]*(?:export +)?(?P<name>SBD_[A-Z_]+)=(?:"(?P<double>[^"]*)"|'(?P<single>[^']*)'|(?P<bare>\S*))"""
+)
 
 
-def read(lines: Sequence[str], file: str) -> MachineFacts:
+def read_slots(lines: Sequence[str], file: str) -> MachineFacts:
     """Return the slots, headers and watchdogs in the output."""
     slots, headers, watchdogs = [], [], []
     disk, watchdog = None, None
@@ -35,3 +39,15 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
         elif match and watchdog:
             headers.append(SbdHeader(disk, watchdog[0], int(match["seconds"]), (watchdog[1], source)))
     return MachineFacts(sbd_slots=tuple(slots), sbd_headers=tuple(headers), watchdogs=tuple(watchdogs))
+
+
+def read_settings(lines: Sequence[str], file: str) -> MachineFacts:
+    """Return the variables that are set, in the order of the file."""
+    found = ((_SETTING.match(line), Source(file, number)) for number, line in enumerate(lines, start=1))
+    return MachineFacts(
+        sbd_settings=tuple(
+            SbdSetting(match["name"], match["double"] or match["single"] or match["bare"] or "", source)
+            for match, source in found
+            if match
+        )
+    )
