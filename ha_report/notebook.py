@@ -114,13 +114,10 @@ class Loaded:
         frame = _frame(InputFile, map(_plain, self.incident.inputs)).drop(
             columns=["undecoded", "gaps_us", "is_cut_off"]
         )
-        for name in ("first_time_us", "last_time_us"):
-            frame[name] = [utc(getattr(entry, name)) for entry in self.incident.inputs]
-        return _timed(
-            frame.rename(columns={"first_time_us": "first_time", "last_time_us": "last_time"}),
-            "first_time",
-            "last_time",
-        )
+        frame = frame.rename(columns={"first_time_us": "first_time", "last_time_us": "last_time"})
+        for name in ("first_time", "last_time"):
+            frame[name] = [utc(getattr(entry, f"{name}_us")) for entry in self.incident.inputs]
+        return _timed(frame, "first_time", "last_time")
 
     def _repr_html_(self) -> str:
         """Return what a notebook shows."""

@@ -14,8 +14,7 @@ from reports.control_characters import one_line
 from reports.language import Language
 from reports.markdown_text import shortened
 from reports.report_data import Bar, Lane, Mark, Report
-from reports.timeline.axis import STEPS_S
-from reports.timeline.layout import duration_text
+from reports.timeline.layout import STEPS_S, duration_text
 
 Window = tuple[datetime, datetime]
 

@@ -7,12 +7,14 @@ Formats: POSIX.1-2017 pax and ustar, and GNU tar's manual, "Tar Internals".
 from __future__ import annotations
 
 import itertools
+import re
 import tarfile
-from typing import TYPE_CHECKING, Any, BinaryIO, cast
+import zlib
+from typing import TYPE_CHECKING, Any, BinaryIO, NamedTuple, cast
 
 from collectors.archives.safe_members import Unpacking
-from collectors.archives.source import CUT_OFF, HEADER_BYTES, Stop
-from collectors.archives.tar_stream import BLOCK, TarStream
+from collectors.archives.source import CUT_OFF, HEADER_BYTES, Source, Stop
+from ha_report.files.safe_regex import when_used
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -24,6 +26,12 @@ CHUNK_BYTES = 1 << 20
 BEHIND_BYTES = 1 << 16  # that are looked at behind the end mark: tar fills up to 10 KB, tapes to 64 KB
 # Errors that tarfile raises on a crafted header, besides its own.
 HEADER_DEFECTS = (ValueError, LookupError, OverflowError, RecursionError)
+BLOCK = 512  # tar's unit: headers are one block, contents are filled up to whole ones
+_READ_BYTES = 1 << 16
+_LONGEST_EXTENSION = 1 << 13  # bytes of a long name or of pax records, up to which they are looked at
+_WITHOUT_CONTENTS = (tarfile.DIRTYPE, tarfile.SYMTYPE, tarfile.LNKTYPE)
+_PAX_PATH = when_used(rb"^(\d+) path=(.*)\n", re.MULTILINE)
+_OCTAL = when_used(rb"([0-7]+)[ \0]*")
 
 
 class _Header(tarfile.TarInfo):
@@ -99,3 +107,100 @@ class TarUnpacking(Unpacking):
             left -= len(data)
             if not data:
                 raise Stop("unexpected end of data")
+
+
+class Glance(NamedTuple):
+    """What is needed to pass over a member."""
+
+    name: str
+    is_folder: bool
+    bytes: int  # of its headers and contents
+
+
+class TarStream:
+    """A file that cannot go back, where a crafted size would make tarfile go round for ever.
+
+    tarfile takes 2 s for the 14,000 headers of a sosreport, of which 70 are wanted; a glance at name and size takes 0.2 s.
+    """
+
+    def __init__(self, source: Source) -> None:
+        self._source = source
+        self._buffer, self._begin = b"", 0  # and the position of its first byte
+        self._position = 0
+
+    def tell(self) -> int:
+        """Return the position."""
+        return self._position
+
+    def seek(self, position: int) -> None:
+        """Go forward."""
+        if position < self._position:
+            raise tarfile.StreamError("a header is damaged")
+        self._position = position
+
+    def read(self, size: int) -> bytes:
+        """Return the next `size` bytes, or those up to the end."""
+        data = self._peek(self._position, max(size, 0))
+        self._position += len(data)
+        return data
+
+    def glance(self, position: int) -> Glance | None:
+        """Return the member whose headers begin at `position`; None if it is anything but a plain file, folder or link."""
+        self.seek(max(position - 1, self._position))  # tarfile reads that byte, to see that the contents are whole
+        header, name, length = self._peek(position, BLOCK), None, BLOCK
+        kind, size = header[156:157], _size(header)
+        if kind in (tarfile.XHDTYPE, tarfile.GNUTYPE_LONGNAME) and size is not None and size <= _LONGEST_EXTENSION:
+            length += _filled(size) + BLOCK
+            headers = self._peek(position, length)
+            name = _extended_name(kind, headers[BLOCK : BLOCK + size])
+            header = headers[length - BLOCK :] if name is not None else b""
+            kind, size = header[156:157], _size(header)
+        if size is None or not (kind == tarfile.REGTYPE or (kind in _WITHOUT_CONTENTS and not size)):
+            return None
+        text = (name or _name(header)).decode("utf-8", "surrogateescape")
+        return Glance(text, kind == tarfile.DIRTYPE, length + _filled(size))
+
+    def _peek(self, position: int, size: int) -> bytes:
+        """Return bytes at or after the position, without going there."""
+        end = self._begin + len(self._buffer)
+        if end < position + size:
+            self._fill(end, position + size)
+        return self._buffer[position - self._begin : position - self._begin + size]
+
+    def _fill(self, end: int, wanted_end: int) -> None:
+        pieces = [self._buffer[self._position - self._begin :]]
+        while end < wanted_end and (data := self._source.read(_READ_BYTES)):
+            if kept := data[max(self._position - end, 0) :]:
+                pieces.append(kept)
+            end += len(data)
+        self._buffer = b"".join(pieces)
+        self._begin = end - len(self._buffer)
+
+
+def _size(header: bytes) -> int | None:
+    """Return the size in a header; None if it is damaged or unusual."""
+    size, checksum = _OCTAL.fullmatch(header, 124, 136), _OCTAL.fullmatch(header, 148, 156)
+    if len(header) < BLOCK or size is None or checksum is None:
+        return None
+    # The lower half of Adler-32 is 1 plus the sum of the bytes, modulo 65521; the checksum itself counts as spaces.
+    total = (zlib.adler32(header) & 0xFFFF) - 1 - sum(header[148:156]) + 8 * ord(" ")
+    return int(size[1], 8) if total == int(checksum[1], 8) else None
+
+
+def _name(header: bytes) -> bytes:
+    name = header[:100].partition(b"\0")[0]
+    return header[345:500].partition(b"\0")[0] + b"/" + name if header[345] else name
+
+
+def _extended_name(kind: bytes, extension: bytes) -> bytes | None:
+    """Return the name that stands before a header, empty if none does; None if more than the name may differ."""
+    if kind == tarfile.GNUTYPE_LONGNAME:
+        return extension.partition(b"\0")[0]
+    if b" size=" in extension or b" GNU.sparse" in extension or extension.count(b" path=") > 1:
+        return None
+    path = _PAX_PATH.search(extension)
+    return b"" if path is None else path[2] if int(path[1][:6]) == len(path[0]) else None
+
+
+def _filled(size: int) -> int:
+    return -(-size // BLOCK) * BLOCK

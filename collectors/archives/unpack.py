@@ -11,8 +11,7 @@ from typing import BinaryIO, cast
 from collectors.archives.limits import Limits
 from collectors.archives.safe_members import Unpacked
 from collectors.archives.source import Source
-from collectors.archives.tar_archive import TarUnpacking
-from collectors.archives.tar_stream import BLOCK
+from collectors.archives.tar_archive import BLOCK, TarUnpacking
 from collectors.archives.zip_archive import ZipSource, ZipUnpacking, is_zip
 from ha_report.errors import UserError
 from ha_report.files.compression import DAMAGE, decompressed

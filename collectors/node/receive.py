@@ -2,14 +2,13 @@
 
 import re
 from collections import Counter
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from collectors.node import collected_items, stream
-from collectors.node.pieces import Pieces
 from collectors.redaction import compressed_files
-from collectors.redaction.hold_until_masked import BlockStore, reader
+from collectors.redaction.hold_until_masked import BlockStore, HeldFile, reader
 from collectors.redaction.mask_file import Redactor
 from ha_report.files import bundle
 from ha_report.files.bundle import ItemRecord, NodeRecord
@@ -23,6 +22,52 @@ TELLS_SECRETS = "cib.xml"
 LEFT_OUT = "left-out"  # rights.sh sends it like the errors of an item
 # A program that gave up waiting by itself, as systemctl does after 25 s.
 _GAVE_UP = re.compile(r"Connection timed out|[Mm]ethod call timed out")
+_BLOCK = 1 << 20
+_LONGEST_ENTRY = 4 << 20
+_ENTRY_BEGINS = re.compile(rb"(?<=\n)(?=[^ ])")  # journalctl indents the further lines of an entry
+
+
+class Pieces:
+    """The pieces in which a node sends a log, from its end backwards.
+
+    However few come, they are the end of the log without a gap.  They are not masked yet, as a secret may lie across two
+    of them; the store keeps them unreadable.
+    """
+
+    def __init__(self, store: BlockStore, kind: str, mtime: float) -> None:
+        self.store = store
+        self.is_reversed = kind == stream.REVERSED
+        self.mtime = mtime
+        self.newest_first: list[HeldFile] = []
+        self.oldest_entry = b""  # of a reversed log; the next piece may have more of it
+
+    def add(self, read: Callable[[int], bytes]) -> None:
+        """Take the next piece; if `read` raises, those before it stay."""
+        blocks = iter(lambda: read(_BLOCK), b"")
+        if not self.is_reversed:
+            self._hold(blocks)
+            return
+        for block in blocks:
+            *entries, self.oldest_entry = _ENTRY_BEGINS.split(self.oldest_entry + block)
+            self._hold(iter([b"".join(reversed(entries))]))
+            if len(self.oldest_entry) > _LONGEST_ENTRY:
+                self._hold(iter([self.oldest_entry]))
+                self.oldest_entry = b""
+
+    def contents(self, *, is_whole: bool) -> Iterator[bytes]:
+        """Yield the log from its start; unless it is whole, without the line or entry that was cut."""
+        if is_whole:
+            yield self.oldest_entry
+        is_cut = not is_whole and not self.is_reversed
+        for piece in reversed(self.newest_first):
+            for block in piece.take():
+                yield block.partition(b"\n")[2] if is_cut and b"\n" in block else block
+                is_cut = False
+
+    def _hold(self, blocks: Iterator[bytes]) -> None:
+        piece = HeldFile(self.store, self.mtime)
+        piece.fill(blocks)
+        self.newest_first.append(piece)
 
 
 @dataclass

@@ -1,6 +1,5 @@
 """The command `audit`: says whether the next failover will work."""
 
-import sys
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from datetime import tzinfo
@@ -14,7 +13,7 @@ from ha_report.audit.audit import audit_of, names_of_checks
 from ha_report.audit.trials import questions_of
 from ha_report.commands import options, screen
 from ha_report.commands.knowledge_option import with_knowledge
-from ha_report.commands.problems import exit_with_problems, print_problems
+from ha_report.commands.problems import exit_with_problems
 from ha_report.errors import CHECK_FAILED, DestinationInTheWay, NotANode
 from ha_report.files.destination import refuse_links, temporary_folder, write_page
 from ha_report.incident.audit_result import Answer, Audit, Trial
@@ -23,7 +22,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.phrases import shortened
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
-from reports.audit import json_audit, monitoring, terminal, words
+from reports.audit import for_programs, terminal, words
 from reports.language import language_of
 
 # An audit looks at many more paths than a report, and nobody waits for it during an outage.
@@ -103,19 +102,17 @@ def audit(
     if page:
         _write(page, result, language)
     if form == "json":
-        click.echo(json_audit.render(result), nl=False)
+        click.echo(for_programs.as_json(result), nl=False)
     elif form == "prometheus":
-        click.echo(monitoring.prometheus(result))
+        click.echo(for_programs.prometheus(result))
     elif form == "nagios":
-        click.echo(monitoring.nagios(result))
-        print_problems([*missing, *unread])
-        sys.exit(monitoring.status_of(result).value)
+        click.echo(for_programs.nagios(result))
+        exit_with_problems([*missing, *unread], for_programs.status_of(result).value)
     else:
         screen.print_paged("\n".join(terminal.lines(result, options.terminal(language), everything=everything)), pager=pager)  # fmt: skip
     problems = [*missing, *unread, *[_NOT_REHEARSED] * (check and not result.scenarios)]
     if check and result.of_level(Level.WILL_FAIL):
-        print_problems(problems)
-        sys.exit(CHECK_FAILED)
+        exit_with_problems(problems, CHECK_FAILED)
     exit_with_problems(problems)
 
 

@@ -131,7 +131,7 @@ def _print_plan(job: Job) -> None:
 
 def _gather(options: Options, job: Job, access: Access) -> Manifest:
     """Gather into a private folder, report on it there, and bring it to its place."""
-    redactor = Redactor(job.asked["secrets"]) if job.asked["sanitize"] else None
+    redactor = Redactor(job.manifest.asked["secrets"]) if job.manifest.asked["sanitize"] else None
     if redactor is None:
         click.echo(UNMASKED, err=True)
     board = Board(list(job.wanted), terminal=sys.stderr.isatty(), quiet=options.quiet, verbose=options.verbose)

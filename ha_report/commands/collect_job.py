@@ -5,7 +5,6 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timezone
 from pathlib import Path
-from typing import Any
 
 import click
 
@@ -13,7 +12,7 @@ from collectors import nodes
 from collectors.archives import destination
 from collectors.collect import Progress, this_node
 from collectors.node import ssh
-from collectors.node.program import ITEM_TIMEOUT_S, Window
+from collectors.node.program import Window
 from collectors.node.ssh import Access
 from ha_report import __version__
 from ha_report.commands.collect_options import Options
@@ -30,33 +29,33 @@ from ha_report.times import local_zone, parse_time
 class Job:
     """What is to be done: which items of which nodes, within which window, into which folder."""
 
+    options: Options
     dest: Path
     manifest: Manifest
     wanted: Mapping[str, Collection[str] | None]
     here: str | None
-    asked: dict[str, Any]
     wait_s: int = 0
-    item_timeout_s: int = ITEM_TIMEOUT_S
-    login_s: int = 0
     is_open: bool = False  # the window ends "now"
     for_audit: bool = False
 
     @property
-    def window(self) -> Any:
+    def window(self) -> Window:
         """The window, as the program on a node wants it."""
         return Window(
             begin_s=int(self.manifest.begin.timestamp()),
             end_s=int(self.manifest.end.timestamp()),
             asked_s=int(datetime.now(timezone.utc).timestamp()),
-            ha_logs=tuple(self.asked["ha_logs"]),
-            extra_logs=tuple(self.asked["extra_logs"]),
-            quick=self.asked["quick"],
-            service_config=self.asked.get("service_config", "none"),  # an older bundle's description names none
+            ha_logs=tuple(self.manifest.asked["ha_logs"]),
+            extra_logs=tuple(self.manifest.asked["extra_logs"]),
+            quick=self.manifest.asked["quick"],
+            service_config=self.manifest.asked.get(
+                "service_config", "none"
+            ),  # an older bundle's description names none
             nodes=tuple(self.wanted),
             wait_s=self.wait_s,
-            cap_bytes=self.asked["log_limit"] << 20,
-            item_timeout_s=self.item_timeout_s,
-            login_s=self.login_s,
+            cap_bytes=self.manifest.asked["log_limit"] << 20,
+            item_timeout_s=self.options.item_timeout,
+            login_s=self.options.ssh_timeout * (ssh.PATIENCE + 1),  # a first attempt, and one with patience
             is_open=self.is_open,
             for_audit=self.for_audit,
         )
@@ -84,17 +83,7 @@ def fresh_job(options: Options, access: Access) -> Job:
         "service_config": options.service_config,
     }  # fmt: skip
     manifest = Manifest(__version__, options.cluster or cluster, begin, end, now, asked)
-    return Job(
-        dest,
-        manifest,
-        dict.fromkeys(nodes),
-        here,
-        asked,
-        options.wait or 0,
-        options.item_timeout,
-        _longest_login_s(options),
-        is_open=end >= now,
-    )
+    return Job(options, dest, manifest, dict.fromkeys(nodes), here, wait_s=options.wait or 0, is_open=end >= now)
 
 
 def retry_job(options: Options) -> Job:
@@ -113,20 +102,7 @@ def retry_job(options: Options) -> Job:
     if not wanted:
         raise UserError(f"Nothing is missing in {dest}.")
     here = next((node.name for node in manifest.nodes if node.over == "local"), None) or this_node()
-    return Job(
-        dest,
-        manifest,
-        wanted,
-        here if here in wanted else None,
-        manifest.asked,
-        0,
-        options.item_timeout,
-        _longest_login_s(options),
-    )
-
-
-def _longest_login_s(options: Options) -> int:
-    return options.ssh_timeout * (ssh.PATIENCE + 1)  # a first attempt, and one with patience
+    return Job(options, dest, manifest, wanted, here if here in wanted else None)
 
 
 def _window(options: Options, now: datetime) -> tuple[datetime, datetime]:

@@ -14,8 +14,8 @@ def print_problems(problems: Iterable[str]) -> None:
         click.echo(f"ha-report: {problem}", err=True)
 
 
-def exit_with_problems(problems: list[str]) -> None:
-    """Name what could not be read, and exit with the status for a partial result; go on if there is nothing."""
+def exit_with_problems(problems: list[str], status: int | None = None) -> None:
+    """Name what could not be read, and exit with `status`, or else with that of a partial result; go on without either."""
     print_problems(problems)
-    if problems:
-        sys.exit(PARTIAL)
+    if problems or status is not None:
+        sys.exit(PARTIAL if status is None else status)

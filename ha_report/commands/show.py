@@ -12,7 +12,7 @@ from collectors.archives.limits import Limits
 from ha_report import __version__
 from ha_report.commands import options, screen
 from ha_report.commands.knowledge_option import with_knowledge
-from ha_report.commands.problems import exit_with_problems, print_problems
+from ha_report.commands.problems import exit_with_problems
 from ha_report.commands.progress import progress_bar
 from ha_report.diagnosis.engine import Diagnosis, diagnosis_of
 from ha_report.errors import CHECK_FAILED
@@ -90,11 +90,9 @@ def show(
             text = _whole(incident, diagnosis, mask, language, everything=everything)
     screen.print_paged(text, pager=pager and not brief and form == "text")
     if form == "nagios":
-        print_problems(problems)
-        sys.exit(monitoring.status_of(summary.state).value)
+        exit_with_problems(problems, monitoring.status_of(summary.state).value)
     if check and any(finding.severity == "error" for finding in diagnosis.findings):
-        print_problems(problems)
-        sys.exit(CHECK_FAILED)
+        exit_with_problems(problems, CHECK_FAILED)
     exit_with_problems(problems)
 
 

@@ -5,8 +5,6 @@ All changed files are written before the first one replaces an old file, and on 
 reads the bundles again whose source is not in that list.
 """
 
-from __future__ import annotations
-
 import fcntl
 import json
 import os
@@ -14,17 +12,16 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from ha_report.errors import DestinationInTheWay, UserError
 from ha_report.files.destination import exchange
+from ha_report.fleet.bundle_analysis import AnalysedBundle
+from ha_report.fleet.bundle_sources import FoundBundle
 from ha_report.fleet.index_layout import MARKER, SCHEMA, SOURCES, Place, arrow_schema, require
 from ha_report.fleet.optional_packages import extra
 from ha_report.fleet.tables import TABLES, SourceRow
 
-if TYPE_CHECKING:
-    from ha_report.fleet.bundle_analysis import AnalysedBundle
-    from ha_report.fleet.bundle_sources import FoundBundle
 Replace = Callable[[Path, Any], None]  # takes a file and its new table; without rows the file is removed
 
 

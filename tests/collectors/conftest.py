@@ -13,7 +13,7 @@ from click.testing import CliRunner
 from collectors.archives.limits import Limits
 from collectors.archives.unpack import unpack
 from collectors.node import ssh, stream
-from collectors.node.pieces import Pieces
+from collectors.node.receive import Pieces
 from collectors.redaction.hold_until_masked import BlockStore
 from ha_report.commands.collect import collect as collect_command
 from tests.archives import member

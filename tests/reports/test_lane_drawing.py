@@ -8,9 +8,8 @@ from reports.language import ENGLISH
 from reports.report_data import Bar, Density, Lane, Mark, Timeline
 from reports.timeline import terminal_plot
 from reports.timeline.affected import fold_quiet, is_quiet
-from reports.timeline.axis import ticks
 from reports.timeline.brief import brief_timeline
-from reports.timeline.layout import TimelineLayout, count_width, duration_text, first_row
+from reports.timeline.layout import TimelineLayout, count_width, duration_text, first_row, ticks
 from reports.timeline.svg import SvgWriter
 from tests.reports.timelines import bar, second
 

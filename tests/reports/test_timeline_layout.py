@@ -7,8 +7,7 @@ from ha_report.incident.model import NodeState, ResourceState, Snapshot
 from reports.build_report import build_report
 from reports.html.page import render
 from reports.report_data import Bar, Lane, Mark
-from reports.timeline.axis import ticks
-from reports.timeline.layout import TimelineLayout, duration_text
+from reports.timeline.layout import TimelineLayout, duration_text, ticks
 from reports.timeline.marks import GRAVITY
 from tests.reports.incidents import (
     BEGIN,
