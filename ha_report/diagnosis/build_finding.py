@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice import cleanup, watch
-from ha_report.diagnosis.advice.failed_primary import steps_for_data
+from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.advice.resources import CLEAN_UP
 from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
 from ha_report.diagnosis.impact.consequences import aftermath_of

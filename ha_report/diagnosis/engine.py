@@ -8,8 +8,7 @@ from typing import NamedTuple
 import ha_report.diagnosis.rules
 from ha_report.diagnosis import graph
 from ha_report.diagnosis.graph import Edge
-from ha_report.diagnosis.impact.past_troubles import as_of_now
-from ha_report.diagnosis.impact.restoring_steps import with_restoring_steps
+from ha_report.diagnosis.impact.past_troubles import as_of_now, with_restoring_steps
 from ha_report.diagnosis.ranking import Rank, ranks_of
 from ha_report.diagnosis.recurrences import recurrences
 from ha_report.diagnosis.rule import Rule

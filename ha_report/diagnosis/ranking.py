@@ -9,9 +9,9 @@ from ha_report.diagnosis.confidence import rank_of
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.subjects import affected_resources
 from ha_report.incident.claim import Depth, Topic
+from ha_report.incident.configuration_lookups import multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME, cluster_events
 from ha_report.incident.finding import Finding
-from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.downtime import is_history
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.overtaken import is_quotation_overtaken

@@ -9,9 +9,15 @@ from collections.abc import Mapping
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import ConfiguredResource
-from ha_report.incident.configuration_lookups import agent_of, agent_type, configurations, known_nodes, parameters_of
+from ha_report.incident.configuration_lookups import (
+    agent_of,
+    agent_type,
+    configurations,
+    known_nodes,
+    multi_node_resources,
+    parameters_of,
+)
 from ha_report.incident.event_lookups import between, events_of
-from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.nodes.node_network import bare_name, ip_of, last_networks, network_of

@@ -1,11 +1,11 @@
 """Builds the incident from the rows that the parsers made."""
 
+from collections.abc import Collection, Iterable, Sequence
 from datetime import timedelta, timezone
 
 from ha_report.files.rotation import file_order
 from ha_report.incident.asked_window import empty_window_caveats
 from ha_report.incident.canonical_names import name_clone_members, name_nodes_alike
-from ha_report.incident.cluster_from_logs import cluster_of, in_order
 from ha_report.incident.history.hidden_resources import add_failed_and_inactive
 from ha_report.incident.history.listing import last_status, listed_nodes, listed_resources
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
@@ -16,6 +16,11 @@ from ha_report.incident.operations.attribute_agent_lines import attributed
 from ha_report.incident.operations.failed_operations import failed_operations
 from ha_report.incident.operations.recovery_times import recovery_times
 from ha_report.times import microseconds
+
+_SCHEDULERS = {"pengine", "pacemaker-schedulerd"}
+_CLUSTER_LAYERS = {"heartbeat": "Heartbeat", "ccm": "Heartbeat", "corosync": "corosync", "openais": "openais"}
+_STARTS = {"Corosync Cluster ": "corosync", "Starting heartbeat": "heartbeat"}
+_ONLY_ON_DC = {"dc-takeover", "transition-ended", "transition-calculated", "action-failed"}
 
 
 def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) -> Incident:
@@ -137,3 +142,48 @@ def period_of(inputs: list[InputFile], failed: list[FailedOperation]) -> tuple[i
     if not firsts:
         firsts = lasts = [microseconds(operation.time) for operation in failed if operation.time is not None]
     return min(firsts, default=None), max(lasts, default=None)
+
+
+def cluster_of(events: Sequence[Event], programs: Collection[str] = ()) -> ClusterFacts:
+    """Return what is known of the cluster as a whole from `events`, in order, and from the `programs` that wrote any line."""
+    return ClusterFacts(
+        stack=_stack(events, programs), dc=_dc(events), quorum=_quorum(events), versions=_versions(events)
+    )
+
+
+def in_order(events: Iterable[Event]) -> list[Event]:
+    """Return events in order of time, those without a time first."""
+    return sorted(events, key=lambda event: (event.time_us is not None, event.time_us or 0))
+
+
+def _dc(events: Sequence[Event]) -> str | None:
+    """Return the last DC: the one that a node names, or that wrote what only a DC writes."""
+    for event in reversed(events):
+        if event.kind == "dc-set":
+            return event.node
+        if event.writer and (
+            event.program in _SCHEDULERS or event.kind in _ONLY_ON_DC or event.kind == "action-requested"
+        ):
+            return event.writer
+    return None
+
+
+def _stack(events: Sequence[Event], programs: Collection[str]) -> str | None:
+    wrote = {event.program for event in events} | set(programs)
+    found = {layer for program, layer in _CLUSTER_LAYERS.items() if program in wrote}
+    found |= {event.value for event in events if event.kind == "stack-detected" and event.value is not None}
+    return found.pop() if len(found) == 1 else None
+
+
+def _quorum(events: Sequence[Event]) -> bool | None:
+    states = [event.value for event in events if event.kind == "quorum"]
+    return states[-1] in ("acquired", "primary", "(re)attained") if states else None
+
+
+def _versions(events: Sequence[Event]) -> dict[str, str]:
+    """Return the versions by the words of each start: a line that was printed to a terminal names no program."""
+    return {
+        next((name for words, name in _STARTS.items() if words in event.text), "pacemaker"): event.value
+        for event in events
+        if event.kind == "stack-started" and event.value is not None
+    }

@@ -168,9 +168,8 @@ class Link(NamedTuple):
     name: str  # number of the ring or link, or Heartbeat's interface
     peer: str | None  # the other end, by name or node id; None: the state is of the whole path
     address: str | None  # local address, bound network, multicast group, or peer of ucast
-    state: (
-        str | None
-    )  # "connected", "disconnected", "localhost", "up", "dead", "FAULTY", ... as in the file; None: not known
+    # "connected", "disconnected", "localhost", "up", "dead", "FAULTY", ... as in the file; None: not known
+    state: str | None
     source: Source
 
 

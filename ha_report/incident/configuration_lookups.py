@@ -16,7 +16,7 @@ from ha_report.incident.configuration import (
 )
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import ResourceState, Source
+from ha_report.incident.model import PROMOTED, UNPROMOTED, ResourceState, Snapshot, Source
 from ha_report.incident.resource_names import base_name, looks_like_fence_device
 from ha_report.times import SECOND
 
@@ -37,6 +37,7 @@ _KNOWN_WRITERS = (
 CLONES = ("clone", "master", "bundle")  # kinds of resources whose members run on several nodes
 
 TRUE = ("true", "on", "yes", "1")
+_OF_CLONES = ("promote", "demote", "notify")
 
 
 def configurations(incident: Incident) -> Iterator[Configuration]:
@@ -112,9 +113,8 @@ def _parents(incident: Incident, wanted: str) -> tuple[ConfiguredResource, ...]:
     for holders, names in _parents_by_child(incident):
         found: list[ConfiguredResource] = []
         inner = wanted
-        while (
-            outer := holders.get(inner)
-        ) is not None and outer not in found:  # a damaged file may have a group that contains itself
+        # A damaged file may have a group that contains itself.
+        while (outer := holders.get(inner)) is not None and outer not in found:
             found.append(outer)
             inner = outer.id
         if found or inner in names:
@@ -305,3 +305,33 @@ def collected_nodes(incident: Incident) -> list[CollectedNode]:
 def machine_facts(incident: Incident) -> list[tuple[str | None, MachineFacts]]:
     """Return what each file shows of a machine, with the node that the file is of, if that is known."""
     return [(file.node, file.facts) for file in incident.facts if isinstance(file.facts, MachineFacts)]
+
+
+@per_incident
+def multi_node_resources(incident: Incident) -> frozenset[str]:
+    """Return what a clone or bundle holds: by the configuration, else by instance numbers, roles and operations."""
+    kinds = {resource.id: resource.kind for known in configurations(incident) for resource in known.resources}
+    holders = [name for name, kind in kinds.items() if kind in CLONES]
+    # Old versions of crm_mon name the clone alone.
+    many = {name for holder in holders for name in members_in(incident, holder)}
+    many |= {name for snapshot in incident.snapshots if snapshot.format != "cib" for name in _shown(snapshot, kinds)}
+    many |= {
+        base_name(event.resource)
+        for event in events_of(incident, "operation-result", "action-requested", "action-planned")
+        if event.resource and (event.operation in _OF_CLONES or base_name(event.resource) != event.resource)
+    }
+    return frozenset(many)
+
+
+def _shown(snapshot: Snapshot, configured: dict[str, str]) -> Iterator[str]:
+    """Yield the clones in a status; what it lists on several nodes is one, unless the configuration shows otherwise."""
+    seen: set[str] = set()
+    for instance in snapshot.resources:
+        name = base_name(instance.id)
+        if (
+            name != instance.id
+            or instance.role in (*PROMOTED, *UNPROMOTED)
+            or (name in seen and name not in configured)
+        ):
+            yield name
+        seen.add(name)

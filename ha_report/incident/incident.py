@@ -57,9 +57,8 @@ class Readings:
     programs: set[str] = field(default_factory=set)  # cluster daemons that wrote any line
     snapshots: list[Snapshot] = field(default_factory=list)
     facts: list[FileFacts] = field(default_factory=list)
-    paths: dict[str, Path] = field(
-        default_factory=dict
-    )  # where the inputs lie, by the names that the report gives them
+    # Where the inputs lie, by the names that the report gives them.
+    paths: dict[str, Path] = field(default_factory=dict)
     places: dict[str, Places] = field(default_factory=dict)  # where lines are in them, as far as that is known
     counters: dict[str, LineCounter] = field(default_factory=dict)  # of the plain logs among them
     cibs: dict[str, CibReader] = field(default_factory=dict)  # of the files that contain one
@@ -68,13 +67,11 @@ class Readings:
     caveats: list[str] = field(default_factory=list)  # notes in a few words, without which the answer would mislead
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
     offsets: Counter[timedelta] = field(default_factory=Counter)  # of the files' zones, with the number of events
-    gathered: set[str] = field(
-        default_factory=set
-    )  # files in a bundle or in the folder of a node: nobody chose their lines
+    # Files in a bundle or in the folder of a node: nobody chose their lines.
+    gathered: set[str] = field(default_factory=set)
     foreign: set[str] = field(default_factory=set)  # logs in which no program of a cluster wrote a line
-    line_maps: dict[str, LineMap] = field(
-        default_factory=dict
-    )  # of files whose lines stand elsewhere than in the original
+    # Of files whose lines stand elsewhere than in the original.
+    line_maps: dict[str, LineMap] = field(default_factory=dict)
 
 
 @dataclass(repr=False)
@@ -103,9 +100,8 @@ class Incident:
     fields_of: Callable[[str], LineFields] = LineFields  # splits any of these lines
     counters: dict[str, LineCounter] = field(default_factory=dict)  # of plain logs, by the names of `inputs`
     cibs: dict[str, CibReader] = field(default_factory=dict)  # by the names of `inputs`
-    line_maps: dict[str, LineMap] = field(
-        default_factory=dict
-    )  # to the lines of the original files, which outputs show
+    # To the lines of the original files, which outputs show.
+    line_maps: dict[str, LineMap] = field(default_factory=dict)
 
     def __repr__(self) -> str:
         """Return what a notebook shows: how much there is, as the rows themselves are many pages."""

@@ -5,8 +5,7 @@ from itertools import groupby
 
 from ha_report.incident.changes.change import OF_CONFIGURATION
 from ha_report.incident.configuration_lookups import serves
-from ha_report.incident.story.order import FAILURES, PLANS
-from ha_report.incident.story.step import Step
+from ha_report.incident.story.step import FAILURES, PLANS, Step
 from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase
 from reports.formatting import list_text

@@ -5,10 +5,9 @@ from dataclasses import dataclass
 from functools import cached_property
 from itertools import pairwise
 
-from ha_report.incident.configuration_lookups import primitives_in
+from ha_report.incident.configuration_lookups import multi_node_resources, primitives_in
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.finding import Aspect, Finding, Part
-from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.downtime import DOWN, Gap, downtime, gaps_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.operations.failure import Failure

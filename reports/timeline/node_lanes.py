@@ -4,13 +4,12 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 
-from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, written_by
+from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, events_of, written_by
 from ha_report.incident.history.model import Membership, NodePeriod, Span
 from ha_report.incident.history.nodes import dc_times
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Evidence, Source
-from ha_report.incident.time_index import TimeIndex
 from ha_report.times import SECOND, instant
 from reports.report_data import Bar
 

@@ -12,8 +12,7 @@ from itertools import accumulate
 from operator import attrgetter
 from typing import NamedTuple
 
-from ha_report.incident.configuration_lookups import CLONES, agent_of, parents_of, states_of
-from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.configuration_lookups import CLONES, agent_of, multi_node_resources, parents_of, states_of
 from ha_report.incident.history.downtime import gaps_of
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import Stay, doubles, doubtful_periods, placement

@@ -4,8 +4,7 @@ from datetime import datetime, timedelta
 from itertools import count
 from xml.sax.saxutils import quoteattr
 
-from ha_report.incident.configuration_lookups import agent_of
-from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.configuration_lookups import agent_of, multi_node_resources
 from ha_report.incident.history.last_state import cluster_nodes, is_node_up
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.model import PROMOTED, UNPROMOTED

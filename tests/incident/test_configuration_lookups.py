@@ -2,8 +2,13 @@
 
 import pytest
 
-from ha_report.incident.configuration_lookups import agent_of, failure_timeout_of, parameters_of, properties_of
-from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.configuration_lookups import (
+    agent_of,
+    failure_timeout_of,
+    multi_node_resources,
+    parameters_of,
+    properties_of,
+)
 from ha_report.incident.nodes.fence_devices import device_for, fences_by_watchdog
 from tests.incident.excerpts import agent, cib, row, stack_stopped, start, status
 

@@ -3,8 +3,7 @@
 import pytest
 
 from ha_report.incident.story.condensed import condensed
-from ha_report.incident.story.order import in_order
-from ha_report.incident.story.step import Step
+from ha_report.incident.story.step import Step, in_order
 from ha_report.incident.story.steps import steps
 from tests.incident.excerpts import (
     at,

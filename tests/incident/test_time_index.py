@@ -1,6 +1,6 @@
 import random
 
-from ha_report.incident.time_index import TimeIndex
+from ha_report.incident.event_lookups import TimeIndex
 
 
 def test_the_index_finds_what_a_look_at_every_row_finds():

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from ha_report.diagnosis.advice.fencing import is_online
-from ha_report.diagnosis.rules.setup.known_issue_symptoms import SYMPTOMS
+from ha_report.diagnosis.rules.setup.known_issues import SYMPTOMS
 from ha_report.knowledge.affected_versions import best_release, issues_of
 from ha_report.knowledge.base import daemon_symptoms
 from tests.rules.incidents import diagnosed, incident_of

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from ha_report.diagnosis.rules.setup.known_issue_symptoms import SYMPTOMS, UNSPECIFIC
+from ha_report.diagnosis.rules.setup.known_issues import SYMPTOMS, UNSPECIFIC
 from ha_report.fleet.report_page import known_bugs
 from ha_report.knowledge.affected_versions import best_release, is_package_version, issues_of, numbers
 from ha_report.knowledge.base import known_issues

@@ -10,8 +10,7 @@ import pytest
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.configuration import Configuration
-from ha_report.incident.configuration_lookups import parents_of
-from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.configuration_lookups import multi_node_resources, parents_of
 from ha_report.incident.incident import FileFacts
 from reports import json_report
 from reports.build_report import build_report

@@ -9,7 +9,6 @@ name either.  If the cluster's shell (crm or pcs) is not known, the commands are
 # ruff: noqa: F401
 from ha_report.diagnosis.advice.command_type import Command, is_command
 from ha_report.diagnosis.advice.constraints import add_colocation, add_order, start_after
-from ha_report.diagnosis.advice.failed_primary import keep_newest_data
 from ha_report.diagnosis.advice.fencing import (
     add_fence_devices,
     confirm_off,
@@ -74,7 +73,12 @@ from ha_report.diagnosis.advice.nodes import (
     watch_operations,
 )
 from ha_report.diagnosis.advice.operations import add_monitor, move_monitor, set_timeout
-from ha_report.diagnosis.advice.repair_by_hand import force_drbd_primary, recover_crashed_primary, repair_file_system
+from ha_report.diagnosis.advice.repair_by_hand import (
+    force_drbd_primary,
+    keep_newest_data,
+    recover_crashed_primary,
+    repair_file_system,
+)
 from ha_report.diagnosis.advice.resources import (
     CLEAN_UP,
     CLONE_ATTRIBUTES,

@@ -2,6 +2,9 @@
 
 A template has names in braces, like the texts of symptoms: "{device}", or "{device|{devices}}" for the first that is
 known.  The values come from logs, so they are quoted for the shell.  For that reason a name must not be inside quotes.
+Sources: uc_node() and modprobe_drbd() in user/v9 of drbd-utils; ngx_init_cycle() of nginx; multipath/main.c of
+multipath-tools; exec/main.c of corosync; libzfs_init() of OpenZFS; RTSRoot of rtslib; libvirtd(8), on socket activation;
+iscsid.startup in iscsid.conf.  docs/bundle.md has what the collector knows of the others.
 """
 
 from __future__ import annotations
@@ -11,7 +14,6 @@ import shlex
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Literal
 
-from ha_report.diagnosis.advice.side_effects import side_effect_of
 from ha_report.files.safe_regex import when_used
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
@@ -34,6 +36,17 @@ _UNKNOWN = "\0?\0"
 # Parameters with several disks, which external/sbd separates by semicolons, and fence agents by commas or spaces.
 _DISK_LISTS = ("sbd_device", "devices")
 _DISK = when_used(r"[^\s,;]+")
+# Expressions for the beginning of a command.  re compiles them when the first report asks.
+_SIDE_EFFECTS = (
+    (r"crm_resource .* --(?:force-check|validate)\b", Phrase("runs the agent, which may make changes")),
+    (r"drbdadm (?:status|cstate|dstate|dump) ", Phrase("reads; may load DRBD and register the node at usage.drbd.org")),
+    (r"multipath -ll", Phrase("reads; tests each path, and may load a kernel module")),
+    (r"(?:nft list|iptables -S|ss|zpool|targetcli)(?: |$)", Phrase("reads; may load a kernel module")),
+    (r"(?:pvs|vgs|lvs)\b", Phrase("reads; may wait for locks and repair LVM metadata")),
+    (r"(?:virsh .*(?:list|domstate)|docker|iscsiadm -m discovery)\b", Phrase("reads; may start its daemon")),
+    (r"corosync -t|.* -k parse -f ", Phrase("tests; may create its log")),  # the second is Squid, under any path
+    (r".* -t -c ", Phrase("tests; may create logs and directories, and change their owner")),  # nginx, under any path
+)
 
 
 class Command(str):
@@ -58,7 +71,7 @@ class Command(str):
     @property
     def side_effect(self) -> str | None:
         """What a command that is meant to show something can do besides."""
-        return side_effect_of(self.text) if self._effect == "reads" else None
+        return _side_effect_of(self.text) if self._effect == "reads" else None
 
     @property
     def text(self) -> str:
@@ -143,3 +156,8 @@ def filled_in(template: str, names: Mapping[str, str]) -> str | None:
 def is_command(line: str) -> bool:
     """Say whether a line of a remedy is a command, also if it is plain text from a report."""
     return line.startswith("$ ")
+
+
+def _side_effect_of(command: str) -> Phrase | None:
+    """Return the label that a command has instead of "reads only"; None if it does only read."""
+    return next((label for beginning, label in _SIDE_EFFECTS if re.match(beginning, command, re.DOTALL)), None)

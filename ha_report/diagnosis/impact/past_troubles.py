@@ -1,11 +1,14 @@
-"""Tells a finding whose trouble is over as such, without the steps that restore a service at a price."""
+"""Fits the steps of a finding to the present: none at a price if its trouble is over, else which of them restore a service."""
 
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.impact.fenced_nodes import was_fenced
+from ha_report.diagnosis.subjects import affected_nodes, affected_resources
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Topic
 from ha_report.incident.finding import Aspect, Finding
+from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.present import later_success
+from ha_report.incident.history.service_state import impaired_resources
 from ha_report.incident.incident import Incident
 from ha_report.incident.phrases import clock
 from ha_report.times import microseconds
@@ -44,3 +47,16 @@ def _harmless(steps: tuple[str, ...]) -> tuple[str, ...]:
 def _is_drastic(command: Command) -> bool:
     stops = command.effect == "interrupts" and _STOPS.search(command)
     return command.effect in ("destroys", "powers off") or bool(stops or _RESTARTS.search(command))
+
+
+def with_restoring_steps(incident: Incident, finding: Finding) -> Finding:
+    """Return a finding with the lines of its remedy that restore; it has none unless something that it concerns is down."""
+    if finding.claim.over_us is not None or finding.claim.is_about_future or not finding.remedy:
+        return finding
+    is_impaired = not affected_resources(incident, finding).isdisjoint(impaired_resources(incident))
+    if is_impaired and finding.claim.topic is Topic.HELD_BACK:  # nothing is broken, so there is nothing to fix
+        return finding._replace(restore=finding.remedy)
+    has_node_down = any(is_node_up(incident, node) is False for node in affected_nodes(incident, finding))
+    commands = (line for line in finding.remedy if isinstance(line, Command))
+    restore = (line for line in commands if (is_impaired and line.resumes) or (has_node_down and line.starts_node))
+    return finding._replace(restore=tuple(restore))

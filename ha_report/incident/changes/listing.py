@@ -25,7 +25,7 @@ from ha_report.incident.changes.revisions import saved_configurations
 from ha_report.incident.changes.tickets_and_dates import passed_dates, ticket_changes
 from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.event_lookups import events_of
-from ha_report.incident.history.set_up import end_of_set_up
+from ha_report.incident.history.overtaken import end_of_set_up
 from ha_report.incident.history.stays import placement
 from ha_report.times import SECOND
 

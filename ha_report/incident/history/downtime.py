@@ -5,9 +5,8 @@ from datetime import datetime
 from typing import NamedTuple
 
 from ha_report.incident.cache import per_incident
-from ha_report.incident.configuration_lookups import serves
-from ha_report.incident.event_lookups import END_OF_TIME, between, events_of
-from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.configuration_lookups import multi_node_resources, serves
+from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, events_of
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.last_state import cluster_nodes, is_down_now
 from ha_report.incident.history.model import AWAY, Cause, NodePeriod, Period, Span, State
@@ -16,7 +15,6 @@ from ha_report.incident.history.stays import Stay, placement, stays_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
 from ha_report.incident.resource_names import base_name
-from ha_report.incident.time_index import TimeIndex
 from ha_report.times import SECOND, utc
 
 DOWN, UNSURE = "down", "unsure"

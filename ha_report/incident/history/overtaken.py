@@ -1,13 +1,15 @@
-"""Whether the cluster recovered after a message that proves no outage by itself."""
+"""Whether a message that proves no outage by itself is past: the cluster recovered after it, or was still being set up."""
 
 from typing import NamedTuple
 
 from ha_report.incident.cache import per_incident
+from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.event_lookups import cluster_events, events_of
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.last_state import has_outage
 from ha_report.incident.history.model import Membership
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.stays import placement
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.resource_names import base_name
@@ -84,3 +86,15 @@ def _recoveries(incident: Incident) -> _Recoveries:
                 last.times_us[name] = max(last.times_us.get(name, 0), event.time_us or 0)
                 last.lines[name, event.file] = max(last.lines.get((name, event.file), 0), event.line)
     return last
+
+
+def end_of_set_up(incident: Incident) -> int | None:
+    """Return when the first service started in a cluster that began without a configuration; None if there is no such start."""
+    empty = [event.time_us for event in events_of(incident, "cib-empty") if event.time_us is not None]
+    first = next((stay for stay in placement(incident) if serves(incident, stay.resource)), None) if empty else None
+    return first.begin_us if first is not None and empty[0] <= first.begin_us else None
+
+
+def is_of_set_up(time_us: int | None, end_us: int | None) -> bool:
+    """Say whether a time is before the end of a set-up."""
+    return time_us is not None and end_us is not None and time_us <= end_us

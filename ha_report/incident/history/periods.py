@@ -9,9 +9,8 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from ha_report.incident.cache import per_incident
-from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.history.causes import Causes
-from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.configuration_lookups import multi_node_resources
+from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, events_about, events_of
 from ha_report.incident.history.intentions import REMOVED, unwanted_times
 from ha_report.incident.history.log_times import LogTimes
 from ha_report.incident.history.model import (
@@ -37,6 +36,7 @@ from ha_report.incident.history.statuses import (
     with_recorded_begin,
 )
 from ha_report.incident.incident import Incident
+from ha_report.incident.model import Event
 from ha_report.times import SECOND
 
 _LAG = 2 * SECOND  # a status can be older than its time by this much
@@ -51,6 +51,11 @@ _AFTER_NODE = {
     Membership.STARTING: (State.POSSIBLY_RUNNING, Cause.LOST_NODE),  # without a stop before
     Membership.UNKNOWN: (State.UNKNOWN, None),
 }
+_LONGEST_STOP = 600 * SECOND  # from the scheduler's decision to the end of the stop
+_AT_ONCE = 3 * SECOND  # from a change of the configuration to the scheduler's decision
+_SHUTDOWNS = ("stack-stopping", "node-shutdown-requested", "node-shutdown-planned")
+_DEPENDS = ("required ", "colocation with", "unrunnable ")  # in the scheduler's "due to ..."
+_ENDING = ("Stop", "Move", "Migrate", "Restart", "Recover", "Demote")
 
 
 @dataclass(frozen=True)
@@ -68,14 +73,6 @@ class History:
         """Return the state of a resource on each node when the files end."""
         return {node: periods[-1] for node, periods in self.periods.get(resource, {}).items()}
 
-    def at(self, resource: str, time_us: int) -> dict[str, Period]:
-        """Return the state of a resource on each node at a time."""
-        found = {
-            node: next((period for period in reversed(periods) if (period.begin_us or END_OF_TIME) <= time_us), None)
-            for node, periods in self.periods.get(resource, {}).items()
-        }
-        return {node: period for node, period in found.items() if period is not None}
-
     def unwanted_now(self, resource: str) -> str | None:
         """Return "disabled" or "removed" for a resource that is not meant to run when the files end."""
         spans = self.unwanted.get(resource)
@@ -88,7 +85,7 @@ def history_of(incident: Incident) -> History:
     times = LogTimes(incident)
     results = result_observations(incident, times)
     nodes, node_modes, unwanted = node_periods(incident, times), modes(incident), unwanted_times(incident, results)
-    recorder = _Recorder(incident, times, Causes(incident, unwanted, node_modes))
+    recorder = _Recorder(incident, times, _Causes(incident, unwanted, node_modes))
     for _, _, evidence in sorted(_evidence(incident, results, nodes, unwanted), key=lambda entry: entry[:2]):
         recorder.add(evidence)
     timed = sorted(results, key=lambda result: result.time_us or END_OF_TIME)
@@ -128,10 +125,50 @@ def _evidence(
     yield from ((status.order_us, 3, status) for status in shown)
 
 
+class _Causes:
+    """Finds the cause of a stop among requests and the scheduler's plans."""
+
+    def __init__(
+        self, incident: Incident, unwanted: Mapping[str, Sequence[Span]], modes: Mapping[str, Sequence[Span]]
+    ) -> None:
+        self._incident = incident
+        self._unwanted, self._modes = (
+            {name: TimeIndex(spans, lambda span: span[:2]) for name, spans in by_name.items()}
+            for by_name in (unwanted, modes)
+        )
+
+    def of_stop(self, resource: str, node: str, running_since_us: int, time_us: int) -> Cause | None:
+        """Return why the cluster stopped or demoted a healthy resource; None if the files do not show it."""
+        begin_us = max(running_since_us, time_us - _LONGEST_STOP)
+        indexes = filter(None, (self._unwanted.get(resource), self._modes.get(node)))
+        if any(span.what != "maintenance" for index in indexes for span in index.touching(time_us, time_us)):
+            return Cause.REQUEST
+        if any(_is_about(event, node) for event in between(events_of(self._incident, *_SHUTDOWNS), begin_us, time_us)):
+            return Cause.REQUEST
+        plans = between(events_about(self._incident, [resource], "action-planned"), begin_us - SECOND, time_us)
+        plan = next((plan for plan in reversed(plans) if plan.operation in _ENDING), None)
+        return None if plan is None else self._of_plan(plan)
+
+    def _of_plan(self, plan: Event) -> Cause | None:
+        time_us = plan.time_us or 0
+        if plan.operation == "Recover":
+            return Cause.FAILURE
+        if (plan.reason or "").startswith(_DEPENDS):
+            return Cause.DEPENDENCY
+        changes = between(events_of(self._incident, "cib-changed"), time_us - _AT_ONCE, time_us)
+        if any(change.value == "crm_resource" and change.reason == "constraints" for change in changes):
+            return Cause.REQUEST  # a move or a ban
+        return None if plan.operation == "Restart" else Cause.PLACEMENT
+
+
+def _is_about(event: Event, node: str) -> bool:
+    return (event.writer if event.kind == "stack-stopping" else event.node) == node
+
+
 class _Recorder:
     """Begins, confirms and ends periods."""
 
-    def __init__(self, incident: Incident, times: LogTimes, causes: Causes) -> None:
+    def __init__(self, incident: Incident, times: LogTimes, causes: _Causes) -> None:
         self.periods: dict[str, dict[str, list[Period]]] = {}
         self._times, self._causes, self._clones = times, causes, multi_node_resources(incident)
         self._status_files = {snapshot.file for snapshot in incident.snapshots}

@@ -6,8 +6,14 @@ from collections.abc import Iterable
 from typing import Literal, NamedTuple
 
 from ha_report.incident.cache import per_incident
-from ha_report.incident.configuration_lookups import agent_of, group_of, properties_of, resource_of, serves
-from ha_report.incident.history.clones import multi_node_resources
+from ha_report.incident.configuration_lookups import (
+    agent_of,
+    group_of,
+    multi_node_resources,
+    properties_of,
+    resource_of,
+    serves,
+)
 from ha_report.incident.history.downtime import DOWN, UNSURE, Gap, downtime, gaps_of
 from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.history.intentions import DISABLED

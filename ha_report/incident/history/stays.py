@@ -7,9 +7,8 @@ from itertools import groupby, pairwise
 from typing import NamedTuple
 
 from ha_report.incident.cache import per_incident
-from ha_report.incident.configuration_lookups import serves
+from ha_report.incident.configuration_lookups import multi_node_resources, serves
 from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.model import ANY_NODE, RUNS, Cause, Period, State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident

@@ -3,9 +3,15 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.incident.configuration_lookups import CLONES, parents_of, properties_of, serves, states_of
+from ha_report.incident.configuration_lookups import (
+    CLONES,
+    multi_node_resources,
+    parents_of,
+    properties_of,
+    serves,
+    states_of,
+)
 from ha_report.incident.constraints import constraints, holder_names
-from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.model import RUNS, Cause
 from ha_report.incident.history.periods import history_of

@@ -1,6 +1,20 @@
-"""One execution of an operation: what its records have in common, and whether another record can be of it."""
+"""Merges the log lines and status entries that report the same execution of an operation.
+
+Records report the same execution if node, resource, operation, interval and call agree.  A record without a call goes to
+the execution nearest in time.  Call numbers begin again when the cluster starts on a node, so equal calls far apart in
+time are two executions.
+
+An execution can have thousands of records, and a resource can fail thousands of times.  So an execution keeps what its
+records have in common, and `executions_by_time` finds the nearest executions first.
+"""
+
+from bisect import bisect_left, bisect_right, insort
+from collections import defaultdict
+from collections.abc import Iterator
+from heapq import merge
 
 from ha_report.incident.model import COMPLETE, TIMED_OUT, OperationRecord
+from ha_report.incident.operations.recovery_times import RecoveryTimes
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
 
@@ -119,3 +133,159 @@ def _reporter_key(record: OperationRecord) -> tuple[str, ...] | None:
     if record.moment == "reported" or record.reported_by == "agent":
         return None
     return record.reported_by, record.moment, record.source.file if record.moment == "end" else ""
+
+
+def executions_of(records: list[OperationRecord], recoveries: RecoveryTimes) -> list[Execution]:
+    """Sort the records of one node, resource and operation into executions."""
+    merger = _Merger(records, recoveries)
+    order = sorted(
+        records,
+        key=lambda record: (RANK[record.reported_by], record.time_us is None, record.time_us or 0, record.source),
+    )
+    for record in order:
+        if record.reported_by != "agent" and record.call is not None:
+            merger.add_with_call(record, record.call)
+    for record in order:
+        if record.reported_by != "agent" and record.call is None:
+            (merger.add_repeat if record.moment == "reported" else merger.add_without_call)(record)
+    for record in order:
+        if record.reported_by == "agent":
+            merger.add_exit_reason(record)
+    return merger.executions
+
+
+class _Merger:
+    """Gives each record to the execution that it reports, or begins a new one."""
+
+    def __init__(self, records: list[OperationRecord], recoveries: RecoveryTimes) -> None:
+        self.executions: list[Execution] = []
+        self._recoveries = recoveries
+        reach_us, reach_with_call_us = _reaches(records)
+        self._all = ExecutionsByRecord(reach_us)
+        self._by_call: dict[int, ExecutionsByRecord] = defaultdict(lambda: ExecutionsByRecord(reach_with_call_us))
+        self._by_failure = ExecutionsByFailure()
+
+    def add_with_call(self, record: OperationRecord, call: int) -> None:
+        """Add a record to the nearest execution with the same call, or to a new one."""
+        self._add(record, self._by_call[call].nearest(record) or self._new())
+
+    def add_without_call(self, record: OperationRecord) -> None:
+        """Add a record to the nearest execution, or to a new one."""
+        self._add(record, self._all.nearest(record) or self._new())
+
+    def add_repeat(self, record: OperationRecord) -> None:
+        """Add a scheduler's line to the last failure, which it repeats at each transition."""
+        latest = self._by_failure.latest(record, LOG_LAG)
+        if latest is None or self._recoveries.failed_again(record, latest.time_us):
+            latest = self._new()
+        self._add(record, latest)
+
+    def add_exit_reason(self, record: OperationRecord) -> None:
+        """Add what an agent printed to the nearest execution, if there is one; alone it proves no failure."""
+        nearest = self._all.nearest(record)
+        if nearest is not None:
+            self._add(record, nearest)
+
+    def _new(self) -> Execution:
+        self.executions.append(Execution(len(self.executions)))
+        return self.executions[-1]
+
+    def _add(self, record: OperationRecord, execution: Execution) -> None:
+        execution.add(record)
+        self._all.add(execution, record)
+        if execution.call is not None:
+            self._by_call[execution.call].add(execution, record)
+        self._by_failure.place(execution)
+
+
+def _reaches(records: list[OperationRecord]) -> tuple[int, int]:
+    """Return the longest time between two records of one execution: for any records, and for those with a call."""
+    duration_ms = max((record.exec_ms or 0 for record in records), default=0)
+    reach_us = max(SNAPSHOT_LAG + duration_ms * 1000, UNKNOWN_TIMEOUT)
+    if len({record.moment for record in records}) == 1:
+        reach_us = LOG_LAG
+    kinds = {record.reported_by in SNAPSHOTS for record in records if record.call is not None}
+    return reach_us, max(reach_us, FARTHEST_ZONE) if len(kinds) > 1 else reach_us
+
+
+class ExecutionsByRecord:
+    """Executions, found by the times of all their records."""
+
+    def __init__(self, reach_us: int) -> None:
+        self._reach_us = reach_us  # records of one execution are never farther apart
+        self._times: list[int] = []  # of the records, in order, each once
+        self._numbers: dict[int, list[int]] = {}  # time -> the executions with a record at that time, in order
+        self._executions: dict[int, Execution] = {}
+        self._untimed: dict[int, Execution] = {}
+
+    def add(self, execution: Execution, record: OperationRecord) -> None:
+        """Note that `record` was added to `execution`."""
+        self._executions[execution.number] = execution
+        if record.time_us is not None:
+            if record.time_us not in self._numbers:
+                insort(self._times, record.time_us)
+            insort(self._numbers.setdefault(record.time_us, []), execution.number)
+            self._untimed.pop(execution.number, None)
+        elif all(known.time_us is None for known in execution.records):
+            self._untimed[execution.number] = execution
+
+    def nearest(self, record: OperationRecord) -> Execution | None:
+        """Return the nearest execution that `record` can belong to; one without times if no other fits."""
+        if record.time_us is None:
+            return _first_that_takes(record, self._executions)
+        for distance, number in self._outwards(record.time_us):
+            execution = self._executions[number]
+            if execution.reaches(record, distance) and execution.takes(record):
+                return execution
+        return _first_that_takes(record, self._untimed)
+
+    def _outwards(self, time_us: int) -> Iterator[tuple[int, int]]:
+        """Yield distance and number of the executions within reach, each once: the nearest first, then the first found."""
+        after = bisect_left(self._times, time_us)
+        before, seen = after - 1, set[int]()
+        while True:
+            to_before = time_us - self._times[before] if before >= 0 else self._reach_us + 1
+            to_after = self._times[after] - time_us if after < len(self._times) else self._reach_us + 1
+            distance = min(to_before, to_after)
+            if distance > self._reach_us:
+                return
+            before, after = before - (to_before == distance), after + (to_after == distance)
+            for number in merge(*(self._numbers.get(at, ()) for at in {time_us - distance, time_us + distance})):
+                if number not in seen:
+                    seen.add(number)
+                    yield distance, number
+
+
+def _first_that_takes(record: OperationRecord, executions: dict[int, Execution]) -> Execution | None:
+    return next((execution for execution in executions.values() if execution.takes(record)), None)
+
+
+class ExecutionsByFailure:
+    """Executions in the order of the times at which they failed."""
+
+    def __init__(self) -> None:
+        self._times: list[tuple[int, int]] = []  # time, and the negative number: of equal times the first found is last
+        self._keys: dict[int, tuple[int, int]] = {}  # number -> its entry in `_times`
+        self._executions: dict[int, Execution] = {}
+
+    def place(self, execution: Execution) -> None:
+        """Put an execution where its time belongs, which may have changed."""
+        key = execution.time_us or 0, -execution.number
+        old = self._keys.get(execution.number)
+        if old == key:
+            return
+        if old is not None:
+            del self._times[bisect_left(self._times, old)]
+        insort(self._times, key)
+        self._keys[execution.number], self._executions[execution.number] = key, execution
+
+    def latest(self, record: OperationRecord, tolerance_us: int) -> Execution | None:
+        """Return the latest execution that `record`, logged up to `tolerance_us` before it or later, can repeat."""
+        end = len(self._times)
+        if record.time_us is not None:
+            end = bisect_right(self._times, (record.time_us + tolerance_us, 0))
+        for place in range(end - 1, -1, -1):
+            execution = self._executions[-self._times[place][1]]
+            if execution.takes(record):
+                return execution
+        return None

@@ -19,7 +19,6 @@ from ha_report.incident.model import COMPLETE, RUNNING, TIMED_OUT, Event, Eviden
 from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.reported_failures import has_result, reported_operations
-from ha_report.incident.operations.unnamed_lines import lines_of_renamed, lines_on_same_path
 from ha_report.incident.phrases import clean
 from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, microseconds
@@ -55,6 +54,8 @@ _WORDS = when_used(r"[^\W\d_]{2}")
 _EXIT_REASON = "ocf-exit-reason:"
 _KINDS = dict.fromkeys(("CRIT", "ERROR"), "agent-error") | {"WARNING": "agent-warning"}
 _KINDS |= dict.fromkeys(("DEBUG", "INFO", "NOTICE"), "agent-progress")  # of which none says why it failed
+_PATH = when_used(r"(?<!\S)/[\w./-]*[\w-]")
+_SAME_MOMENT = 10_000  # microseconds: the controller logs the output right after the result
 
 
 @per_incident
@@ -149,7 +150,7 @@ def lines_of_agent(incident: Incident, failure: Failure) -> tuple[Event, ...]:
     lines = map(_with_own_level, between(events_of(incident, *kinds), begin, failure.time_us + _AFTER))
     near = [event for event in lines if not _is_noise(event)]
     events = [event for event in near if _is_of(event, failure)]
-    events += lines_on_same_path(near, events, failure)
+    events += _lines_on_same_path(near, events, failure)
     known = any(event.operation is not None and event.kind == "agent-error" for event in events)
     sure = [event for event in events if event.operation is not None] if known else []
     ordered = sorted(sure or events, key=lambda event: (file_rank(event.file), event.file, event.line))
@@ -170,7 +171,7 @@ def _lines_anywhere(incident: Incident, failure: Failure) -> tuple[Event, ...]:
         events = [*between(events, at - _LONGEST_RUN, at + _AFTER), *between(events, END_OF_TIME, END_OF_TIME)]
     found = tuple(event for event in events if _is_of(event, failure))
     after = () if found or at is None else between(events_of(incident, "agent-output"), at, at + _AFTER)
-    return found or lines_of_renamed(incident, failure, _pasted(incident, after))
+    return found or _lines_of_renamed(incident, failure, _pasted(incident, after))
 
 
 @per_incident
@@ -323,3 +324,42 @@ def runs_elsewhere(incident: Incident, failure: Failure) -> bool:
 def later(events: list[Event], time_us: int | None) -> list[Event]:
     """Return those of `events`, which are in order of time, that come after `time_us` or have no time."""
     return events if time_us is None else between(events, time_us - SECOND, END_OF_TIME)
+
+
+def _lines_on_same_path(near: list[Event], run_lines: list[Event], failure: Failure) -> list[Event]:
+    """Return the errors of agents that name no resource, but a path that the output of this operation has, too.
+
+    Agents of resource-agents 1.0 log only their type, and often no file tells the type of the resource.
+    """
+    if failure.agent_type is not None:
+        return []
+    paths = {path for event in run_lines if event.kind == "agent-output" for path in _PATH.findall(event.value or "")}
+    return [
+        event
+        for event in near
+        if event.kind == "agent-error" and event.resource is None and event not in run_lines
+        and event.writer == failure.node and paths & set(_PATH.findall(event.text))
+    ]  # fmt: skip
+
+
+def _lines_of_renamed(incident: Incident, failure: Failure, lines: Iterable[Event]) -> tuple[Event, ...]:
+    """Return the output that was logged at the moment of the result, of a resource of which no result is known.
+
+    People rename resources in what they paste, and miss a line.
+    """
+    at = failure.time_us
+    with_results = _with_results(incident)
+    near = [
+        event
+        for event in lines
+        if event.kind == "agent-output" and event.resource and event.operation == failure.operation
+        and at is not None and event.time_us is not None and 0 <= event.time_us - at <= _SAME_MOMENT
+        and failure.node in (event.node, event.writer) and base_name(event.resource) not in with_results
+        and base_name(event.resource) != base_name(failure.resource)
+    ]  # fmt: skip
+    return tuple(near) if len({event.resource for event in near}) == 1 else ()
+
+
+@per_incident
+def _with_results(incident: Incident) -> frozenset[str]:
+    return frozenset(base_name(event.resource) for event in events_of(incident, "operation-result") if event.resource)

@@ -5,8 +5,7 @@ from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
 from ha_report.incident.phrases import listed
-from ha_report.incident.story.order import FAILURES, PLANS, planned_nodes
-from ha_report.incident.story.step import Step
+from ha_report.incident.story.step import FAILURES, PLANS, Step, planned_nodes
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 

@@ -1,9 +1,22 @@
-"""A step of the story of an incident: the key of a sentence that can be translated, and the values for it."""
+"""The steps of the story of an incident, each the key of a sentence with its values, and their order.
 
-from typing import NamedTuple
+Clocks of nodes differ by milliseconds, and a syslog has no fractions of a second, so a decision can seem to be older than
+the failure that it answers.
+"""
+
+from __future__ import annotations
+
+from itertools import pairwise
+from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.model import Source
+from ha_report.times import SECOND
 from ha_report.translation import Phrase
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
+    Subject = tuple[str | None, str | None]  # resource and node
 
 GRAVE = frozenset({
     "failed", "failed-often", "agent-error", "timed-out", "lost", "cut-off", "not-fenced", "not-fenced-often", "split", "double",
@@ -58,6 +71,15 @@ SENTENCES = {
     "changed": "{change}",
     "cleaned": "{resource}: failures were cleaned up on {node}",
 }
+FAILURES = frozenset({"failed", "failed-often", "timed-out"})
+PLANS = frozenset({"planned-move", "planned-recovery"})
+_BANS = frozenset({"barred", "barred-for-a-time"})
+_NODE_CAUSES = frozenset({"lost", "cut-off", "shutdown", "left", "standby"})
+# Order of steps with the same time.
+_FIRST = ("lost", "cut-off", "split", "failed", "failed-often", "timed-out", "dc", "barred", "barred-for-a-time", "planned-move", "planned-recovery",
+               "demoted", "stopped", "down-for-good", "not-seen", "fenced", "not-fenced", "not-fenced-often")  # fmt: skip
+_LAST = ("down",)
+_MOST_BETWEEN = 50  # steps between an effect and a cause that is logged later; a crafted log has thousands in a second
 
 
 class Step(NamedTuple):
@@ -85,3 +107,70 @@ class Step(NamedTuple):
         variants = (f"{self.sentence_key}-by", "by"), (f"{self.sentence_key}-after", "seconds")
         key = next((key for key, value in variants if key in SENTENCES and self.values.get(value)), self.sentence_key)
         return Phrase(SENTENCES[key], **self.values)
+
+
+def in_order(steps: Sequence[Step]) -> list[Step]:
+    """Return steps in order of time, those without one last; within a second a cause goes before its effects."""
+    return _causes_first(_by_time(steps))
+
+
+def _by_time(steps: Sequence[Step]) -> list[Step]:
+    """Return steps in order of time; within one instant causes first, then in the order of lines.
+
+    A step takes the earliest turn of the steps after it in its file, so that steps of other files do not come between.
+    """
+    places = [(step.time_us is None, step.time_us or 0, *(step.source or ("", 0))) for step in steps]
+    turns = [_turn(step.sentence_key) for step in steps]
+    order = sorted(range(len(steps)), key=places.__getitem__)
+    for later, earlier in pairwise(reversed(order)):
+        if places[later][:3] == places[earlier][:3] and places[later][2]:
+            turns[earlier] = min(turns[earlier], turns[later])
+    return [steps[number] for number in sorted(order, key=lambda number: (*places[number][:2], turns[number]))]
+
+
+def _turn(key: str) -> int:
+    """Return the rank of a step among those of the same instant."""
+    if key in _FIRST:
+        return _FIRST.index(key) - len(_FIRST)
+    return _LAST.index(key) + 1 if key in _LAST else 0
+
+
+def _causes_first(steps: Iterable[Step]) -> list[Step]:
+    """Return steps with each cause before the decisions and bans that follow from it, if a second at most is between."""
+    ordered: list[Step] = []
+    explained: list[bool] = []  # whether the step has a cause before it
+    causes: set[Subject] = set()
+    for step in steps:
+        place = len(ordered)
+        subject = _caused_by(step)
+        if subject:
+            for number in range(len(ordered) - 1, max(len(ordered) - _MOST_BETWEEN, 0) - 1, -1):
+                if (step.time_us or 0) - (ordered[number].time_us or 0) >= SECOND or step.time_us is None:
+                    break
+                if not explained[number] and subject in _possible_causes(ordered[number]):
+                    place = number
+            causes.add(subject)
+        ordered.insert(place, step)
+        explained.insert(place, not causes.isdisjoint(_possible_causes(step)))
+    return ordered
+
+
+def _caused_by(step: Step) -> Subject | None:
+    """Return what a cause is about; None if a step is no cause."""
+    if step.sentence_key in FAILURES:
+        return step.resource, step.node
+    return (None, step.node) if step.sentence_key in _NODE_CAUSES else None
+
+
+def _possible_causes(step: Step) -> tuple[Subject, ...]:
+    """Return what the cause of a decision or of a ban is about; nothing for other steps."""
+    node = step.node if step.sentence_key in _BANS else planned_nodes(step)[0]
+    return ((step.resource, node), (None, node)) if node else ()
+
+
+def planned_nodes(step: Step) -> tuple[str | None, str | None]:
+    """Return from where to where a resource goes by a decision such as "node01 → node02"; None for other steps."""
+    if step.sentence_key not in PLANS or not step.values["places"].split():
+        return None, None
+    places = step.values["places"].split(" → ")
+    return places[0].split()[-1], places[-1].split()[-1]

@@ -25,8 +25,7 @@ from ha_report.incident.operations.failures import agent_message, failures, line
 from ha_report.incident.phrases import clock, listed
 from ha_report.incident.resource_names import base_name
 from ha_report.incident.story.condensed import condensed
-from ha_report.incident.story.order import in_order
-from ha_report.incident.story.step import Step
+from ha_report.incident.story.step import Step, in_order
 from ha_report.times import SECOND
 
 _USAGE = when_used(r"\s*-{1,2}\w")  # the usage of a command that the agent called with wrong options
@@ -217,9 +216,8 @@ def _other(incident: Incident, event: Event) -> Step | None:
         return _step(event, "dc", {"node": event.writer or "?"})
     if event.kind == "online-status":
         return _step(event, "standby", {"node": event.node or "?"}) if event.value == "standby" else None
-    if (
-        event.resource is None or "#" in event.resource
-    ):  # "#" is part of a tab in old syslogs; the detail log has the right name
+    # "#" is part of a tab in old syslogs; the detail log has the right name.
+    if event.resource is None or "#" in event.resource:
         return None
     words = {
         "resource": base_name(event.resource),

@@ -2,19 +2,26 @@
 
 What already runs and is no longer allowed to start is stopped.  Source: Pacemaker's lib/pengine/pe_actions.c
 (update_resource_action_runnable) and lib/pacemaker/pcmk_sched_actions.c (pcmk__update_ordered_actions).
+The scheduler plans their starts all the same.  The controller finds none that can begin, and gives up the transition:
+`pcmk__execute_graph()` in lib/pacemaker/pcmk_graph_consumer.c of Pacemaker.
 """
+
+from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
+from graphlib import CycleError, TopologicalSorter
+from itertools import pairwise
 from typing import NamedTuple
 
-from ha_report.placement.assignment.order_loops import OrderLoop, order_loop
 from ha_report.placement.cib.nodes import can_fence
 from ha_report.placement.cib.options import option
 from ha_report.placement.cib.values import INFINITY, is_true, line_of
 from ha_report.placement.cluster_model import Moment
 from ha_report.placement.model import Colocation, Kind, Node, Order, Resource, Role
+
+_Step = tuple[Resource, str]  # the "begin" or the "end" of its start
 
 
 class Block(NamedTuple):
@@ -196,3 +203,45 @@ def _by_fencing(moment: Moment, resource: Resource) -> Iterator[Block]:
         for node in moment.nodes:
             if node.pending and node.online and not node.unclean and node.id not in resource.probed_on:
                 yield Block("joining", line=node.state_line, node=node)
+
+
+class OrderLoop(NamedTuple):
+    """Resources that wait for each other, and the constraints that make them; the order in a group needs none."""
+
+    resources: tuple[Resource, ...]
+    orders: tuple[Order, ...]
+
+
+def order_loop(moment: Moment) -> OrderLoop | None:
+    """Return a loop among the starts that the cluster plans; None if there is none."""
+    orders: dict[tuple[_Step, _Step], Order] = {
+        ((first, "end"), (order.then, "begin")): order
+        for order in moment.orders
+        if order.first_action == order.then_action == "start" and not order.needed
+        for first in order.first
+    }
+    steps = _steps_of_starts(moment)
+    for before, after in orders:
+        steps.add(after, before)
+    try:
+        steps.prepare()
+    except CycleError as error:
+        loop: list[_Step] = error.args[1]
+        resources = dict.fromkeys(resource for resource, _ in loop if resource.kind == Kind.PRIMITIVE)
+        return OrderLoop(tuple(resources), tuple(orders[pair] for pair in pairwise(loop) if pair in orders))
+    return None
+
+
+def _steps_of_starts(moment: Moment) -> TopologicalSorter[_Step]:
+    """Return the order of starts without constraints: members start within their group or clone."""
+    steps: TopologicalSorter[_Step] = TopologicalSorter()
+    for resource in (inner for outer in moment.resources for inner in outer.walk()):
+        if not resource.children and resource.managed and resource.assigned_to is not None and not resource.active_on:
+            steps.add((resource, "end"), (resource, "begin"))
+        for member in resource.children:
+            steps.add((member, "begin"), (resource, "begin"))
+            steps.add((resource, "end"), (member, "end"))
+        if resource.kind == Kind.GROUP and resource.ordered:
+            for before, after in pairwise(resource.children):
+                steps.add((after, "begin"), (before, "end"))
+    return steps

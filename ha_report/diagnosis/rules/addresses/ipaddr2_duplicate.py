@@ -10,17 +10,11 @@ from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.rule import Rule
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.addresses import (
-    addresses,
-    is_address,
-    other_stopped,
-    sharing,
-)
+from ha_report.incident.addresses import addresses, is_address, other_stopped, sharing
 from ha_report.incident.configuration import ConfiguredResource
-from ha_report.incident.configuration_lookups import configurations, parameters_of
+from ha_report.incident.configuration_lookups import configurations, multi_node_resources, parameters_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
-from ha_report.incident.history.clones import multi_node_resources
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, last_networks

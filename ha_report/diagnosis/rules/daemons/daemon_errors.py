@@ -1,8 +1,10 @@
 """Cluster daemons that do not start, end, or run with a fault, by their own error messages.
 
 The messages are explained in `ha_report/knowledge/data/daemons/`.
+Sources: src/sbd-md.c of sbd, for the output of `sbd dump` and the message on latency; sbd(8), for the watchdog.
 """
 
+import re
 from collections.abc import Iterator
 
 from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
@@ -13,15 +15,14 @@ from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.investigation.pasted_lines import named_resources
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.daemons.sbd_timeouts import watchdog_verdict
 from ha_report.incident import troubles
 from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.history.overtaken import end_of_set_up, is_of_set_up
 from ha_report.incident.history.present import membership_after
-from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event
+from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.found_running import found_running
@@ -34,6 +35,9 @@ from ha_report.translation import Phrase
 
 _QUOTED = 4  # lines of each problem
 _OF_MEMBERS = ("corosync", "pacemakerd", "heartbeat")  # without them a node is no member
+_LATE = "sbd-disk-late"
+_TIMEOUT = re.compile(r"^Timeout \(watchdog\) *: *(\d{1,6})\s*$")
+_REACH = 400  # lines from the beginning of a file in which the output of sbd is looked for
 
 
 def daemon_error(incident: Incident) -> Iterator[Finding]:
@@ -93,7 +97,7 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
         "time": clock(problem.first_us),
         "writer": first.program or "",
     }
-    watchdog = watchdog_verdict(incident, problem)
+    watchdog = _watchdog_verdict(incident, problem)
     names |= {**problem.names, **({"watchdog": watchdog[0]} if watchdog else {})}
     found = FoundSymptom(row, problem.names, agent_known=True, message=first.text)
     card = card_fault(incident, problem.node, problem.first_us) if row.needs_network else None
@@ -165,3 +169,26 @@ RULES = (
         example="Nov 23 02:05:03 node01 corosync[840]:   [MAIN  ] parse error in config: No interfaces defined",
     ),
 )
+
+
+def _watchdog_verdict(incident: Incident, problem: DaemonProblem) -> tuple[Phrase, Evidence] | None:
+    """Return what the watchdog did after the longest wait for a disk, and the line with its timeout; None if it is not known."""
+    if problem.symptom.id != _LATE:
+        return None
+    waits = [match for event in problem.events if (match := problem.symptom.pattern.search(event.text))]
+    longest = max((int(match["seconds"]) for match in waits), default=0)
+    for file in incident.inputs:
+        if file.skipped is not None or problem.node not in (None, file.node or problem.node):
+            continue
+        for line in incident.quotes.matching(Source(file.path, 1), _REACH, _TIMEOUT):
+            timeout = int(_TIMEOUT.search(line.text)[1])  # type: ignore[index]  # the line matches
+            return _verdict(longest, timeout), line
+    return None
+
+
+def _verdict(seconds: int, timeout: int) -> Phrase:
+    if seconds > timeout:
+        return Phrase(
+            "{seconds} s, and its watchdog resets the machine after {timeout} s", seconds=seconds, timeout=timeout
+        )
+    return Phrase("{seconds} s; its watchdog resets the machine after {timeout} s", seconds=seconds, timeout=timeout)

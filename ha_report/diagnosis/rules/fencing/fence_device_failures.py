@@ -1,4 +1,4 @@
-"""Findings on fence devices themselves: a failed start or monitor, or an error of an agent without a known operation."""
+"""Findings on fence devices themselves: a failed start, monitor or unfencing, or an agent's error without an operation."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from ha_report.diagnosis.rules.fencing.device_answers import answer_of, repair, 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
-from ha_report.incident.event_lookups import between, events_of, quotes
+from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, OcfRc, Source
@@ -24,12 +24,14 @@ from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import answer_text, failure_title
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import clock
+from ha_report.incident.trouble import Trouble
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
 _COMMAND_ABOVE = 12  # lines
 _AGENT = when_used(r"\bfence_[a-z]\w+")
 _RETRY = 120 * SECOND  # after an agent's error, in which a success shows that a retry worked
+_UNFENCING = 60 * SECOND  # the default of stonith-timeout
 
 
 def broken_devices(incident: Incident, covered: Collection[int]) -> Iterator[Finding]:
@@ -192,3 +194,38 @@ def _device_of(incident: Incident, program: str | None) -> str | None:
         return program
     matching = [device for device in devices if program in (None, agent_type(agent_of(incident, device)))]
     return matching[0] if len(matching) == 1 else None
+
+
+def not_unfenced(incident: Incident) -> Iterator[Finding]:
+    """Yield the nodes without access to the shared disks: devices such as fence_scsi grant it when a node joins."""
+    for event in distinct_events(events_of(incident, "unfencing-failed")):
+        at, lines = event.time_us, agent_statements(incident)
+        recent = (
+            lines if at is None else [*between(lines, at - _UNFENCING, at), *between(lines, END_OF_TIME, END_OF_TIME)]
+        )
+        reports = (line for line in recent if line.writer in (event.node, None))
+        yield _without_access(incident, event, troubles.of_fencing(incident, reports, None, event.node))
+
+
+def _without_access(incident: Incident, event: Event, trouble: Trouble) -> Finding:
+    def title_for(why: str | None) -> str:
+        return Phrase("{node} could not be unfenced: {why}", node=event.node, why=why)
+
+    what = Phrase(
+        "The fence device did not give {node} access to what it protects, such as shared disks.", node=event.node
+    )
+    impact = Phrase("The cluster will not start any resource there that needs this access.")
+    draft = Finding(
+        rule="fencing-failed",
+        severity="error",
+        confidence=OPEN_CAUSE,
+        title=title_for(answer_of(trouble) or event.reason),
+        cause="",
+        parts=(Part(Aspect.CAUSE, what), Part(Aspect.IMPACT, impact)),
+        node=event.node,
+        time=utc(event.time_us),
+        evidence=quotes(incident, [event, *trouble.reports[:2]]),
+        remedy=(Phrase("Check which devices the cluster can use, and what they report:"), fence_devices_now(incident)),
+        verify=(watch(incident),),
+    )
+    return with_explanation(incident, draft, trouble, title_for, ())

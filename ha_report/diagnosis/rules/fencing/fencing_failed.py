@@ -28,7 +28,7 @@ from ha_report.diagnosis.rules.fencing.device_answers import (
     type_for_tests,
     with_explanation,
 )
-from ha_report.diagnosis.rules.fencing.fence_device_failures import broken_devices, errors_without_failure
+from ha_report.diagnosis.rules.fencing.fence_device_failures import broken_devices, errors_without_failure, not_unfenced
 from ha_report.diagnosis.rules.fencing.fencing_by_others import (
     PASSES_ON,
     broken_handlers,
@@ -38,7 +38,6 @@ from ha_report.diagnosis.rules.fencing.fencing_by_others import (
     repair_handler,
     why_broken,
 )
-from ha_report.diagnosis.rules.fencing.not_unfenced import not_unfenced
 from ha_report.incident import troubles
 from ha_report.incident.claim import Topic
 from ha_report.incident.configuration_lookups import fencing_option

@@ -1,14 +1,24 @@
-"""Says that resources do not run which a status does not list by name, or which the configuration has lost."""
+"""Resources that are missing: a status does not list them, the configuration has lost them, or they have no replica.
+
+Source: `clone_default()` of Pacemaker's lib/pengine/clone.c, which lists under "Stopped" the nodes without an instance.
+"""
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import watch
+from ha_report.diagnosis.advice import look_closer, watch
+from ha_report.diagnosis.impact.scheduler_reasons import Obstacles, bans_on
 from ha_report.diagnosis.rules.held_back.start_refused import RULE, not_started
+from ha_report.incident.configuration_lookups import states_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.history.intentions import vanished
 from ha_report.incident.incident import Incident
+from ha_report.incident.model import PROMOTED
+from ha_report.incident.operations.failures import failures
+from ha_report.incident.phrases import listed
+from ha_report.incident.resource_names import base_name
+from ha_report.incident.status_lines import line_of
 from ha_report.translation import Phrase
 
 
@@ -58,3 +68,58 @@ def lost_with_configuration(incident: Incident, stopped: list[str]) -> Iterator[
             quotes(incident, [last.source, used.source]),
             (Phrase("Restore the configuration with cibadmin, crm or pcs. {file} contains version {last}.", **words),),
         )
+
+
+def missing_replicas(incident: Incident) -> Iterator[Finding]:
+    """Yield the promotable resources without a replica, though another node is up and nothing is known to have failed."""
+    failed = {failure.resource for failure in failures(incident)}
+    up = _nodes_up(incident)
+    promoted = {base_name(state.id): state for state in incident.resources if state.role in PROMOTED and state.node}
+    for name, instance in promoted.items():
+        others = [state for state in states_of(incident, name) if state.node != instance.node]
+        stopped = [state.node for state in others if state.role == "Stopped" and state.node in up]
+        if name in failed or not stopped or any(state.runs for state in others):
+            continue
+        finding = Finding(
+            rule=RULE,
+            severity="warning",
+            confidence="likely",
+            title=Phrase(
+                "{resource} is stopped on {nodes}: no replica would be able to take over from {promoted}",
+                resource=name,
+                nodes=listed(node or "" for node in stopped),
+                promoted=instance.node,
+            ),
+            cause=Phrase(
+                "These files do not show why. The list of failed actions at the end of the status output, or the"
+                " node's log, names the operation that failed there."
+            ),
+            resource=name,
+            node=stopped[0],
+            evidence=line_of(incident, stopped[0] or "", "topped"),
+            remedy=(
+                Phrase("Check the failed actions and fail counts:"),
+                watch(incident),
+                *look_closer(incident, name, stopped[0], None),
+            ),
+            verify=(Phrase("It must run on both nodes:"), watch(incident)),
+        )
+        bans = tuple(ban for node in stopped for ban in bans_on(incident, name, node or ""))
+        yield _with_bans(incident, finding, Obstacles("", bans, is_after_failure=False)) if bans else finding
+
+
+def _with_bans(incident: Incident, finding: Finding, bans: Obstacles) -> Finding:
+    """Return the finding with the constraints that keep the replica from its nodes."""
+    return finding._replace(
+        confidence="certain",
+        cause="",
+        parts=bans.parts(incident, finding.title),
+        evidence=(*quotes(incident, bans.sources(bans.roots)), *finding.evidence),
+        remedy=bans.remedy(incident),
+    )
+
+
+def _nodes_up(incident: Incident) -> set[str | None]:
+    """Return the nodes that a status shows online, or on which a resource runs."""
+    online = {node.name for node in incident.nodes if (node.state or "").lower() == "online"}
+    return online | {state.node for state in incident.resources if state.runs}

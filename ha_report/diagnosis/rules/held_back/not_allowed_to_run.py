@@ -15,7 +15,12 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.impact.scheduler_reasons import is_held_by_setting, not_listed
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.held_back.bans import banned_by_failures, drbd_fence_constraints, left_by_moves
+from ha_report.diagnosis.rules.held_back.bans import (
+    banned_by_failures,
+    drbd_fence_constraints,
+    kept_from_all_nodes,
+    left_by_moves,
+)
 from ha_report.diagnosis.rules.held_back.inactive_cluster import (
     all_kept_stopped,
     failed_before_quorum,
@@ -24,14 +29,20 @@ from ha_report.diagnosis.rules.held_back.inactive_cluster import (
     stopped_on_all_nodes,
     without_quorum,
 )
-from ha_report.diagnosis.rules.held_back.kept_from_nodes import kept_from_all_nodes
-from ha_report.diagnosis.rules.held_back.left_out_resources import left_out_resources, lost_with_configuration
-from ha_report.diagnosis.rules.held_back.missing_replica import missing_replicas
+from ha_report.diagnosis.rules.held_back.left_out_resources import (
+    left_out_resources,
+    lost_with_configuration,
+    missing_replicas,
+)
 from ha_report.diagnosis.rules.held_back.standby_and_maintenance import maintenance, nodes_in_standby
 from ha_report.diagnosis.rules.held_back.start_refused import RULE, not_started
-from ha_report.diagnosis.rules.held_back.stopped_by_hand import ByHand, stopped_by_hand, unmanaged_by_configuration
+from ha_report.diagnosis.rules.held_back.stopped_by_hand import (
+    ByHand,
+    stopped_by_hand,
+    unmanaged_by_configuration,
+    unmanaged_running,
+)
 from ha_report.diagnosis.rules.held_back.tickets_and_promotion import waiting
-from ha_report.diagnosis.rules.held_back.unmanaged_running import unmanaged_running
 from ha_report.incident.claim import Claim, Depth, Topic
 from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.constraints import Tie, constraints_on

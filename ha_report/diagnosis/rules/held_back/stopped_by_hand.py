@@ -2,6 +2,8 @@
 
 Sources: Pacemaker Explained, on target-role and is-managed; `pe__common_output_text()` of Pacemaker's lib/pengine/native.c for
 the flags "disabled" and "unmanaged" in a status.
+A node then waits with its shutdown for good: pacemaker.service stays "deactivating".  Sources: `order_actions()` and
+"unrunnable stop" in lib/pacemaker/pcmk_sched_actions.c; `pcmk_shutdown_worker()` of pacemakerd.
 """
 
 from collections.abc import Iterator
@@ -12,15 +14,22 @@ from ha_report.diagnosis.rules.held_back.start_refused import RULE, in_maintenan
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import configurations, parents_of, resource_of, states_of
-from ha_report.incident.event_lookups import quotes
+from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence
+from ha_report.incident.lines.pasted_text import pasted_text
+from ha_report.incident.model import RUNNING, Evidence, ResourceState
+from ha_report.incident.phrases import listed
+from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of
 from ha_report.translation import Phrase
 
 _FALSE = ("false", "off", "no", "0")
 _DISABLED = when_used(r"\([^()]*\bdisabled\b|target_role=\"Stopped\"")
+_STOPPING = when_used(
+    r"deactivating \(stop|Still waiting for (?:subdaemon )?\S+ (?:\([^)]*\) )?to terminate|Stopping Cluster \(pacemaker\)|Stopping Pacemaker High Availability"
+    r"|(?:Waiting|waiting) for (?:the )?(?:cluster|pacemaker|shutdown)|unmanaged, unrunnable stop|\(disabled, unmanaged\)|\(unmanaged, disabled\)"
+)
 
 
 class ByHand(NamedTuple):
@@ -99,3 +108,88 @@ def _line_of_meta(incident: Incident, resource: ConfiguredResource) -> tuple[Evi
     lines = incident.quotes.around(resource.source, 0, 60)
     meta = next((line for line in lines if "target-role" in line.text or "is-managed" in line.text), None)
     return (meta,) if meta else quotes(incident, [resource.source])
+
+
+def unmanaged_running(incident: Incident) -> Iterator[Finding]:
+    """Yield the running resources that are not managed: an error if something there waits for their stop."""
+    if in_maintenance(incident):
+        return
+    members = {node.name for node in incident.nodes if (node.state or "").startswith("maintenance")}
+    shown = [state for state in incident.resources if _is_left_alone(state) and state.node not in members]
+    stopping = _stopping(incident) if shown else ()
+    if not shown or (len(shown) == len([state for state in incident.resources if state.runs]) and not stopping):
+        return
+    names = list(dict.fromkeys(base_name(state.id) for state in shown))
+    nodes = listed(dict.fromkeys(state.node or "" for state in shown))
+    with_them = _earlier_in_groups(incident, names)
+    yield Finding(
+        rule=RULE,
+        severity="error" if stopping else "warning",
+        confidence="likely",
+        title=Phrase(
+            "{nodes} cannot finish shutting down: {resources} is running there and is not managed",
+            nodes=nodes,
+            resources=listed(names),
+        )
+        if stopping
+        else Phrase.counted(
+            "{resources} runs on {nodes} and is not managed: the cluster neither stops nor recovers it",
+            "{resources} run on {nodes} and are not managed: the cluster neither stops nor recovers them",
+            len(names),
+            resources=listed(names),
+            nodes=nodes,
+        ),
+        cause=Phrase.joined(
+            [
+                Phrase("The cluster does not stop a resource that is not managed (is-managed=false)."),
+                Phrase(
+                    "It also cannot stop what must stop after it{others}, so a shutdown of the node or of the cluster"
+                    " waits forever.",
+                    others=Phrase(", such as {names}", names=listed(with_them)) if with_them else "",
+                ),
+            ]
+        ),
+        resource=names[0],
+        node=shown[0].node,
+        evidence=(*line_of(incident, names[0], "unmanaged"), *stopping),
+        remedy=(
+            Phrase(
+                "Let the cluster manage it again. A pending stop then proceeds and stops the service; a service that"
+                " has failed in the meantime is recovered:"
+            ),
+            *(command for name in names for command in manage(incident, name)),
+            Phrase(
+                "To stop the cluster but leave the services running, put the whole cluster in maintenance mode first."
+            ),
+        ),
+        verify=(Phrase("Check that no resource is unmanaged:"), watch(incident)),
+    )
+
+
+def _is_left_alone(state: ResourceState) -> bool:
+    return state.managed is False and state.role in RUNNING and not (state.failed or state.blocked) and bool(state.node)
+
+
+def _earlier_in_groups(incident: Incident, names: list[str]) -> list[str]:
+    """Return the members before them in their groups, which stop after them, by the configuration or the status."""
+    holders = dict.fromkeys(state.parent for state in incident.resources if state.parent)
+    groups = [
+        *(parent.children for name in names for parent in parents_of(incident, name) if parent.kind == "group"),
+        *(tuple(base_name(state.id) for state in incident.resources if state.parent == holder) for holder in holders),
+    ]
+    earlier = [
+        member
+        for group in groups
+        for member in group[: max((group.index(name) for name in names if name in group), default=0)]
+    ]
+    return [name for name in dict.fromkeys(earlier) if name not in names]
+
+
+def _stopping(incident: Incident) -> tuple[Evidence, ...]:
+    """Return the proof that a node or resource is to be stopped and is not."""
+    ended = {event.writer for event in events_of(incident, "stack-stopped")}
+    begun = [event for event in events_of(incident, "stack-stopping") if event.writer not in ended]
+    if begun:
+        return quotes(incident, begun[-1:])
+    lines = (line for text in pasted_text(incident).values() for line in text)
+    return tuple(line for line in lines if _STOPPING.search(line.text))[:2]

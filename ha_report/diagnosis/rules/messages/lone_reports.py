@@ -18,8 +18,13 @@ from ha_report.incident import troubles
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.event_lookups import cluster_events, events_of, quotes
 from ha_report.incident.finding import Finding
-from ha_report.incident.history.overtaken import is_about_unnamed_dc, is_node_accounted_for, is_overtaken
-from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
+from ha_report.incident.history.overtaken import (
+    end_of_set_up,
+    is_about_unnamed_dc,
+    is_node_accounted_for,
+    is_of_set_up,
+    is_overtaken,
+)
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.pasted_text import pasted_text

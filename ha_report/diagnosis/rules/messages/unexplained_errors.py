@@ -18,8 +18,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.event_lookups import LONGEST, cluster_events, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
-from ha_report.incident.history.overtaken import has_worked, is_overtaken
-from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
+from ha_report.incident.history.overtaken import end_of_set_up, has_worked, is_of_set_up, is_overtaken
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clarity, crashed_script, without_traceback
 from ha_report.incident.lines.message_form import bare_message, is_complaint

@@ -1,19 +1,22 @@
-"""Finds links between nodes that went down, as corosync and Heartbeat report them.
+"""Finds links between nodes that went down, as corosync, Heartbeat and ethmonitor report them.
 
 Sources: libknet/threads_heartbeat.c and host.c of kronosnet; exec/totemrrp.c of corosync; heartbeat.c.
+Source: heartbeat/ethmonitor of resource-agents 3.9 to 4.18: after its last retry it sets its node attribute to 0, and location rules
+then keep resources away from the node.
 """
 
 from collections.abc import Iterator
+from typing import NamedTuple
 
-from ha_report.diagnosis.advice import LINKS, networking
+from ha_report.diagnosis.advice import LINKS, networking, watch_attributes
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.impact.fenced_nodes import and_fenced, was_fenced
 from ha_report.diagnosis.impact.frozen_nodes import deciding_timeout
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.investigation.network_cards import card_fault
-from ha_report.diagnosis.rules.network.watched_interfaces import dead_interfaces
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.overtaken import is_overtaken
@@ -30,6 +33,9 @@ _CANNOT_FORM = "corosync-cannot-form"
 _NEAR = 20 * SECOND
 _LONGEST_TOKEN = 180 * SECOND  # until a node without links is lost
 _LINK = when_used(r"host: (\d+) link: (\d+)")
+_FAILED = when_used(r"Monitoring of \S+ failed")
+_RETRIES = 60 * SECOND  # its retries last this long, and the cluster may act on another sign first
+_TARGET = when_used(r"-> (?:\w+ )?(?P<node>[^\s)]+)")
 
 
 def links_down(incident: Incident) -> Iterator[Finding]:
@@ -42,7 +48,7 @@ def links_down(incident: Incident) -> Iterator[Finding]:
         for event in events_of(incident, "attribute-changed")
         if "ping" in (event.reason or "") and event.value == "0"
     ]
-    pinged += [dead.begin_us for dead in dead_interfaces(incident)]
+    pinged += [dead.begin_us for dead in _dead_interfaces(incident)]
     shut = [event.time_us or 0 for event in events_of(incident, "stack-stopping", "stack-stopped", "stack-started")]
     down = [event for event in distinct_events(events_of(incident, "link-state"))
             if (event.value or "") in ("down", "dead", *(() if isolated else ("FAULTY",)))
@@ -271,3 +277,103 @@ def _link_name(incident: Incident, event: Event) -> str | None:
         return None
     peer = _peer(incident, match[1])
     return Phrase("link {number} from {node|this node} to {peer}", number=match[2], node=event.writer, peer=peer)
+
+
+class DeadInterface(NamedTuple):
+    """An interface that ethmonitor reports as dead."""
+
+    resource: str  # that watches it
+    node: str | None
+    reports: tuple[Event, ...]
+    begin_us: int
+    rings: tuple[Event, ...]  # links of corosync that were lost on the same node
+
+
+def _dead_interfaces(incident: Incident) -> list[DeadInterface]:
+    """Return the interfaces that ethmonitor gave up, each once."""
+    found: dict[tuple[str, str | None], DeadInterface] = {}
+    reports = [
+        event
+        for event in distinct_events(events_of(incident, "agent-error", "agent-warning"))
+        if event.program == "ethmonitor" and event.resource and event.time_us is not None and _FAILED.search(event.text)
+    ]
+    for event in reports:
+        key = event.resource or "", event.writer
+        if event.kind == "agent-error" and key not in found:
+            time_us = event.time_us or 0
+            first = next(
+                other
+                for other in between(reports, time_us - _RETRIES, time_us)
+                if (other.resource, other.writer) == key
+            )
+            begin_us = first.time_us or 0
+            rings = tuple(
+                ring
+                for ring in between(events_of(incident, "link-state"), begin_us - _RETRIES, time_us)
+                if ring.writer == event.writer and ring.value in ("FAULTY", "down", "dead")
+            )
+            begin_us = min(begin_us, *(ring.time_us or 0 for ring in rings)) if rings else begin_us
+            found[key] = DeadInterface(*key, (event, first), begin_us, rings)
+    return list(found.values())
+
+
+def watched_interfaces(incident: Incident) -> Iterator[Finding]:
+    """Yield that a node lost a network that is watched, and which resources left it for that."""
+    for dead in _dead_interfaces(incident):
+        planned = between(events_of(incident, "action-planned"), dead.begin_us, dead.begin_us + 2 * _RETRIES)
+        moves = {
+            event.resource: event
+            for event in distinct_events(planned)
+            if event.operation == "Move" and event.resource and f"{dead.node} ->" in (event.value or "")
+        }
+        yield _dead_interface(incident, dead, moves)
+
+
+def _dead_interface(incident: Incident, dead: DeadInterface, moves: dict[str, Event]) -> Finding:
+    nic = (parameters_of(incident, dead.resource) or {}).get("interface")
+    card = card_fault(incident, dead.node, dead.begin_us)
+    targets = {match["node"] for event in moves.values() if (match := _TARGET.search(event.value or ""))}
+    network = (
+        Phrase("its network link {nic}", nic=nic)
+        if nic
+        else Phrase("the network link that {monitor} watches", monitor=dead.resource)
+    )
+    moved = Phrase(", so {resources} moved to {nodes}", resources=listed(moves), nodes=listed(sorted(targets)))
+    impact = (
+        Phrase("The cluster moved them as configured. The resources themselves did not fail.")
+        if moves
+        else Phrase("Location rules can keep resources away from a node without this link.")
+    )
+    cause = [
+        *([Phrase("The kernel reports: {fault}.", fault=card.fault)] if card else []),
+        *(
+            Phrase("corosync lost its link over {address} there, too.", address=ring.node)
+            for ring in dead.rings[:1]
+            if ring.node and ring.value != "dead"  # of Heartbeat, which names the other node
+        ),
+    ]
+    return Finding(
+        rule="network-link-lost",
+        severity="warning",
+        confidence="certain",
+        title=Phrase("{node} lost {network} at {time}", node=dead.node, network=network, time=clock(dead.begin_us))
+        + (moved if moves else ""),
+        cause=Phrase.joined(cause),
+        parts=(Part(Aspect.IMPACT, impact, quotes(incident, [*moves.values()][:4])),),
+        node=dead.node,
+        time=utc(dead.begin_us),
+        evidence=joined(quotes(incident, [*dead.rings[:2], *dead.reports]), card.lines if card else ()),
+        remedy=(
+            *(card.remedy if card else ()),
+            Phrase("Check the interface, its cable and the switch."),
+            networking.INTERFACES.on(dead.node),
+        ),
+        verify=(
+            Phrase(
+                "All links must be connected, and the attribute that {monitor} sets must be 1:", monitor=dead.resource
+            ),
+            LINKS,
+            watch_attributes(incident),
+        ),
+        references=("ocf:heartbeat:ethmonitor",),
+    )

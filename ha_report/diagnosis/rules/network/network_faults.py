@@ -14,9 +14,8 @@ from ha_report.diagnosis.impact.frozen_nodes import WHY_STILL, deciding_timeout,
 from ha_report.diagnosis.impact.scheduler_reasons import banning_attribute
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.rule import Rule
-from ha_report.diagnosis.rules.network.cluster_links import links_down
-from ha_report.diagnosis.rules.network.contradicting_snapshots import separate_clusters
-from ha_report.diagnosis.rules.network.watched_interfaces import watched_interfaces
+from ha_report.diagnosis.rules.network.cluster_links import links_down, watched_interfaces
+from ha_report.diagnosis.rules.network.split_brain import separate_clusters
 from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.configuration_lookups import property_source, serves
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes

@@ -10,7 +10,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import look_again, look_closer, watch
-from ha_report.diagnosis.advice.failed_primary import steps_for_data
+from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.build_finding import (
     Conclusion,
     clean_up,

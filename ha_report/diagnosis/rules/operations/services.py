@@ -12,15 +12,9 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import journal, look_closer, networking
-from ha_report.diagnosis.advice.failed_primary import steps_for_data
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
-from ha_report.diagnosis.build_finding import (
-    Conclusion,
-    clean_up,
-    finding_from,
-    findings_on,
-    related_failures,
-)
+from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
+from ha_report.diagnosis.build_finding import Conclusion, clean_up, finding_from, findings_on, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.explained_finding import quotation
 from ha_report.diagnosis.investigation.address_attempts import attempt_of, start_without_nic

@@ -7,11 +7,11 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.incident.cache import per_incident
+from ha_report.incident.event_lookups import TimeIndex
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
-from ha_report.incident.time_index import TimeIndex
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
