@@ -36,7 +36,7 @@ _KNOWN_WRITERS = (
 
 CLONES = ("clone", "master", "bundle")  # kinds of resources whose members run on several nodes
 
-TRUE = ("true", "on", "yes", "1")
+TRUE, FALSE = ("true", "on", "yes", "y", "1"), ("false", "off", "no", "n", "0")  # crm_str_to_boolean of Pacemaker
 _OF_CLONES = ("promote", "demote", "notify")
 
 
@@ -173,7 +173,7 @@ def is_promotable(incident: Incident, name: str) -> bool:
     levels = filter(None, (resource_of(incident, name), *parents_of(incident, name)))
     return any(
         level.kind == "master"
-        or level.meta.get("promotable", "").lower() in ("true", "yes", "on", "y", "1")
+        or level.meta.get("promotable", "").lower() in TRUE
         or any(level.parameters.get(count, "0") != "0" for count in ("promoted-max", "masters"))  # of a bundle
         for level in levels
     )

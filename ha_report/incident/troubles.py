@@ -111,7 +111,7 @@ def of_reports(
         None,
         first.writer,
         first.time_us,
-        _just_before(first.time_us),
+        None if first.time_us is None else Period(first.time_us - _JUST_BEFORE, first.time_us),
         agent,
         frozenset(filter(None, [(unit or agent or first.program or "").lower()])),
         reports=lines,
@@ -126,7 +126,3 @@ def of_lost_node(incident: Incident, node: str, time_us: int) -> Trouble:
     lasts = None if is_up is None else not is_up
     period = Period(time_us - _JUST_BEFORE, time_us + _CLOCKS)
     return Trouble(TroubleKind.LOST_NODE, None, node, time_us, period, "sbd", frozenset({"sbd"}), lasts=lasts)
-
-
-def _just_before(time_us: int | None) -> Period | None:
-    return None if time_us is None else Period(time_us - _JUST_BEFORE, time_us)

@@ -16,42 +16,13 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fence_devices import fence_devices, host_map
 from ha_report.translation import Phrase
 
-# Parameters of fence agents, by their old and new names, with the same option on the command line.
-_OPTIONS = {
-    "ipaddr": "ip",
-    "ip": "ip",
-    "ipport": "ipport",
-    "login": "username",
-    "username": "username",
-    "identity_file": "identity-file",
-    "auth": "auth",
-    "cipher": "cipher",
-    "privlvl": "privlvl",
-    "devices": "devices",
-    "resourceGroup": "resourceGroup",
-    "tenantId": "tenantId",
-    "subscriptionId": "subscriptionId",
-    "cloud": "cloud",
-    "openrc": "openrc",
-    "region": "region",
-    "zone": "zone",
-    "project": "project",
-    "serviceaccount": "serviceaccount",
-    "namespace": "namespace",
-    "kubeconfig": "kubeconfig",
-    "api_path": "api-path",
-    "redfish_uri": "redfish-uri",
-    "systems_uri": "systems-uri",
-    "managed": "managed",
-}
-_FLAGS = {
-    "lanplus": "lanplus",
-    "ssl": "ssl",
-    "ssl_insecure": "ssl-insecure",
-    "ssh": "ssh",
-    "secure": "ssh",
-    "msi": "msi",
-}
+# Parameters of fence agents that are options, too, with "-" for "_"; some have an old name as well.
+_OPTIONS = frozenset(
+    "ip ipport username identity_file auth cipher privlvl devices resourceGroup tenantId subscriptionId cloud openrc region"
+    " zone project serviceaccount namespace kubeconfig api_path redfish_uri systems_uri managed".split()
+)
+_FLAGS = ("lanplus", "ssl", "ssl_insecure", "ssh", "msi")
+_NEW_NAMES = {"ipaddr": "ip", "login": "username", "secure": "ssh"}
 _PASSWORDS = ("passwd", "password", "passwd_script", "password_script")
 _TRUE = ("1", "true", "yes", "on")
 _WITH_SHORT_OPTIONS = ("fence_xvm", "fence_virt")  # of fence-virt; they have no long ones
@@ -159,11 +130,12 @@ def _ask_device(incident: Incident, device: str, action: str, target: str | None
 
 def _arguments(program: str, parameters: Mapping[str, str], target: str | None) -> Iterator[str]:
     """Yield the options of the command line for the parameters."""
-    for name, value in parameters.items():
+    for written, value in parameters.items():
+        name = _NEW_NAMES.get(written, written)
         if name in _OPTIONS:
-            yield f"--{_OPTIONS[name]}={quote(value)}"
+            yield f"--{name.replace('_', '-')}={quote(value)}"
         elif name in _FLAGS and value.lower() in _TRUE:
-            yield f"--{_FLAGS[name]}"
+            yield f"--{name.replace('_', '-')}"
     if any(name in parameters for name in _PASSWORDS):
         yield "--password-script=SCRIPT"
     plug = parameters.get("plug") or parameters.get("port") or host_map(parameters).get(target or "", target)

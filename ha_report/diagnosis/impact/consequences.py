@@ -248,7 +248,9 @@ def _add_whereabouts(incident: Incident, failure: Failure, aftermath: Aftermath)
                 resource=failure.resource,
             )
         )
-    elif failure.node in aftermath.fenced and not _fencing_failed(incident, failure.node):
+    elif failure.node in aftermath.fenced and all(
+        each.done for each in fencings(incident) if each.node == failure.node
+    ):
         return
     elif failure.operation in _LEAVES_RUNNING and failure.node in places.possibly:
         aftermath.sentences.append(
@@ -267,10 +269,6 @@ def _add_obstacles(incident: Incident, failure: Failure, aftermath: Aftermath) -
         aftermath.sources += found.sources(reasons)
         banned = [each for each in reasons if each.kind == "left-by-move" and each.node not in aftermath.also_on]
         aftermath.remedy += () if aftermath.remedy else end_of_ban(incident, failure, banned)
-
-
-def _fencing_failed(incident: Incident, node: str) -> bool:
-    return any(fencing.node == node and not fencing.done for fencing in fencings(incident))
 
 
 def _add_other_nodes(incident: Incident, failure: Failure, aftermath: Aftermath) -> None:

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import clear_bans, node_command
 from ha_report.diagnosis.investigation.faults.start import start_faults
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration_lookups import failure_timeout_of, parents_of, properties_of
+from ha_report.incident.configuration_lookups import CLONES, failure_timeout_of, parents_of, properties_of
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.present import is_forgotten
 from ha_report.incident.incident import Incident
@@ -17,7 +17,6 @@ from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
 
 _PASSIVE = ("standby", "maintenance")
-_EVERYWHERE = ("clone", "master", "bundle")
 _DATA = when_used(  # agents of storage and databases (resource-agents, drbd-utils, PAF, SAPHanaSR)
     r"filesystem|lvm|zfs|raid|drbd|crypt|iscsi|nfs|sql|oracle|db2|galera|mariadb|redis|sap|sybase|informix|slapd|virtualdomain",
     re.IGNORECASE,
@@ -41,7 +40,7 @@ def without_spare(incident: Incident, failure: Failure) -> Iterator[str]:
     A failed start bans a resource from a node until a clean-up, unless start-failure-is-fatal is off (Pacemaker Explained).
     """
     name, running = failure.resource, whereabouts(incident, failure.resource).running
-    is_clone = any(parent.kind in _EVERYWHERE for parent in parents_of(incident, name))
+    is_clone = any(parent.kind in CLONES for parent in parents_of(incident, name))
     expires = failure_timeout_of(incident, name) or properties_of(incident).get("start-failure-is-fatal") == "false"
     if failure.operation != "start" or len(running) != 1 or is_clone or expires or is_forgotten(incident, failure):
         return
@@ -89,12 +88,8 @@ def _may_start(incident: Incident, failure: Failure, node: str) -> bool:
 
 
 def _if_intact(failure: Failure) -> str:
-    return Phrase(" and the data is intact") if _is_on_shared_data(failure) else ""
-
-
-def _is_on_shared_data(failure: Failure) -> bool:
-    """Say whether a resource is storage or a database, or may be: what is wrong with its data goes with it to other nodes."""
-    return failure.agent_type is None or _DATA.search(failure.agent_type) is not None
+    """Return the condition for what is or may be storage or a database: what is wrong with its data goes with it to other nodes."""
+    return Phrase(" and the data is intact") if failure.agent_type is None or _DATA.search(failure.agent_type) else ""
 
 
 def _is_on_fail(incident: Incident, name: str) -> bool:

@@ -5,7 +5,14 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from ha_report.incident.configuration import StackFacts
-from ha_report.incident.configuration_lookups import configurations, known_nodes, parents_of, resource_of, states_of
+from ha_report.incident.configuration_lookups import (
+    FALSE,
+    configurations,
+    known_nodes,
+    parents_of,
+    resource_of,
+    states_of,
+)
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.model import ANY_NODE, AWAY, DOES_NOT_RUN, RUNS, Membership, NodePeriod, State
 from ha_report.incident.history.periods import history_of
@@ -169,5 +176,5 @@ def is_left_alone(incident: Incident, resource: str) -> bool:
     return (
         history_of(incident).unwanted_now(resource) is not None
         or any(state.managed is False for state in states_of(incident, resource))
-        or any(level.meta.get("is-managed", "").lower() in ("false", "off", "no", "0") for level in levels)
+        or any(level.meta.get("is-managed", "").lower() in FALSE for level in levels)
     )

@@ -7,6 +7,7 @@ from typing import Literal, NamedTuple
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import (
+    TRUE,
     agent_of,
     group_of,
     multi_node_resources,
@@ -34,8 +35,6 @@ from ha_report.times import microseconds
 # "unsure": the files do not settle whether it runs.  "not monitored": the cluster is in maintenance mode, and its status
 # shows what ran before.
 Trouble = Literal["down", "runs twice", "not promoted", "not monitored", "unsure"]
-
-_TRUE = ("true", "on", "yes", "y", "1")  # crm_str_to_boolean of Pacemaker
 
 
 class Outage(NamedTuple):
@@ -192,7 +191,7 @@ def _running_twice(incident: Incident) -> list[str]:
 
 def _not_monitored(incident: Incident) -> list[str]:
     """Return the resources that the status shows as running, where maintenance mode has stopped all monitors."""
-    if properties_of(incident).get("maintenance-mode", "").lower() not in _TRUE:
+    if properties_of(incident).get("maintenance-mode", "").lower() not in TRUE:
         return []
     return [
         name

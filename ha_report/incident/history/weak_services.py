@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import (
     CLONES,
+    FALSE,
     multi_node_resources,
     parents_of,
     properties_of,
@@ -21,7 +22,6 @@ from ha_report.times import SECOND
 _FEWEST = 3  # failures in a row that are flapping
 _LONGEST_RUN = 600 * SECOND  # between two of them
 _MISSED = 3  # it has ended after this many of its intervals without a failure
-_FALSE = ("false", "no", "off", "n", "0")
 
 
 class Degraded(NamedTuple):
@@ -76,7 +76,7 @@ def _may_run_everywhere(incident: Incident, name: str) -> bool:
         rows = states_of(incident, name)
         is_bundled = any(node.name in {row.node for row in rows} for node in incident.nodes if "guest" in node.roles)
         return not is_bundled and any(not row.runs for row in rows)
-    if holders[-1].kind == "bundle" or properties_of(incident).get("symmetric-cluster", "").lower() in _FALSE:
+    if holders[-1].kind == "bundle" or properties_of(incident).get("symmetric-cluster", "").lower() in FALSE:
         return False
     names = holder_names(incident, name)
     return all(row.kind == "order" or names.isdisjoint(row.resources[:1] or names) for row in constraints(incident))

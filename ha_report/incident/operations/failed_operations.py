@@ -83,7 +83,7 @@ def _distance(time_us: int | None, times: list[int]) -> int | None:
 def _failed_operation(execution: Execution, agents: Mapping[str, str]) -> FailedOperation:
     """Take each field from the most reliable reporter that has it."""
     records = sorted(execution.records, key=lambda record: RANK[record.reported_by])
-    best = records[0]
+    best, proofs = records[0], sorted(records, key=lambda record: (record_rank(record), record.source))
     return FailedOperation(
         resource=best.resource,
         agent=agents.get(best.resource) or agents.get(base_name(best.resource)),
@@ -96,7 +96,7 @@ def _failed_operation(execution: Execution, agents: Mapping[str, str]) -> Failed
         status=_status(records),
         exit_reason=_exit_reason(records),
         time=utc(execution.time_us),
-        sources=tuple(dict.fromkeys(Source(*record.source) for record in _best_proof_first(records))),
+        sources=tuple(dict.fromkeys(Source(*record.source) for record in proofs)),
     )
 
 
@@ -117,7 +117,3 @@ def _exit_reason(records: list[OperationRecord]) -> str | None:
     if reason is None and printed:
         return max(printed, key=lambda record: (record.time_us or 0, record.source)).exit_reason
     return reason
-
-
-def _best_proof_first(records: list[OperationRecord]) -> list[OperationRecord]:
-    return sorted(records, key=lambda record: (record_rank(record), record.source))

@@ -290,11 +290,8 @@ def result_lines(incident: Incident, failure: Failure) -> tuple[Evidence, ...]:
 
 def sources_of(failure: Failure) -> list[Source]:
     """Return the places of the lines that report the failure, those of the node's own detail log first."""
-    return sorted(failure.first.sources, key=lambda source: (not _on_node(source, failure), file_rank(source.file)))
-
-
-def _on_node(source: Source, failure: Failure) -> bool:
-    return failure.node is not None and f"{failure.node}/" in source.file
+    own = f"{failure.node}/"
+    return sorted(failure.first.sources, key=lambda source: (own not in source.file, file_rank(source.file)))
 
 
 def _has_result(text: str, failure: Failure) -> bool:

@@ -1,12 +1,11 @@
 """Chapters: the incidents of a report, with times between them in which nothing failed."""
 
-from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from ha_report.incident.cache import per_incident
 from ha_report.incident.finding import Finding
-from ha_report.incident.history.downtime import downtime
+from ha_report.incident.history.downtime import downtime_from
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.service_state import impaired_resources, is_fence_device_down
 from ha_report.incident.incident import Incident
@@ -47,16 +46,8 @@ def chapters(incident: Incident, findings: Iterable[Finding]) -> tuple[Chapter, 
 
 def _end_of_outage(incident: Incident, begin_us: int, end_us: int) -> int:
     """Return when the last resource runs again that stopped during a chapter; at least the end of the chapter."""
-    begins, ends = _outages(incident)
-    during = ends[bisect_left(begins, begin_us - _TOGETHER) : bisect_right(begins, end_us + _TOGETHER)]
-    return max(end_us, *during, 0)
-
-
-@per_incident
-def _outages(incident: Incident) -> tuple[list[int], list[int]]:
-    """Return when resources stopped that run again, in order, and when each ran again."""
-    gaps = sorted((gap.begin_us, gap.end_us) for gap in downtime(incident) if gap.end_us is not None)
-    return [begin for begin, _ in gaps], [end for _, end in gaps]
+    gaps = downtime_from(incident, begin_us - _TOGETHER, end_us + _TOGETHER)
+    return max(end_us, *(gap.end_us or 0 for gap in gaps), 0)
 
 
 def _ends_by_line(incident: Incident) -> dict[Source, int]:

@@ -17,7 +17,7 @@ from ha_report.incident.history.stays import doubles_during, moves, placement
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, OcfRc, Source
 from ha_report.incident.nodes.fencing import Fencing, fencings, worked
-from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import answer_text, reported_reason
@@ -38,20 +38,15 @@ def steps(incident: Incident) -> list[Step]:
     found = [
         *_node_steps(incident),
         *_ends_of_boots(incident),
-        *_failure_steps(incident),
+        *(_failed(incident, failure) for failure in failures(incident)),
         *_result_steps(incident),
         *_unlogged_moves(incident),
         *_downtime_steps(incident),
-        *_fencing_steps(incident),
+        *map(_fencing, fencings(incident)),
         *_partition_steps(incident),
         *_other_steps(incident),
     ]
     return condensed(in_order(found), begins_with_start=bool(events_of(incident, "stack-started")))
-
-
-def _failure_steps(incident: Incident) -> Iterator[Step]:
-    for failure in failures(incident):
-        yield _failed(incident, failure)
 
 
 def _failed(incident: Incident, failure: Failure) -> Step:
@@ -73,17 +68,12 @@ def _why(incident: Incident, failure: Failure) -> str:
         return failure.first.rc_text or "not running"
     reason = reported_reason(incident, failure)
     if reason and _USAGE.match(reason):
-        reason = next((text for text in reversed(_messages_without_usage(incident, failure)) if text), None)
+        texts = [agent_message(event).rstrip(".") for event in lines_of_agent(incident, failure)]
+        reason = next((text for text in reversed(texts) if text and not _USAGE.match(text)), None)
     if reason:
         return reason
     answer = answer_text(failure).replace(" (", ", ").rstrip(")")  # the sentence itself has brackets
     return answer if failure.rc is None else f"rc {answer}"
-
-
-def _messages_without_usage(incident: Incident, failure: Failure) -> list[str]:
-    """Return the messages of an agent, without the usage of commands."""
-    texts = [agent_message(event).rstrip(".") for event in lines_of_agent(incident, failure)]
-    return [text for text in texts if not _USAGE.match(text)]
 
 
 def _result_steps(incident: Incident) -> Iterator[Step]:
@@ -145,7 +135,8 @@ def _node_steps(incident: Incident) -> Iterator[Step]:
         if cut_off and departure.node not in cut_off:
             continue
         if cut_off != ():  # for two equal parts there is one step, "split"
-            yield _departure_step(departure, keys[departure.kind])
+            first = Source(departure.reports[0].file, departure.reports[0].line)
+            yield Step(departure.time_us, departure.node, keys[departure.kind], {"node": departure.node}, first)
         if departure.back_us is not None and cut_off != ():
             yield Step(departure.back_us, departure.node, "back", {"node": departure.node}, None)
 
@@ -158,16 +149,6 @@ def _ends_of_boots(incident: Incident) -> Iterator[Step]:
         if end.how not in (Ending.FENCING, Ending.UNKNOWN) and state_before(incident, node, end.boot.time_us):
             source = next((Source(each.file, each.line) for each in reversed(end.sources)), None)
             yield Step(end.time_us, node, key, {"node": node}, source)
-
-
-def _departure_step(departure: Departure, key: str) -> Step:
-    first = departure.reports[0]
-    return Step(departure.time_us, departure.node, key, {"node": departure.node}, Source(first.file, first.line))
-
-
-def _fencing_steps(incident: Incident) -> Iterator[Step]:
-    for fencing in fencings(incident):
-        yield _fencing(fencing)
 
 
 def _fencing(fencing: Fencing) -> Step:

@@ -7,8 +7,8 @@ Sources: heartbeat/IPaddr2, heartbeat/findif.sh and tools/findif.c of resource-a
 from collections.abc import Iterator, Mapping
 from functools import partial
 
-from ha_report.diagnosis.advice import CLEAN_UP, agent_log, journal, networking, set_parameter, show_configuration
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, findings_on, related_failures
+from ha_report.diagnosis.advice import agent_log, journal, networking, set_parameter, show_configuration
+from ha_report.diagnosis.build_finding import Conclusion, clean_up, finding_from, findings_on, related_failures
 from ha_report.diagnosis.investigation.address_attempts import (
     FINDIF,
     NO_ROUTE,
@@ -97,7 +97,7 @@ def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
         cause="",
         parts=parts,
         sources=sources,
-        remedy=(*fix, CLEAN_UP, *cleanups(incident, failures)),
+        remedy=(*fix, *clean_up(incident, failures)),
         verify=(Phrase("Check on each node that the interface is UP:"), networking.INTERFACE.given(nic=nic)),
         references=("findif.sh of resource-agents: an interface that does not exist is OCF_ERR_CONFIGURED (6)",),
     )
@@ -151,7 +151,7 @@ def _without_route(incident: Incident, failures: list[Failure]) -> Conclusion:
     segment = segment_of(incident, first.address, first.parameters)
     segment = segment or Phrase("{address}'s network segment", address=first.address or resource)
     faults = [attempt.fault for attempt in attempts if attempt.fault]
-    remedy = (*(_fixes(faults) or [give_interface(nodes, segment)]), CLEAN_UP, *cleanups(incident, failures))
+    remedy = (*(_fixes(faults) or [give_interface(nodes, segment)]), *clean_up(incident, failures))
     if first.kind == "interface-down":
         down = (Phrase("{names} of {node}", names=each.fault.thing, node=each.node) for each in attempts if each.fault)
         lack = Phrase("{interfaces} in {segment} is down", interfaces=listed(down), segment=segment)

@@ -12,7 +12,7 @@ from ha_report.incident.configuration import Address, ConfiguredResource, Interf
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence, ResourceState, Snapshot, Source
+from ha_report.incident.model import ResourceState, Snapshot, Source
 from ha_report.incident.nodes.node_network import Ip, NodeNetwork, bare_name, ip_of, last_networks, networks_of
 from ha_report.incident.phrases import listed
 from ha_report.incident.resource_names import base_name
@@ -20,7 +20,7 @@ from ha_report.incident.status_lines import line_of
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
-_SAME_TIME = 120 * SECOND
+_SAME_TIME = 30 * SECOND
 
 
 def no_static_address(incident: Incident) -> Iterator[Finding]:
@@ -29,7 +29,8 @@ def no_static_address(incident: Incident) -> Iterator[Finding]:
     The agent requires a static address on the interface.  Without it, the interface has no address on the other node, so
     connected routes are missing before the start, and several cluster addresses depend on the first one.
     """
-    configured, networks = addresses(incident), _all_networks(incident)
+    configured = addresses(incident)
+    networks = [network for last in last_networks(incident) for network in networks_of(incident, last.node)]
     cluster = {ip_of(other) for _, other in configured}
     for resource, address in configured:
         alone = [
@@ -37,11 +38,6 @@ def no_static_address(incident: Incident) -> Iterator[Finding]:
         ]
         if alone:
             yield _only(incident, resource, address, alone)
-
-
-def _all_networks(incident: Incident) -> list[NodeNetwork]:
-    names = dict.fromkeys(network.node for network in last_networks(incident))
-    return [network for name in names for network in networks_of(incident, name)]
 
 
 def _without_other_address(
@@ -118,7 +114,7 @@ def status_disagrees(incident: Incident) -> Iterator[Finding]:
             if base_name(state.id) == resource.id and state.role == "Started" and state.node and not state.failed:
                 network = _network_with(incident, snapshot, state.node)
                 if network and network.is_whole and network.addresses and network.holds(address) is None:
-                    yield _disagreement(incident, snapshot, state, resource, address)
+                    yield _disagreement(incident, snapshot, network, resource, address)
                 dead = _dead_interface(network, address)
                 if network is not None and dead is not None:
                     yield _unreachable(incident, snapshot, state, resource, dead)
@@ -187,36 +183,21 @@ def _network_with(incident: Incident, snapshot: Snapshot, node: str) -> NodeNetw
     """Return the network of `node` that was collected together with the snapshot."""
     folder = snapshot.file.rpartition("/")[0].rpartition("/")[0]
     for network in networks_of(incident, node):
-        distance_us = (
-            None
-            if None in (snapshot.time_us, network.time_us)
-            else abs((snapshot.time_us or 0) - (network.time_us or 0))
-        )
-        if network.gathering == folder and (distance_us is None or distance_us <= _SAME_TIME // 4):
+        is_apart = snapshot.time_us and network.time_us and abs(snapshot.time_us - network.time_us) > _SAME_TIME
+        if network.gathering == folder and not is_apart:
             return network
     return None
 
 
 def _disagreement(
-    incident: Incident, snapshot: Snapshot, state: ResourceState, resource: ConfiguredResource, address: str
+    incident: Incident, snapshot: Snapshot, network: NodeNetwork, resource: ConfiguredResource, address: str
 ) -> Finding:
-    elsewhere = [
-        network.node for network in last_networks(incident) if network.holds(address) and network.node != state.node
-    ]
-    shown = line_of(incident, resource.id, state.node or "")
-    network = _network_with(incident, snapshot, state.node or "")
-    lines = (
-        quotes(incident, [held.source for held in network.addresses if held.scope in ("global", None)][:3])
-        if network
-        else ()
-    )
+    node = network.node
+    elsewhere = [other.node for other in last_networks(incident) if other.holds(address) and other.node != node]
+    shown = line_of(incident, resource.id, node)
+    lines = quotes(incident, [held.source for held in network.addresses if held.scope in ("global", None)][:3])
     # A single file may lack a line, but two files that agree are a proof.
-    files = {held.source.file for held in network.addresses} if network else set()
-    proof: tuple[Evidence, ...] = (
-        *shown,
-        *lines,
-        *quotes(incident, [resource.parameter_sources["ip"]]),
-    )
+    files = {held.source.file for held in network.addresses}
     return Finding(
         rule="status-disagrees",
         severity="error",
@@ -224,27 +205,23 @@ def _disagreement(
         title=Phrase(
             "crm_mon shows {resource} started on {node}, but {node} does not have {address}",
             resource=resource.id,
-            node=state.node,
+            node=node,
             address=address,
         )
         + (Phrase("; {elsewhere} has it", elsewhere=listed(elsewhere)) if elsewhere else ""),
         cause=Phrase("The cluster relies on the last monitor")
         + (
             Phrase(": none is configured, so it never checks again.")
-            if not _monitored(resource)
+            if not any(operation.name == "monitor" and operation.interval_ms for operation in resource.operations)
             else Phrase(", which has not run since the address was lost, or checks the wrong place.")
         ),
         resource=resource.id,
-        node=state.node,
+        node=node,
         time=utc(snapshot.time_us),
-        evidence=proof,
+        evidence=(*shown, *lines, *quotes(incident, [resource.parameter_sources["ip"]])),
         remedy=(Phrase("Let the cluster check the resource again:"), look_again(incident, resource.id)),
-        verify=(Phrase("On {node}:", node=state.node), networking.ADDRESS_HELD.given(ip=address), watch(incident)),
+        verify=(Phrase("On {node}:", node=node), networking.ADDRESS_HELD.given(ip=address), watch(incident)),
     )
-
-
-def _monitored(resource: ConfiguredResource) -> bool:
-    return any(operation.name == "monitor" and operation.interval_ms for operation in resource.operations)
 
 
 RULES = (

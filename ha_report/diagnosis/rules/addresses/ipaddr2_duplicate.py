@@ -5,18 +5,18 @@ Sources: heartbeat/IPaddr2 of resource-agents (`run_arping`, `ip_stop`).
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import CLEAN_UP, locate, networking, set_parameter, watch
-from ha_report.diagnosis.build_finding import Conclusion, cleanups, finding_from, related_failures
+from ha_report.diagnosis.advice import locate, networking, set_parameter, watch
+from ha_report.diagnosis.build_finding import Conclusion, clean_up, finding_from, related_failures
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.rule import Rule
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.addresses import addresses, is_address, other_stopped, sharing
+from ha_report.incident.addresses import addresses, is_address, is_gone, other_stopped, sharing
 from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import configurations, multi_node_resources, parameters_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, OcfRc, Source
+from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, last_networks
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.nodes.separated_nodes import separated_nodes
@@ -68,18 +68,17 @@ def _shared(incident: Incident, address: str, several: list[ConfiguredResource])
 
 def _by_sharing(incident: Incident, failure: Failure) -> bool:
     """Say whether the failure fits: another resource had the address, or removed it."""
-    if failure.timed_out:
-        return False
-    if failure.operation == "start":
-        return _collision(incident, failure)
-    return failure.operation == "monitor" and not failure.is_probe and failure.rc == OcfRc.NOT_RUNNING
+    return is_gone(failure) or (
+        failure.operation == "start" and not failure.timed_out and _collision(incident, failure)
+    )
 
 
 def _why_shared(
     incident: Incident, address: str, several: list[ConfiguredResource], failures: list[Failure]
 ) -> Conclusion:
     """Return the conclusion; it is certain if the log has the stop of the other resource just before."""
-    stops = [stop for failure in failures if (stop := other_stopped(incident, failure)) and _is_of(stop, several)]
+    names = {resource.id for resource in several}
+    stops = [stop for failure in failures if (stop := other_stopped(incident, failure)) and stop.resource in names]
     others = listed(resource.id for resource in several if resource.id != failures[0].resource)
     return Conclusion(
         rule="ipaddr2-duplicate-address",
@@ -89,7 +88,7 @@ def _why_shared(
         ),
         cause=Phrase.joined([*(_removed(stop, address) for stop in stops[:1]), _SHARED_ADDRESS]),
         sources=(*stops, *_configured(several), *(source for _, source in _holders(incident, address))),
-        remedy=(*_give_another(incident, several), CLEAN_UP, *cleanups(incident, failures)),
+        remedy=(*_give_another(incident, several), *clean_up(incident, failures)),
         verify=(*_verify(address), watch(incident)),
         references=(_REFERENCE,),
     )
@@ -99,10 +98,6 @@ _SHARED_ADDRESS = Phrase(
     "The cluster treats them as two separate resources and may run them on two nodes. On the same node, each mistakes"
     " the other's address for its own and removes it when it stops."
 )
-
-
-def _is_of(stop: Event, several: list[ConfiguredResource]) -> bool:
-    return stop.resource in {resource.id for resource in several}
 
 
 def _removed(stop: Event, address: str) -> Phrase:
@@ -192,8 +187,7 @@ def _collided(incident: Incident, failures: list[Failure]) -> Finding:
         remedy=(
             Phrase("Find the other host by its MAC address, and remove the IP address there:"),
             ask_for_holder,
-            CLEAN_UP,
-            *cleanups(incident, failures),
+            *clean_up(incident, failures),
         ),
         verify=(
             Phrase("While the resource is stopped, there must be no reply:"),

@@ -150,14 +150,9 @@ def _outside(incident: Incident, resource: str, node: str, held: Address, others
             if len(meant) == 1
             else (Phrase("Check which network the address belongs to."), networking.ADDRESSES)
         ),
-        verify=tuple(
-            filter(
-                None,
-                (
-                    Phrase("From another machine:"),
-                    networking.REACHABLE.filled({"ip": meant[0] if len(meant) == 1 else held.address}),
-                ),
-            )
+        verify=(
+            Phrase("From another machine:"),
+            networking.REACHABLE.given(ip=meant[0] if len(meant) == 1 else held.address),
         ),
     )
 

@@ -6,8 +6,8 @@ a lost node is fenced; the agents clvmd, o2cb and lvmlockd, which need it.
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import CLEAN_UP, add_fence_devices, storage, turn_on_fencing, watch
-from ha_report.diagnosis.build_finding import cleanups, joined
+from ha_report.diagnosis.advice import add_fence_devices, storage, turn_on_fencing, watch
+from ha_report.diagnosis.build_finding import clean_up, joined
 from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
@@ -75,7 +75,7 @@ def locks_without_fencing(incident: Incident, no_devices: tuple[Evidence, ...] |
         ),
         remedy=(
             *(turn_on_fencing(incident) if is_off else add_fence_devices(incident)),
-            *((CLEAN_UP, *cleanups(incident, (*failed, *on_top))) if failed else ()),
+            *(clean_up(incident, (*failed, *on_top)) if failed else ()),
         ),
         verify=(Phrase("The lock manager must run on all nodes:"), storage.DLM_STATUS, watch(incident)),
         references=("agents/ocf/controld of Pacemaker: it refuses to start while fencing is off",),

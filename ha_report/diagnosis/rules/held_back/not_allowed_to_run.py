@@ -58,7 +58,7 @@ from ha_report.incident.nodes.separated_nodes import lacks_quorum_by_split
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed, some
 from ha_report.incident.resource_names import base_name
-from ha_report.incident.status_lines import line_of, warning_of_pcs
+from ha_report.incident.status_lines import line_of, unclean_nodes, warning_of_pcs
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -169,7 +169,7 @@ def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         return
     if not stopped or not any(is_node_up(incident, node.name) for node in incident.nodes):
         return
-    if unclean := [node.name for node in incident.nodes if "unclean" in (node.state or "").lower()]:
+    if unclean := [node.name for node in unclean_nodes(incident)]:
         yield _waiting_for_fencing(incident, stopped, unclean)
         return
     is_everything = {base_name(instance.id) for instance in incident.resources} == set(stopped)

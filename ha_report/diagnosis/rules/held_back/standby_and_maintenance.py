@@ -10,7 +10,7 @@ from ha_report.diagnosis.impact.spare_nodes import active_nodes
 from ha_report.diagnosis.rules.held_back.start_refused import RULE, in_maintenance
 from ha_report.incident.claim import Claim
 from ha_report.incident.configuration import Configuration
-from ha_report.incident.configuration_lookups import TRUE, properties_of, property_source
+from ha_report.incident.configuration_lookups import FALSE, TRUE, properties_of, property_source
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.downtime import downtime
@@ -107,7 +107,7 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Yield that the cluster or nodes are in maintenance mode: an error if resources are down because of it."""
     nodes = [node.name for node in incident.nodes if (node.state or "").startswith("maintenance")]
     whole = in_maintenance(incident)
-    managed_off = properties_of(incident).get("is-managed-default", "true").lower() in ("false", "off", "no")
+    managed_off = properties_of(incident).get("is-managed-default", "true").lower() in FALSE
     if not nodes and not whole and not managed_off:
         return
     dead = list(dead_services(incident))

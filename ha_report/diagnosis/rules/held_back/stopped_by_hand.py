@@ -13,7 +13,7 @@ from ha_report.diagnosis.advice import manage, start, watch
 from ha_report.diagnosis.rules.held_back.start_refused import RULE, in_maintenance
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import ConfiguredResource
-from ha_report.incident.configuration_lookups import configurations, parents_of, resource_of, states_of
+from ha_report.incident.configuration_lookups import FALSE, configurations, parents_of, resource_of, states_of
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
@@ -24,7 +24,6 @@ from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of
 from ha_report.translation import Phrase
 
-_FALSE = ("false", "off", "no", "0")
 _DISABLED = when_used(r"\([^()]*\bdisabled\b|target_role=\"Stopped\"")
 _STOPPING = when_used(
     r"deactivating \(stop|Still waiting for (?:subdaemon )?\S+ (?:\([^)]*\) )?to terminate|Stopping Cluster \(pacemaker\)|Stopping Pacemaker High Availability"
@@ -47,7 +46,7 @@ def stopped_by_hand(incident: Incident, name: str) -> ByHand | None:
     for holder in (*([resource] if resource else []), *parents_of(incident, name)):
         if holder.meta.get("target-role", "").lower() == "stopped":
             return _disabled(incident, holder.id, _line_of_meta(incident, holder))
-        if holder.meta.get("is-managed", "true").lower() in _FALSE:
+        if holder.meta.get("is-managed", "true").lower() in FALSE:
             return _unmanaged(incident, holder.id, _line_of_meta(incident, holder))
     return _by_status(incident, name)
 
@@ -58,7 +57,7 @@ def unmanaged_by_configuration(incident: Incident) -> Iterator[Finding]:
         return
     configured = next(configurations(incident), None)
     for resource in configured.resources if configured is not None else ():
-        if resource.meta.get("is-managed", "true").lower() in _FALSE:
+        if resource.meta.get("is-managed", "true").lower() in FALSE:
             setting = _unmanaged(incident, resource.id, _line_of_meta(incident, resource))
             yield Finding(
                 rule=RULE,

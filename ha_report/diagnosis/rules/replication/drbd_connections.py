@@ -5,9 +5,9 @@ Sources: the DRBD User's Guide, "Connection states" and "Manual split brain reco
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import CLEAN_UP, storage, turn_on_fencing, watch
+from ha_report.diagnosis.advice import storage, turn_on_fencing, watch
 from ha_report.diagnosis.advice.command_type import Command
-from ha_report.diagnosis.build_finding import cleanups, joined
+from ha_report.diagnosis.build_finding import clean_up, joined
 from ha_report.diagnosis.investigation.drbd_devices import GIVEN_UP, drbd_connections, failures_by_split
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.configuration import DrbdConnection
@@ -66,7 +66,7 @@ def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
         ),
         remedy=(
             *_reconnect(resource, show_state, current, behind),
-            *((CLEAN_UP, *cleanups(incident, failed)) if failed else ()),
+            *(clean_up(incident, failed) if failed else ()),
             *(turn_on_fencing(incident) if fencing_is_off(incident) else ()),
         ),
         verify=(Phrase("Both nodes must be connected, and both disks UpToDate:"), show_state, watch(incident)),
