@@ -4,10 +4,8 @@ from collections.abc import Collection, Iterator
 from itertools import groupby
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.claim import Topic
-from ha_report.incident.finding import Aspect, Finding
-from ha_report.incident.model import Evidence
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.finding import Aspect, Finding, Topic
+from ha_report.incident.model import Evidence, base_name
 from ha_report.times import SECOND, microseconds, utc
 from ha_report.translation import Phrase
 from reports.control_characters import one_line

@@ -4,9 +4,8 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from itertools import chain
 
-from ha_report.incident.claim import Topic
 from ha_report.incident.configuration_lookups import configurations
-from ha_report.incident.finding import Aspect, Finding
+from ha_report.incident.finding import Aspect, Finding, Topic
 from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.service_state import ServiceState

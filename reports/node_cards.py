@@ -5,8 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from operator import itemgetter
 
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import FailCount, NodeState, ResourceState
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.model import FailCount, NodeState, ResourceState, base_name
 from ha_report.numerals import natural
 from ha_report.times import SECOND
 from reports.report_data import FailureGroup, NodeCard

@@ -4,8 +4,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.claim import Topic
-from ha_report.incident.finding import Aspect, Finding
+from ha_report.incident.finding import Aspect, Finding, Topic
 from ha_report.incident.model import Evidence, FailedOperation, Source
 from ha_report.incident.phrases import clean
 from ha_report.knowledge.base import daemon_symptoms, symptoms

@@ -6,8 +6,7 @@ from itertools import groupby, pairwise
 from typing import NamedTuple, Protocol, cast
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.claim import Topic
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Finding, Topic
 from ha_report.translation import Phrase
 from reports.formatting import list_text
 

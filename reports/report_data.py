@@ -10,8 +10,8 @@ from datetime import timezone
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.claim import Topic
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.finding import Topic
+from ha_report.incident.model import base_name
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:

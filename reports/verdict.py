@@ -6,8 +6,7 @@ Of several incidents each has a tab with its own headline: that of the report fi
 from collections.abc import Sequence
 from datetime import timedelta
 
-from ha_report.incident.claim import Depth, Topic
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Depth, Finding, Topic
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.service_state import ServiceState
 from ha_report.incident.incident import Incident

@@ -31,7 +31,7 @@ LAYERS = (
 )
 # The same inside the diagnosis; each folder of rules stands by itself.
 DIAGNOSIS = (
-    ("advice", "confidence", "rule", "subjects"),
+    ("advice", "rule", "subjects"),
     ("investigation",),
     ("placement_remedies", "explained_finding", "checks"),
     ("impact", "node_answers"),

@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.audit.cause import Cause
 from ha_report.diagnosis.advice import QUORUM, start_cluster
 from ha_report.incident.audit_result import Holds, Precondition
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import Member, StackFacts
 from ha_report.incident.configuration_lookups import node_list
+from ha_report.incident.incident import per_incident
 from ha_report.incident.model import Source
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase

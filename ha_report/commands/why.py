@@ -19,8 +19,8 @@ from ha_report.diagnosis.subjects import affected_resources
 from ha_report.errors import UserError
 from ha_report.incident.history.service_state import service_state
 from ha_report.incident.incident import Incident
+from ha_report.incident.model import base_name
 from ha_report.incident.phrases import listed
-from ha_report.incident.resource_names import base_name
 from ha_report.masking.mask import Mask
 from ha_report.placement.held_back import instances_by_name
 from ha_report.placement.moments import Evaluated, evaluated, latest, scheduler_inputs, state_at

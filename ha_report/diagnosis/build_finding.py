@@ -13,9 +13,8 @@ from ha_report.diagnosis.impact.consequences import aftermath_of
 from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Status
 from ha_report.incident import troubles
-from ha_report.incident.claim import Claim
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.periods import history_of

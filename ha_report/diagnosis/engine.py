@@ -14,8 +14,7 @@ from ha_report.diagnosis.recurrences import recurrences
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.subjects import affected_resources
 from ha_report.diagnosis.wording import findings_in_words
-from ha_report.incident.claim import Depth, Topic
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Depth, Finding, Topic
 from ha_report.incident.history.last_state import has_outage
 from ha_report.incident.incident import Incident
 from ha_report.row_tables import rows_of

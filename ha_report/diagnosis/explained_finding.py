@@ -8,11 +8,10 @@ from ha_report.diagnosis.advice import Command, agent_log, look_closer, watch
 from ha_report.diagnosis.advice.logs_and_checks import has_log
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis, Status
 from ha_report.diagnosis.investigation.statements import Origin, Statement
-from ha_report.incident.claim import Depth, Tested
 from ha_report.incident.config_differences import config_files
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Depth, Finding, Part, Tested
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_form import Weight, is_mentioned, shape_of
 from ha_report.incident.lines.named_things import Error, Message

@@ -8,11 +8,10 @@ from dataclasses import replace
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.placement_remedies import is_after_failure
 from ha_report.diagnosis.subjects import failures_of_each
-from ha_report.incident.cache import per_incident
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import base_name
 from ha_report.incident.operations.failure_wording import reported_reason
 from ha_report.incident.operations.failures import failures
-from ha_report.incident.resource_names import base_name
 from ha_report.placement.reasons.reason import Answer, Reason
 from ha_report.times import SECOND
 from ha_report.translation import Phrase

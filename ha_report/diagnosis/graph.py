@@ -12,19 +12,17 @@ from fnmatch import fnmatchcase
 from math import inf
 from typing import NamedTuple
 
-from ha_report.diagnosis.confidence import rank_of
 from ha_report.diagnosis.investigation.hypothesis import Basis
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import Rule, rank_of
 from ha_report.diagnosis.subjects import affected_nodes, affected_resources, explained_failures, failures_of_each
-from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Depth, Finding, Topic
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.named_things import Message
+from ha_report.incident.model import base_name
 from ha_report.incident.nodes.node_paths import from_the_top
 from ha_report.incident.operations.failures import failures
-from ha_report.incident.resource_names import base_name
 from ha_report.knowledge.base import daemon_symptoms, links
 from ha_report.times import microseconds
 

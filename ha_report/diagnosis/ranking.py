@@ -5,24 +5,22 @@ from datetime import datetime, timedelta
 from enum import IntEnum
 from typing import NamedTuple
 
-from ha_report.diagnosis.confidence import rank_of
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import Rule, rank_of
 from ha_report.diagnosis.subjects import affected_resources
-from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration_lookups import multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME, cluster_events
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Depth, Finding, Topic
 from ha_report.incident.history.downtime import is_history
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.overtaken import is_quotation_overtaken
 from ha_report.incident.history.present import starts_under_way
 from ha_report.incident.history.service_state import down_resources, impaired_resources
 from ha_report.incident.incident import Incident
+from ha_report.incident.model import base_name
 from ha_report.incident.nodes.lost_nodes import tells_loss_of_node
 from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.old_records import may_all_be_recovered
-from ha_report.incident.resource_names import base_name
 from ha_report.incident.story.chapters import chapters, is_outdated
 from ha_report.times import microseconds
 

@@ -8,8 +8,7 @@ from ha_report.diagnosis.advice import CLEAN_UP
 from ha_report.diagnosis.build_finding import LONGEST_PAUSE_US, cleanups
 from ha_report.diagnosis.graph import Claims, Edge, Relation
 from ha_report.diagnosis.subjects import failures_of_each
-from ha_report.incident.claim import Topic
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Finding, Part, Topic
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_form import shape_of
 from ha_report.incident.operations.failure import Failure

@@ -1,11 +1,15 @@
-"""Defines a rule: a function from the incident to findings, with its description."""
+"""Defines a rule, a function from the incident to findings with its description, and how sure these findings are."""
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 
-from ha_report.incident.claim import Depth, Topic
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Depth, Finding, Topic
 from ha_report.incident.incident import Incident
+from ha_report.knowledge.model import OPEN_CAUSE
+
+__all__ = ["CONFIDENCES", "OPEN_CAUSE", "Rule", "rank_of", "with_shown_confidence"]
+
+CONFIDENCES = ("certain", "likely", "possible")
 
 
 @dataclass(frozen=True)
@@ -33,3 +37,13 @@ class Rule:
         for finding in self.find(incident, findings) if self.after_others or self.last_resort else self.find(incident):
             claim = finding.claim._replace(topic=self.topic, depth=max(finding.claim.depth, self.depth))
             yield finding._replace(claim=claim)
+
+
+def rank_of(confidence: str) -> int:
+    """Return a sort key, the surest first; a proved failure ranks first even if its cause is open."""
+    return CONFIDENCES.index("certain" if confidence == OPEN_CAUSE else confidence)
+
+
+def with_shown_confidence(finding: Finding) -> Finding:
+    """Return a finding with the confidence in its cause, as reports show it."""
+    return finding._replace(confidence="likely") if finding.confidence == OPEN_CAUSE else finding

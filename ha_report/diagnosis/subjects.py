@@ -3,17 +3,15 @@
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 
-from ha_report.incident.claim import Topic
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Finding, Topic
 from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.history.model import Cause
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.waiting import waiting_for
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Source
+from ha_report.incident.model import Source, base_name
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
-from ha_report.incident.resource_names import base_name
 
 
 def affected_resources(incident: Incident, finding: Finding) -> frozenset[str]:

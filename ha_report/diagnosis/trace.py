@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from enum import Enum
 from itertools import pairwise
 
-from ha_report.diagnosis.confidence import CONFIDENCES, with_shown_confidence
 from ha_report.diagnosis.engine import Diagnosis
 from ha_report.diagnosis.ranking import SEVERITIES, Rank
+from ha_report.diagnosis.rule import CONFIDENCES, with_shown_confidence
 from ha_report.diagnosis.subjects import affected_resources
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.finding import Finding

@@ -5,24 +5,23 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import islice
 
 from ha_report.diagnosis.advice import for_this_cluster
-from ha_report.diagnosis.confidence import OPEN_CAUSE, with_shown_confidence
 from ha_report.diagnosis.explained_finding import also_relevant
 from ha_report.diagnosis.graph import Edge, Relation, as_deep_as
 from ha_report.diagnosis.investigation.changes import with_changes
 from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.investigation.misspelt_nodes import with_misspelt_node
 from ha_report.diagnosis.investigation.network_cards import pasted_card_fault
+from ha_report.diagnosis.rule import OPEN_CAUSE, with_shown_confidence
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.history.listing import last_status
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_form import Weight, is_mentioned
+from ha_report.incident.model import base_name
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.phrases import clock
-from ha_report.incident.resource_names import base_name
 from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.times import microseconds
 from ha_report.translation import Phrase

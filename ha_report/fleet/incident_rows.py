@@ -25,8 +25,7 @@ from ha_report.incident.configuration_lookups import agent_of, agent_type, known
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import COMPLETE, FailedOperation
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.model import COMPLETE, FailedOperation, base_name
 from ha_report.times import utc
 
 # Default names of tools, which many clusters have.

@@ -7,7 +7,6 @@ import re
 from collections.abc import Mapping
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import (
     agent_of,
@@ -18,11 +17,10 @@ from ha_report.incident.configuration_lookups import (
     parameters_of,
 )
 from ha_report.incident.event_lookups import between, events_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, OcfRc, Source
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Event, OcfRc, Source, base_name
 from ha_report.incident.nodes.node_network import bare_name, ip_of, last_networks, network_of
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
 
 ADDRESS_AGENTS = ("IPaddr2", "IPaddr", "IPv6addr")

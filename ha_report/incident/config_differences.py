@@ -7,8 +7,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.node_network import network_at
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.system_facts import ConfigFile, ConfigLine

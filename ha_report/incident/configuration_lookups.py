@@ -4,7 +4,6 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import (
     CollectedNode,
     Configuration,
@@ -15,9 +14,16 @@ from ha_report.incident.configuration import (
     StackFacts,
 )
 from ha_report.incident.event_lookups import events_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.model import PROMOTED, UNPROMOTED, ResourceState, Snapshot, Source
-from ha_report.incident.resource_names import base_name, looks_like_fence_device
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import (
+    PROMOTED,
+    UNPROMOTED,
+    ResourceState,
+    Snapshot,
+    Source,
+    base_name,
+    looks_like_fence_device,
+)
 from ha_report.times import SECOND
 
 # Agents that are known by their name in a log; other programs that write such lines may be daemons.

@@ -9,11 +9,10 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import Constraint
 from ha_report.incident.configuration_lookups import configurations, members_in, parents_of, states_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import base_name
 
 LEFT_BY_MOVES = ("cli-ban-", "cli-prefer-", "cli-standby-")  # how crm_resource begins the ids of its constraints
 BY_DRBD = "drbd-fence-by-handler"  # how crm-fence-peer.sh of drbd-utils begins them

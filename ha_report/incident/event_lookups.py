@@ -9,10 +9,8 @@ from operator import attrgetter
 from typing import Generic, TypeVar
 
 from ha_report.files.rotation import file_order
-from ha_report.incident.cache import per_incident
-from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Evidence, Source
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Event, Evidence, Source, base_name
 from ha_report.times import SECOND
 
 LONGEST = 4096  # characters of a text that rules look at: some expressions take a time that grows with its square

@@ -1,11 +1,68 @@
-"""A finding: what a rule of the diagnosis concluded, as the reports show it."""
+"""A finding: what a rule of the diagnosis concluded, as the reports show it, and the same as a claim for decisions."""
 
 from datetime import datetime
-from enum import Enum
+from enum import Enum, IntEnum
 from typing import NamedTuple
 
-from ha_report.incident.claim import Claim
 from ha_report.incident.model import Evidence
+
+
+class Topic(Enum):
+    """What kind of thing a claim is about."""
+
+    FAULT = "fault"  # of a resource, a daemon or a machine
+    MESSAGE = "message"  # of a daemon; it may only repeat what another claim explains
+    LOST_NODE = "lost node"
+    SPLIT = "split"  # nodes ran as separate clusters
+    NETWORK = "network"
+    FENCING = "fencing"
+    HELD_BACK = "held back"  # nothing failed, but the cluster does not start or manage a resource
+    OLD_RECORD = "old record"  # a failure is over, and still listed
+    RISK = "risk"  # what may happen
+    KNOWN_BUG = "known bug"
+    MISSING_DATA = "missing data"
+
+
+class Depth(IntEnum):
+    """How much a claim explains, the most first."""
+
+    CAUSE = 0
+    FAILURE = 1  # what happened, but not why
+    STATE = 2  # only that something is down
+    QUOTATION = 3  # a message of unknown meaning
+    ADVICE = 4  # nothing about what happened
+
+
+class Tested(NamedTuple):
+    """A hypothesis that was tested on the way to a claim."""
+
+    basis: str
+    status: str
+    clause: str
+    is_chosen: bool
+
+
+class Claim(NamedTuple):
+    """What a finding claims.  Its subject, time, confidence and proof are fields of the finding."""
+
+    topic: Topic = Topic.FAULT
+    depth: Depth = Depth.CAUSE
+    resources: tuple[str, ...] = ()  # that it affects besides its subject
+    nodes: tuple[str, ...] = ()  # likewise
+    faulty: str | None = None  # the path, port or other thing that the files show to be the cause
+    includes_quorum: bool = False  # it says that quorum is lost, or that the nodes ignore it
+    tested: tuple[Tested, ...] = ()
+    over_us: int | None = None  # by when its trouble was over; None: it lasts, or the files do not tell
+
+    @property
+    def is_about_future(self) -> bool:
+        """Whether it is about what may happen, not about what happened."""
+        return self.topic in (Topic.RISK, Topic.KNOWN_BUG)
+
+    @property
+    def is_cause_unknown(self) -> bool:
+        """Whether it is sure of a failure, but not of its cause."""
+        return self.depth in (Depth.FAILURE, Depth.STATE)
 
 
 class Aspect(Enum):

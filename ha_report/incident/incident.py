@@ -1,4 +1,4 @@
-"""The incident, everything that is known, and the readings of the parsers that it is built from."""
+"""The incident, everything that is known; the readings that it is built from; and the one cache of what follows from it."""
 
 from __future__ import annotations
 
@@ -6,9 +6,9 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import timedelta, timezone
-from functools import cached_property
+from functools import cached_property, wraps
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
 
 from ha_report.incident.cib_tree import CibReader
 from ha_report.incident.dataframes import to_frame
@@ -36,6 +36,7 @@ if TYPE_CHECKING:
 
 # Returns how many lines a log has before each of some instants in order; nothing once it can no longer be read.
 LineCounter = Callable[[Sequence[int]], list[int]]
+Function = TypeVar("Function", bound=Callable[..., Any])
 
 
 class FileFacts(NamedTuple):
@@ -162,3 +163,19 @@ def with_original_lines(incident: Incident) -> Incident:
         quotes=Quotes({}),
         line_maps={},
     )
+
+
+def per_incident(function: Function) -> Function:
+    """Return a function of an incident and other hashable arguments that works out each result once."""
+
+    @wraps(function)
+    def cached(incident: Any, *arguments: Any) -> Any:
+        key = (cached, *arguments)
+        try:
+            return incident.cache[key]
+        except KeyError:
+            pass
+        result = incident.cache[key] = function(incident, *arguments)
+        return result
+
+    return cast("Function", cached)

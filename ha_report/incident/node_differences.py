@@ -4,10 +4,9 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import VersionFacts
 from ha_report.incident.finding import Finding
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_network import bare_name, ip_of, network_at, routes_to_others
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_log, is_volatile, rights_of, statuses_of

@@ -3,9 +3,8 @@
 from collections.abc import Callable, Sequence
 
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence, NodeState, Snapshot, Source
+from ha_report.incident.model import Evidence, NodeState, Snapshot, Source, has_name
 from ha_report.incident.nodes.fence_devices import fence_devices
-from ha_report.incident.resource_names import has_name
 
 
 def line_of(incident: Incident, name: str, *words: str) -> tuple[Evidence, ...]:

@@ -3,12 +3,11 @@
 from collections.abc import Iterable, Mapping
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import agent_of, agent_type
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.overtaken import is_overtaken
 from ha_report.incident.history.stays import stays_of
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes import fence_devices
 from ha_report.incident.operations.failure import Failure

@@ -7,10 +7,10 @@ from dataclasses import replace
 from datetime import datetime
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.cib_tree import Element
 from ha_report.incident.configuration_lookups import primitives_in
 from ha_report.incident.history.last_state import whereabouts
+from ha_report.incident.incident import per_incident
 from ha_report.incident.model import Source
 from ha_report.placement.cib.elements import child, children
 from ha_report.placement.cib.values import whole_number

@@ -8,8 +8,7 @@ from ha_report.incident.configuration_lookups import primitives_in
 from ha_report.incident.event_lookups import distinct_events, events_of
 from ha_report.incident.history.stays import moves as moves_of_history
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Source
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.model import Event, Source, base_name
 from ha_report.incident.story.step import Step
 from ha_report.incident.story.steps import steps
 from ha_report.placement.model import Node, Resource, Role

@@ -7,9 +7,8 @@ may be in it twice.  Source of the attributes: Pacemaker's lib/pengine/unpack.c 
 from collections.abc import Iterator, Mapping
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import FailCount, LastAction, OcfRc, OperationRecord, Source
+from ha_report.incident.model import FailCount, LastAction, OcfRc, OperationRecord, Source, base_name
 from ha_report.incident.operations.return_codes import is_masked_probe
-from ha_report.incident.resource_names import base_name
 from ha_report.numerals import integer
 from parsers.status.failed_actions import reason_of
 from parsers.status.history import INFINITY, fail_count

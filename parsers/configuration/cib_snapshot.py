@@ -9,8 +9,16 @@ from dataclasses import replace
 from datetime import datetime, timezone
 
 from ha_report.incident.configuration import Configuration
-from ha_report.incident.model import ClusterFacts, NodeState, ResourceState, Revision, Snapshot, Source, TicketState
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.model import (
+    ClusterFacts,
+    NodeState,
+    ResourceState,
+    Revision,
+    Snapshot,
+    Source,
+    TicketState,
+    base_name,
+)
 from ha_report.placement.cib.elements import Document
 from ha_report.placement.cib.options import option
 from ha_report.placement.cib.resources import target_role

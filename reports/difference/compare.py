@@ -13,8 +13,7 @@ from ha_report.incident.changes.change import differ
 from ha_report.incident.configuration import VersionFacts
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import RUNNING, ResourceState
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.model import RUNNING, ResourceState, base_name
 from ha_report.times import utc
 from reports.configuration_table import settings_of
 from reports.formatting import count_text, operation_text, result_text, window_text

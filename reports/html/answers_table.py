@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.model import base_name
 
 if TYPE_CHECKING:
     from ha_report.incident.finding import Finding

@@ -15,10 +15,8 @@ from typing import NamedTuple
 import jinja2
 from markupsafe import Markup
 
-from ha_report.incident.claim import Topic
-from ha_report.incident.finding import Finding
-from ha_report.incident.model import Source
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.finding import Finding, Topic
+from ha_report.incident.model import Source, base_name
 from reports import markdown
 from reports.control_characters import encodable
 from reports.differences_table import differences_table

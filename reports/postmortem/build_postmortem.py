@@ -4,9 +4,8 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 
-from ha_report.incident.claim import Topic
 from ha_report.incident.configuration_lookups import multi_node_resources
-from ha_report.incident.finding import Aspect, Finding
+from ha_report.incident.finding import Aspect, Finding, Topic
 from ha_report.incident.incident import Incident
 from ha_report.incident.story.step import Step
 from ha_report.knowledge.base import symptoms

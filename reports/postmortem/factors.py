@@ -9,9 +9,8 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from ha_report.incident.check_result import CheckResult, Level
-from ha_report.incident.claim import Topic
 from ha_report.incident.configuration_lookups import group_of, is_disabled
-from ha_report.incident.finding import Aspect
+from ha_report.incident.finding import Aspect, Topic
 from ha_report.incident.history.model import Cause
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident

@@ -16,10 +16,9 @@ from ha_report.incident.dataframes import to_frame
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, distinct_events, events_of, file_rank
 from ha_report.incident.history.stays import Stay, placement
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Evidence, FailedOperation, Source
+from ha_report.incident.model import Event, Evidence, FailedOperation, Source, base_name
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.partitions import departures_from_cluster
-from ha_report.incident.resource_names import base_name
 from ha_report.incident.story.changes import change_steps
 from ha_report.times import SECOND, instant, microseconds
 from reports.formatting import operation_text, result_text

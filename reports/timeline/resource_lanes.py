@@ -17,8 +17,7 @@ from ha_report.incident.history.downtime import gaps_of
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import Stay, doubles, doubtful_periods, placement
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence, Source
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.model import Evidence, Source, base_name
 from ha_report.times import instant
 from reports.report_data import Bar, Lane, Mark
 

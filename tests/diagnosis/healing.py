@@ -7,10 +7,9 @@ from xml.sax.saxutils import quoteattr
 from ha_report.incident.configuration_lookups import agent_of, multi_node_resources
 from ha_report.incident.history.last_state import cluster_nodes, is_node_up
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.model import PROMOTED, UNPROMOTED
+from ha_report.incident.model import PROMOTED, UNPROMOTED, base_name
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.operations.failures import failures
-from ha_report.incident.resource_names import base_name
 
 PAUSE, STEP = timedelta(minutes=20), timedelta(seconds=2)
 JOIN = (

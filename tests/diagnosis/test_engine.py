@@ -8,12 +8,11 @@ from click.testing import CliRunner
 
 from ha_report.commands.show import show
 from ha_report.diagnosis import engine
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.engine import diagnosis_of, findings_of, rules
 from ha_report.diagnosis.graph import TESTS
+from ha_report.diagnosis.rule import OPEN_CAUSE
 from ha_report.diagnosis.trace import trace_of
-from ha_report.incident.claim import Claim, Depth
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Claim, Depth, Finding
 from ha_report.incident.model import Evidence
 from ha_report.knowledge.base import daemon_symptoms, links
 from tests.growth import grows_evenly

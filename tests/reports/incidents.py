@@ -3,8 +3,7 @@
 from datetime import datetime, timezone
 
 from ha_report.diagnosis.engine import rules
-from ha_report.incident.claim import Claim
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Claim, Finding
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import (
     ClusterFacts,

@@ -8,8 +8,7 @@ import pytest
 
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.incident.changes.change import TICKET, Change
-from ha_report.incident.claim import Claim, Topic
-from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.finding import Aspect, Claim, Part, Topic
 from ha_report.incident.model import Evidence, Source
 from ha_report.incident.node_differences import MISSING, Difference, Value
 from reports import json_report, markdown

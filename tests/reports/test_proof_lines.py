@@ -5,8 +5,7 @@ import pytest
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.explained_finding import with_clue
-from ha_report.incident.claim import Claim, Topic
-from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.finding import Aspect, Claim, Part, Topic
 from ha_report.incident.model import Evidence
 from ha_report.reading import read_incident
 from ha_report.translation import Phrase

@@ -4,7 +4,7 @@ import pytest
 
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.claim import Claim, Depth
+from ha_report.incident.finding import Claim, Depth
 from ha_report.reading import read_incident
 from reports.build_report import build_report
 from reports.markdown import render

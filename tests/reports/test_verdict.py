@@ -2,8 +2,8 @@ import dataclasses
 
 import pytest
 
-from ha_report.incident.claim import Claim, Depth, Topic
 from ha_report.incident.configuration import Configuration, ConfiguredResource
+from ha_report.incident.finding import Claim, Depth, Topic
 from ha_report.incident.incident import FileFacts
 from ha_report.incident.model import FailCount, NodeState, ResourceState, Snapshot, Source
 from reports import terminal

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.rule import OPEN_CAUSE
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from tests.rules.incidents import diagnosed
 from tests.rules.small_cases import NAMES, findings_on

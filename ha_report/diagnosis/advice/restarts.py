@@ -10,12 +10,12 @@ from collections.abc import Iterator
 from itertools import islice, pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parents_of, resource_of
+from ha_report.incident.incident import per_incident
+from ha_report.incident.model import base_name, looks_like_fence_device
 from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.phrases import listed
-from ha_report.incident.resource_names import base_name, looks_like_fence_device
 from ha_report.placement.model import Kind
 from ha_report.placement.moments import StateFile, evaluated, latest
 from ha_report.translation import Phrase

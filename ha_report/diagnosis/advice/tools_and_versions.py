@@ -4,10 +4,9 @@ import re
 from typing import Literal
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import VersionFacts
 from ha_report.incident.configuration_lookups import configurations
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 
 Shell = Literal["crm", "pcs"]
 # Red Hat's family dropped crmsh with release 6.4, and its packages end in ".el7" and the like.

@@ -9,7 +9,6 @@ from typing import Any, NamedTuple
 
 from ha_report.diagnosis.advice.tools_and_versions import package_version
 from ha_report.diagnosis.checks.verdicts import NO_CIB, Verdicts
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import Configuration, ConfiguredResource, StackFacts
 from ha_report.incident.configuration_lookups import (
     CLONES,
@@ -20,11 +19,10 @@ from ha_report.incident.configuration_lookups import (
     parents_of,
 )
 from ha_report.incident.constraints import LEFT_BY_MOVES
-from ha_report.incident.incident import Incident
-from ha_report.incident.model import Source
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Source, base_name
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.phrases import listed
-from ha_report.incident.resource_names import base_name
 from ha_report.incident.system_facts import Setting
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY, added, milliseconds, whole_number

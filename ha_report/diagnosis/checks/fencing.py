@@ -29,7 +29,6 @@ from ha_report.diagnosis.checks.cluster import (
     using,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, Words, failing_if
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import (
     agent_type,
@@ -39,8 +38,8 @@ from ha_report.incident.configuration_lookups import (
     property_source,
     states_of,
 )
-from ha_report.incident.incident import Incident
-from ha_report.incident.model import Source
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Source, base_name
 from ha_report.incident.nodes.fence_devices import (
     BOARD_AGENTS,
     STORAGE_AGENTS,
@@ -51,7 +50,6 @@ from ha_report.incident.nodes.fence_devices import (
     host_map,
 )
 from ha_report.incident.phrases import listed
-from ha_report.incident.resource_names import base_name
 from ha_report.placement.cib.values import boolean, milliseconds, score_of
 from ha_report.placement.moments import scheduled
 

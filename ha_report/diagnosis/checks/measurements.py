@@ -13,12 +13,11 @@ from ha_report.diagnosis.advice import cluster_daemons, set_timeout, system
 from ha_report.diagnosis.checks.cluster import devices, primitives, seconds, timeout_ms, token_ms
 from ha_report.diagnosis.checks.verdicts import PASSED, Fault, Lacks, Verdicts, Words
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.event_lookups import between, distinct_events, events_of
-from ha_report.incident.model import Event, Source
+from ha_report.incident.incident import per_incident
+from ha_report.incident.model import Event, Source, base_name
 from ha_report.incident.nodes.stalls import milliseconds
-from ha_report.incident.resource_names import base_name
 from ha_report.placement.cib.elements import children
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.moments import scheduled

@@ -31,7 +31,6 @@ from ha_report.diagnosis.checks.cluster import (
     using,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, Words
-from ha_report.incident.cache import per_incident
 from ha_report.incident.check_result import Level
 from ha_report.incident.configuration import ConfiguredOperation, ConfiguredResource, Constraint
 from ha_report.incident.configuration_lookups import (
@@ -45,7 +44,7 @@ from ha_report.incident.configuration_lookups import (
     resource_of,
 )
 from ha_report.incident.constraints import LEFT_BY_MOVES, is_tied, ties
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import PROMOTED
 from ha_report.incident.phrases import listed
 from ha_report.incident.system_facts import Agent

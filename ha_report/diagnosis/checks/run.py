@@ -5,10 +5,9 @@ from collections.abc import Callable, Iterator, Mapping
 
 from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.diagnosis.checks.verdicts import Fault, Lacks, Verdicts
-from ha_report.incident.cache import per_incident
 from ha_report.incident.check_result import CheckOutcome, CheckResult, Level
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.knowledge.checks import check_texts
 from ha_report.translation import Phrase
 

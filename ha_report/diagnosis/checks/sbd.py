@@ -26,7 +26,6 @@ from ha_report.diagnosis.checks.cluster import (
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdict, Verdicts, Words, failing_if
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import ConfiguredResource, SbdHeader, SbdSetting, SbdSlot
 from ha_report.incident.configuration_lookups import (
     agent_type,
@@ -35,7 +34,7 @@ from ha_report.incident.configuration_lookups import (
     properties_of,
     property_source,
 )
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.fence_devices import fences_by_watchdog, fencing_is_off
 from ha_report.incident.phrases import listed
 from ha_report.placement.cib.values import boolean, is_true, milliseconds, whole_number

@@ -11,11 +11,10 @@ from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Ve
 from ha_report.diagnosis.investigation.faults import inquiry
 from ha_report.diagnosis.investigation.faults.start import start_faults, start_proof
 from ha_report.incident.addresses import addresses, interfaces_in_segment, needs_route
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import ListeningPort
 from ha_report.incident.configuration_lookups import agent_type
 from ha_report.incident.constraints import is_tied
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_lookups import account_of, agent_on, host_entry, unit_of
 from ha_report.incident.nodes.node_network import last_networks, network_at

@@ -11,7 +11,7 @@ from ha_report.incident.history.downtime import downtime_after_leaving
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.present import may_still_run
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Source
+from ha_report.incident.model import Event, Source, base_name
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.fencing import Fencing
 from ha_report.incident.nodes.lost_nodes import Departure
@@ -19,7 +19,6 @@ from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import later
 from ha_report.incident.operations.fenced_for_failure import decision_to_fence
 from ha_report.incident.phrases import clock, listed, some
-from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 

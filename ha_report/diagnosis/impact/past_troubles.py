@@ -4,8 +4,7 @@ from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.impact.fenced_nodes import was_fenced
 from ha_report.diagnosis.subjects import affected_nodes, affected_resources
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.claim import Topic
-from ha_report.incident.finding import Aspect, Finding
+from ha_report.incident.finding import Aspect, Finding, Topic
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.present import later_success
 from ha_report.incident.history.service_state import impaired_resources

@@ -10,7 +10,6 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.placement_remedies import is_after_failure, remedies
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.cib_tree import Element
 from ha_report.incident.configuration import Constraint
 from ha_report.incident.configuration_lookups import TRUE, known_nodes, properties_of, property_source
@@ -19,9 +18,8 @@ from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
-from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence, FailCount, NodeState, Source
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Evidence, FailCount, NodeState, Source, base_name
 from ha_report.incident.status_lines import line_of
 from ha_report.placement.cib.elements import Implied
 from ha_report.placement.cib.rules import Circumstances, is_met

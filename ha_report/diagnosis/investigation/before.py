@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
-from ha_report.incident.cache import per_incident
 from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.incident import per_incident
 from ha_report.incident.lines.quotes import NEARBY_LINES
 from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_at, stamp_of, stamps_of
 from ha_report.incident.model import Evidence

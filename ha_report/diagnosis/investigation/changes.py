@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.diagnosis.advice import is_command
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
-from ha_report.incident.cache import per_incident
 from ha_report.incident.changes.change import (
     ADDED,
     BOOT,
@@ -32,14 +31,14 @@ from ha_report.incident.changes.change import (
 )
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.changes.revisions import unchanged_configuration
-from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration_lookups import agent_of, members_in, parameters_of, parents_of
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Depth, Finding, Part, Topic
+from ha_report.incident.incident import per_incident
+from ha_report.incident.model import base_name
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.run_periods import last_good_start
 from ha_report.incident.phrases import clock, date_and_clock, listed
-from ha_report.incident.resource_names import base_name
 from ha_report.incident.service_names import programs_of
 from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase

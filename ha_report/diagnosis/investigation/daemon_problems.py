@@ -11,15 +11,8 @@ from typing import TYPE_CHECKING
 from ha_report.diagnosis.investigation.captures import has_usable_values
 from ha_report.diagnosis.investigation.pasted_lines import open_lines
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
-from ha_report.incident.event_lookups import (
-    END_OF_TIME,
-    LONGEST,
-    between,
-    events_of,
-    file_rank,
-    written_by,
-)
+from ha_report.incident.event_lookups import END_OF_TIME, LONGEST, between, events_of, file_rank, written_by
+from ha_report.incident.incident import per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.ended_units import ends_of_units, is_about_other_unit
 from ha_report.incident.nodes.lost_nodes import departures

@@ -21,11 +21,11 @@ from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.investigation.statements import Origin, statements_of
 from ha_report.incident import troubles
 from ha_report.incident.addresses import is_address
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.finding import Part
 from ha_report.incident.history.last_state import cluster_nodes, whereabouts
 from ha_report.incident.history.stays import stays_of
+from ha_report.incident.incident import per_incident
 from ha_report.incident.lines.named_things import Message
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed

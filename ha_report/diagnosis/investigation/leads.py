@@ -15,7 +15,7 @@ from ha_report.diagnosis.investigation.statements import (
     system_statements,
 )
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
+from ha_report.incident.incident import per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import Level, Weight, reports_success, shape_of
 from ha_report.incident.model import OcfRc

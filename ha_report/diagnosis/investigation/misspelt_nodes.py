@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ha_report.incident.claim import Topic
 from ha_report.incident.configuration_lookups import configurations, known_nodes, parents_of
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.finding import Aspect, Part, Topic
 from ha_report.incident.history.last_state import lists_nodes
 from ha_report.incident.typing_errors import similar_names
 from ha_report.translation import Phrase

@@ -13,19 +13,17 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
-from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import OF_MACHINE
 from ha_report.incident.history.overtaken import has_worked, is_overtaken
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import clarity
 from ha_report.incident.lines.message_form import is_complaint, shape_of
 from ha_report.incident.lines.pasted_text import pasted_text
 from ha_report.incident.lines.shell_prompt import command_in
 from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_of, stamps_of
-from ha_report.incident.model import CLUSTER_STOPPED, Event, Evidence, InputFile, Source
+from ha_report.incident.model import CLUSTER_STOPPED, Event, Evidence, InputFile, Source, base_name
 from ha_report.incident.nodes.ended_units import is_about_other_unit
 from ha_report.incident.operations.failures import failures
-from ha_report.incident.resource_names import base_name
 from ha_report.incident.service_names import is_one_of
 from ha_report.knowledge.base import is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS, PACEMAKER

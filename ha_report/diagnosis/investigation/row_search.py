@@ -12,7 +12,7 @@ from ha_report.diagnosis.investigation.statements import Origin, Statement, stat
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, searched, symptom_in_messages
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
-from ha_report.incident.cache import per_incident
+from ha_report.incident.incident import per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import shape_of
 from ha_report.incident.lines.stamps import stamp_of

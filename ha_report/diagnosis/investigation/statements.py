@@ -16,9 +16,9 @@ from ha_report.diagnosis.investigation.pasted_lines import (
     pasted_lines,
 )
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.event_lookups import between, events_of
+from ha_report.incident.incident import per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import (
     Level,
@@ -37,11 +37,10 @@ from ha_report.incident.lines.service_logs import errors_in_service_log, service
 from ha_report.incident.lines.stamps import stamp_of, stamps_of
 from ha_report.incident.lines.system_log import hosts_near, lines_between
 from ha_report.incident.lines.whole_messages import is_frame, whole_messages
-from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.model import Event, Evidence, Source, base_name
 from ha_report.incident.operations.agent_log import last_lines, words_in
 from ha_report.incident.operations.failures import agent_message, failures, is_logged, result_lines
 from ha_report.incident.phrases import clean
-from ha_report.incident.resource_names import base_name
 from ha_report.incident.service_names import is_one_of, service_names
 from ha_report.incident.trouble import Period, Trouble, TroubleKind
 from ha_report.knowledge.model import CLUSTER_DAEMONS

@@ -7,7 +7,6 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 from typing import TYPE_CHECKING
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.changes.change import (
     BOOT,
     COMMAND,
@@ -27,6 +26,7 @@ from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.history.overtaken import end_of_set_up
 from ha_report.incident.history.stays import placement
+from ha_report.incident.incident import per_incident
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:

@@ -6,7 +6,7 @@ from bisect import bisect_right
 from datetime import datetime
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.cache import per_incident
+from ha_report.incident.incident import per_incident
 from ha_report.times import SECOND, microseconds
 
 if TYPE_CHECKING:

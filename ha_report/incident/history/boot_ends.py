@@ -9,10 +9,9 @@ from enum import Enum
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import sbd_settings
 from ha_report.incident.event_lookups import END_OF_TIME, between, written_by
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.stamps import DAY_S, clock_of
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.nodes.boots import Boot, boots_by_node, next_boot

@@ -4,7 +4,6 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import multi_node_resources, serves
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, events_of
 from ha_report.incident.history.intentions import REMOVED
@@ -12,9 +11,8 @@ from ha_report.incident.history.last_state import cluster_nodes, is_down_now
 from ha_report.incident.history.model import AWAY, Cause, NodePeriod, Period, Span, State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import Stay, placement, stays_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.model import Source
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Source, base_name
 from ha_report.times import SECOND, utc
 
 DOWN, UNSURE = "down", "unsure"

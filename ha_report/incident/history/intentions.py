@@ -4,12 +4,11 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import is_disabled, primitives_in, resource_of
 from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of
 from ha_report.incident.history.model import Observation, Span, State
 from ha_report.incident.history.statuses import Status, shown_resources, statuses
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Revision, Source
 from ha_report.times import SECOND
 

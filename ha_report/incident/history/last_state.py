@@ -17,10 +17,9 @@ from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.model import ANY_NODE, AWAY, DOES_NOT_RUN, RUNS, Membership, NodePeriod, State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import PROMOTED, UNPROMOTED, Source
+from ha_report.incident.model import PROMOTED, UNPROMOTED, Source, base_name
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.node_views import last_views
-from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
 
 _DOWN = (Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED)

@@ -10,9 +10,8 @@ from ha_report.incident.history.model import AWAY, RUNS, Cause, Membership, Peri
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import Status, statuses
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import NodeState, ResourceState
+from ha_report.incident.model import NodeState, ResourceState, base_name
 from ha_report.incident.nodes.node_views import View
-from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
 
 _SAME_GATHERING = 60 * SECOND

@@ -2,7 +2,6 @@
 
 from typing import NamedTuple
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.event_lookups import cluster_events, events_of
 from ha_report.incident.finding import Finding
@@ -10,9 +9,8 @@ from ha_report.incident.history.last_state import has_outage
 from ha_report.incident.history.model import Membership
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import placement
-from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, OcfRc, Source
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Event, OcfRc, Source, base_name
 from ha_report.times import SECOND, microseconds
 
 _WORKED_ON = 300 * SECOND  # a transition that ends so much later is no longer the answer to a message

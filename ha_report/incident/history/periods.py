@@ -8,7 +8,6 @@ from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, events_about, events_of
 from ha_report.incident.history.intentions import REMOVED, unwanted_times
@@ -35,7 +34,7 @@ from ha_report.incident.history.statuses import (
     statuses,
     with_recorded_begin,
 )
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.times import SECOND
 

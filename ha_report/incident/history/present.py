@@ -4,7 +4,6 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_about, events_of, written_by
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.last_state import absence_of, has_stopped_cluster, is_node_up, whereabouts
@@ -16,14 +15,13 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.history.stays import next_start
 from ha_report.incident.history.weak_services import flapping_services
-from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, FailCount, FailedOperation
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Event, FailCount, FailedOperation, base_name
 from ha_report.incident.nodes.boots import Boot, boots_by_node
 from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.nodes.sbd_slots import held_slots, sbd_refuses
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.resource_names import base_name
 from ha_report.incident.system_facts import UnitFile
 from ha_report.times import SECOND, microseconds
 

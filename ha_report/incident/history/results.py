@@ -11,11 +11,10 @@ from ha_report.incident.event_lookups import distinct_events, events_of
 from ha_report.incident.history.log_times import LogTimes
 from ha_report.incident.history.model import Cause, Observation, State
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import CANCELLED, PENDING, Event, FailedOperation, OcfRc, Source
+from ha_report.incident.model import CANCELLED, PENDING, Event, FailedOperation, OcfRc, Source, base_name
 from ha_report.incident.nodes.ended_units import ends_before_monitors
 from ha_report.incident.operations.old_records import may_be_recovered
 from ha_report.incident.operations.return_codes import NO_RESULT_YET
-from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, microseconds
 
 AFTER_SUCCESS: dict[str, tuple[State, str | None]] = {

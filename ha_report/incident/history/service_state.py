@@ -5,7 +5,6 @@ from collections import defaultdict
 from collections.abc import Iterable
 from typing import Literal, NamedTuple
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import (
     TRUE,
     agent_of,
@@ -27,9 +26,8 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.history.stays import doubles
 from ha_report.incident.history.weak_services import Degraded, Flapping, degraded_clones, flapping_services
-from ha_report.incident.incident import Incident
-from ha_report.incident.model import PROMOTED
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import PROMOTED, base_name
 from ha_report.times import microseconds
 
 # "unsure": the files do not settle whether it runs.  "not monitored": the cluster is in maintenance mode, and its status

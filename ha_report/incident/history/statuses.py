@@ -4,11 +4,10 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import END_OF_TIME, events_of
 from ha_report.incident.history.model import ANY_NODE, Cause, Observation, State
 from ha_report.incident.history.results import AFTER_SUCCESS
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import (
     MEMBER,
     PROMOTED,
@@ -19,10 +18,10 @@ from ha_report.incident.model import (
     ResourceState,
     Snapshot,
     Source,
+    base_name,
 )
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.node_views import View, last_views
-from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
 
 _ZONES = 15 * 3600 * SECOND  # the time of a log can be off by this much, if its zone is not known

@@ -6,12 +6,11 @@ from datetime import datetime
 from itertools import groupby, pairwise
 from typing import NamedTuple
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import multi_node_resources, serves
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.history.model import ANY_NODE, RUNS, Cause, Period, State
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.partitions import Partition
 from ha_report.times import SECOND, utc

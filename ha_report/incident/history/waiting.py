@@ -3,13 +3,12 @@
 from collections import defaultdict
 from itertools import pairwise
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import group_of
 from ha_report.incident.constraints import Tie, holder_names, ties
 from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import base_name
 from ha_report.incident.operations.failures import failures
-from ha_report.incident.resource_names import base_name
 
 
 def roots_of(incident: Incident, stopped: list[str]) -> dict[str, list[Tie]]:

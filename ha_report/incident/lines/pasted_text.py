@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ha_report.incident.cache import per_incident
+from ha_report.incident.incident import per_incident
 from ha_report.incident.model import Evidence, InputFile, Source
 
 if TYPE_CHECKING:

@@ -11,9 +11,9 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.config_differences import config_files
 from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.incident import per_incident
 from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_at, stamp_of, stamps_of
 from ha_report.incident.model import Evidence, Source
 from ha_report.incident.operations.agent_log import begin_of_run

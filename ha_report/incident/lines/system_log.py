@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from itertools import groupby
 from typing import TYPE_CHECKING
 
-from ha_report.incident.cache import per_incident
+from ha_report.incident.incident import per_incident
 from ha_report.incident.lines.quotes import NEARBY_LINES
 from ha_report.incident.lines.stamps import DAY_S, clock_of
 from ha_report.incident.model import Event, Evidence, InputFile, Source

@@ -10,8 +10,8 @@ from bisect import bisect_left
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, written_by
+from ha_report.incident.incident import per_incident
 from ha_report.incident.lines.stamps import DAY_S, clock_of
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.nodes.node_system import system_of

@@ -12,8 +12,8 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, distinct_events, events_of, written_by
+from ha_report.incident.incident import per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.times import SECOND

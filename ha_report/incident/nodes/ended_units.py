@@ -7,13 +7,12 @@ from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import MachineFacts
 from ha_report.incident.configuration_lookups import agent_of, configurations
 from ha_report.incident.event_lookups import LONGEST, between, events_of
-from ha_report.incident.model import Event, OcfRc
+from ha_report.incident.incident import per_incident
+from ha_report.incident.model import Event, OcfRc, base_name
 from ha_report.incident.nodes.unit_setup import unit_name
-from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:

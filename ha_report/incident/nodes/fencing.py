@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, distinct_events, events_of
+from ha_report.incident.incident import per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fence_devices import agent_statements
 from ha_report.times import SECOND

@@ -13,8 +13,7 @@ from ha_report.incident.canonical_names import aliases_among
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import node_list
 from ha_report.incident.event_lookups import quote
-from ha_report.incident.model import MEMBER, Evidence, NodeState, Source
-from ha_report.incident.resource_names import has_name
+from ha_report.incident.model import MEMBER, Evidence, NodeState, Source, has_name
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident

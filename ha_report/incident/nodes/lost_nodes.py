@@ -11,8 +11,8 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, written_by
+from ha_report.incident.incident import per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fencing import Fencing, fencings, fencings_while_away
 from ha_report.incident.nodes.members_left import changes_of_members, label_of, node_names

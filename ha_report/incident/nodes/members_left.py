@@ -11,9 +11,9 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.event_lookups import between, events_of, written_by
+from ha_report.incident.incident import per_incident
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:

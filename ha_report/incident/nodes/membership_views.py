@@ -5,9 +5,9 @@ from __future__ import annotations
 from itertools import combinations
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import known_nodes
+from ha_report.incident.incident import per_incident
 
 if TYPE_CHECKING:
     from ha_report.incident.configuration import MembersSeen

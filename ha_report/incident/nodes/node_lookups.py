@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import FileSystem, ListeningPort, MachineFacts
+from ha_report.incident.incident import per_incident
 from ha_report.incident.nodes.node_paths import from_the_top, is_below, status_of
 from ha_report.incident.nodes.node_system import system_of
 

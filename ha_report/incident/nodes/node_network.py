@@ -10,8 +10,8 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration import Address, Interface, NetworkFacts, Route
+from ha_report.incident.incident import per_incident
 from ha_report.incident.model import Source
 
 if TYPE_CHECKING:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import agent_type, configurations, resource_of
+from ha_report.incident.incident import per_incident
 from ha_report.incident.nodes.node_system import system_of
 
 if TYPE_CHECKING:

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 from typing import TYPE_CHECKING
 
-from ha_report.incident.cache import per_incident
+from ha_report.incident.incident import per_incident
 from ha_report.incident.model import Evidence
 from ha_report.incident.system_facts import PackageChange, PathStatus, SudoCommand, SystemFacts
 from ha_report.times import SECOND

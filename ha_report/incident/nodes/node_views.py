@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.cache import per_incident
+from ha_report.incident.incident import per_incident
 from ha_report.incident.model import MEMBER
 from ha_report.times import SECOND
 

@@ -6,9 +6,9 @@ from bisect import bisect_left, bisect_right
 from operator import attrgetter
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import properties_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of
+from ha_report.incident.incident import per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.numerals import natural

@@ -9,17 +9,16 @@ from collections.abc import Iterator
 from itertools import permutations
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.history.stays import doubles_during
-from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.incident import per_incident
+from ha_report.incident.model import Event, Evidence, Source, has_name
 from ha_report.incident.nodes.fencing import fencings_while_away
 from ha_report.incident.nodes.membership_views import separate_memberships
 from ha_report.incident.nodes.node_network import Ip, ip_of
 from ha_report.incident.nodes.node_views import View, last_views
 from ha_report.incident.nodes.partitions import Partition, partitions, stops_without_quorum
 from ha_report.incident.nodes.quorum import needs_quorum
-from ha_report.incident.resource_names import has_name
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:

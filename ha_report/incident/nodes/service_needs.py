@@ -7,9 +7,9 @@ from collections import defaultdict
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.config_differences import config_files, differing_lines
 from ha_report.incident.configuration_lookups import agent_type, machine_facts, resource_of
+from ha_report.incident.incident import per_incident
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.times import SECOND
 

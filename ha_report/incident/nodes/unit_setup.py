@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
+from ha_report.incident.incident import per_incident
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.system_facts import Setting, UnitSetting
 

@@ -10,9 +10,8 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import agent_of, agent_type
-from ha_report.incident.model import RUNNING, Evidence, Source
+from ha_report.incident.model import RUNNING, Evidence, Source, base_name
 from ha_report.incident.nodes.unit_setup import unit_name, unit_on
-from ha_report.incident.resource_names import base_name
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

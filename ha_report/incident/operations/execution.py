@@ -13,9 +13,8 @@ from collections import defaultdict
 from collections.abc import Iterator
 from heapq import merge
 
-from ha_report.incident.model import COMPLETE, TIMED_OUT, OperationRecord
+from ha_report.incident.model import COMPLETE, TIMED_OUT, OperationRecord, base_name
 from ha_report.incident.operations.recovery_times import RecoveryTimes
-from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
 
 _ROUNDING = SECOND  # between two times of one moment, if one of them is in whole seconds

@@ -4,10 +4,9 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from ha_report.incident.configuration_lookups import agent_type
-from ha_report.incident.model import TIMED_OUT, FailedOperation, Source
+from ha_report.incident.model import TIMED_OUT, FailedOperation, Source, base_name, looks_like_fence_device
 from ha_report.incident.operations.reported_failures import UNKNOWN_OPERATION
 from ha_report.incident.phrases import clean
-from ha_report.incident.resource_names import base_name, looks_like_fence_device
 from ha_report.times import microseconds
 
 

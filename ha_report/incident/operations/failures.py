@@ -10,17 +10,25 @@ from collections.abc import Iterable, Iterator
 from itertools import filterfalse
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import agent_of, known_nodes, states_of
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, file_rank, quotes, results_of
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import without_chatter
-from ha_report.incident.model import COMPLETE, RUNNING, TIMED_OUT, Event, Evidence, FailedOperation, OcfRc, Source
+from ha_report.incident.model import (
+    COMPLETE,
+    RUNNING,
+    TIMED_OUT,
+    Event,
+    Evidence,
+    FailedOperation,
+    OcfRc,
+    Source,
+    base_name,
+)
 from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.reported_failures import has_result, reported_operations
 from ha_report.incident.phrases import clean
-from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, microseconds
 
 # An agent's lines have whole seconds, and are up to two seconds away from the daemons' lines of the same run.

@@ -7,13 +7,11 @@ from bisect import bisect_right
 from operator import attrgetter
 from typing import NamedTuple
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import events_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Event, base_name
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, later
-from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, microseconds
 
 _FAILED_THERE = " failed there"

@@ -11,11 +11,10 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import clone_of, parents_of
 from ha_report.incident.event_lookups import between, events_of, file_rank, results_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, OcfRc
+from ha_report.incident.model import Event, OcfRc, base_name
 from ha_report.incident.nodes.daemon_deaths import deaths
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.nodes.separated_nodes import separated_nodes
-from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND
 
 _SOON = 60 * SECOND

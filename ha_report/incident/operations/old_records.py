@@ -7,11 +7,9 @@ monitor fails is restarted.
 from collections import defaultdict
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import between, events_about, events_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.model import FailedOperation, OcfRc, Source
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import FailedOperation, OcfRc, Source, base_name
 from ha_report.times import SECOND, microseconds
 
 _RECOVERED = 60 * SECOND  # by then the cluster has reacted to a failure

@@ -11,8 +11,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
-from ha_report.incident.model import Event, OcfRc, OperationRecord
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.model import Event, OcfRc, OperationRecord, base_name
 from ha_report.times import SECOND
 
 _Place = tuple[str | None, str]  # node, and resource without instance number

@@ -9,9 +9,8 @@ from collections.abc import Iterable, Iterator
 
 from ha_report.incident.event_lookups import events_about
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import TIMED_OUT, Event, FailedOperation, Source
+from ha_report.incident.model import TIMED_OUT, Event, FailedOperation, Source, base_name
 from ha_report.incident.operations.haresources import is_of_script
-from ha_report.incident.resource_names import base_name
 from ha_report.times import utc
 
 UNKNOWN_OPERATION = ""  # the agent's line does not name its operation

@@ -4,12 +4,11 @@ from bisect import bisect_left, bisect_right
 from collections import defaultdict
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import resource_of
 from ha_report.incident.event_lookups import END_OF_TIME, results_of
 from ha_report.incident.history.model import Cause
 from ha_report.incident.history.stays import Stay, stays_of
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.operations.failure import Failure

@@ -6,10 +6,9 @@ from collections.abc import Iterator, Sequence
 from heapq import merge
 from typing import NamedTuple
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.changes.change import FILE, OF_CONFIGURATION, PACKAGE, Change
 from ha_report.incident.changes.listing import changes_of
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.phrases import date_and_clock, listed
 from ha_report.incident.story.step import Step
 from ha_report.times import SECOND

@@ -15,7 +15,7 @@ from ha_report.incident.history.model import Cause
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import doubles_during, moves, placement
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, OcfRc, Source
+from ha_report.incident.model import Event, OcfRc, Source, base_name
 from ha_report.incident.nodes.fencing import Fencing, fencings, worked
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.partitions import partitions
@@ -23,7 +23,6 @@ from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import answer_text, reported_reason
 from ha_report.incident.operations.failures import agent_message, failures, lines_of_agent, sources_of
 from ha_report.incident.phrases import clock, listed
-from ha_report.incident.resource_names import base_name
 from ha_report.incident.story.condensed import condensed
 from ha_report.incident.story.step import Step, in_order
 from ha_report.times import SECOND

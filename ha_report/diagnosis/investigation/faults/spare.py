@@ -15,7 +15,7 @@ from ha_report.diagnosis.investigation.faults.start import (
     start_faults,
     with_doubts,
 )
-from ha_report.incident.cache import per_incident
+from ha_report.incident.incident import per_incident
 from ha_report.incident.nodes.node_paths import is_below
 
 if TYPE_CHECKING:

@@ -15,10 +15,10 @@ from ha_report.diagnosis.investigation.faults.rights import OF_ACCOUNT, closed_o
 from ha_report.diagnosis.investigation.faults.software import agent_fault, missing_account, missing_package
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.addresses import ADDRESS_AGENTS
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parents_of, resource_of, serves
 from ha_report.incident.constraints import tied_to
 from ha_report.incident.history.last_state import cluster_nodes, whereabouts
+from ha_report.incident.incident import per_incident
 from ha_report.incident.model import OcfRc, Source
 from ha_report.incident.nodes.node_paths import cluster_links, cluster_mounts, is_below, is_log, is_volatile, status_of
 from ha_report.incident.trouble import Trouble, TroubleKind

@@ -12,10 +12,10 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.diagnosis.advice import repair_file_system, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.cache import per_incident
 from ha_report.incident.configuration_lookups import agent_type, resource_of
 from ha_report.incident.constraints import tied_to
 from ha_report.incident.event_lookups import between, events_of
+from ha_report.incident.incident import per_incident
 from ha_report.incident.lines.named_things import Error
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.node_paths import provider_of

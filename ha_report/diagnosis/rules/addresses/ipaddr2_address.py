@@ -12,10 +12,9 @@ from ha_report.incident.configuration import Address, ConfiguredResource, Interf
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import ResourceState, Snapshot, Source
+from ha_report.incident.model import ResourceState, Snapshot, Source, base_name
 from ha_report.incident.nodes.node_network import Ip, NodeNetwork, bare_name, ip_of, last_networks, networks_of
 from ha_report.incident.phrases import listed
-from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase

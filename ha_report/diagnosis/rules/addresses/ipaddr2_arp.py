@@ -7,15 +7,13 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import networking, set_parameter
 from ha_report.diagnosis.advice.symptom_steps import lines_of
-from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event
-from ha_report.incident.resource_names import base_name
+from ha_report.incident.model import Event, base_name
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

@@ -7,8 +7,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import locate, networking, set_parameter, watch
 from ha_report.diagnosis.build_finding import Conclusion, clean_up, finding_from, related_failures
-from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.addresses import addresses, is_address, is_gone, other_stopped, sharing
 from ha_report.incident.configuration import ConfiguredResource

@@ -3,8 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import networking, set_parameter
-from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.incident.addresses import addresses
 from ha_report.incident.configuration import Address, NetworkFacts, Ping
 from ha_report.incident.event_lookups import quotes

@@ -16,18 +16,16 @@ from ha_report.diagnosis.investigation.pasted_lines import named_resources
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident import troubles
-from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.history.overtaken import end_of_set_up, is_of_set_up
 from ha_report.incident.history.present import membership_after
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.model import Event, Evidence, Source, base_name
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.found_running import found_running
 from ha_report.incident.phrases import clock
-from ha_report.incident.resource_names import base_name
 from ha_report.incident.trouble import TroubleKind
 from ha_report.knowledge.model import DAEMON_DOWN, FAULT, NODE_DOWN
 from ha_report.times import SECOND, utc

@@ -10,22 +10,20 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import kernel_log, set_parameter, start_cluster, system, watch
 from ha_report.diagnosis.build_finding import joined
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.impact.fenced_nodes import was_fenced
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event
+from ha_report.incident.model import Event, base_name
 from ha_report.incident.nodes.daemon_deaths import COROSYNC, deaths, departures_caused_by
 from ha_report.incident.nodes.lost_nodes import Departure, fencings_after
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, result_lines
 from ha_report.incident.phrases import clock, listed
-from ha_report.incident.resource_names import base_name
 from ha_report.knowledge.model import DAEMON_DOWN, PACEMAKER
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase

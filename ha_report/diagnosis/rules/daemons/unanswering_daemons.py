@@ -6,8 +6,7 @@ Source: docs/bundle.md for the manifest.
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import cluster_daemons, system, watch
-from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.incident.configuration import CollectedNode, RunningProcess
 from ha_report.incident.configuration_lookups import collected_nodes, machine_facts
 from ha_report.incident.event_lookups import events_of, quotes

@@ -5,10 +5,9 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import list_fence_plugs, set_parameter
 from ha_report.diagnosis.rule import Rule
-from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.configuration_lookups import parameters_of, resource_of
 from ha_report.incident.event_lookups import between, events_of, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fence_devices import fence_devices, host_map

@@ -7,8 +7,8 @@ from functools import partial
 
 from ha_report.diagnosis.advice import confirm_off, fence_devices, fence_devices_now, system, watch
 from ha_report.diagnosis.build_finding import Conclusion, clean_up, findings_on, related_failures
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.investigation.row_search import row_for
+from ha_report.diagnosis.rule import OPEN_CAUSE
 from ha_report.diagnosis.rules.fencing.device_answers import answer_of, repair, with_explanation
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles

@@ -15,8 +15,7 @@ from ha_report.diagnosis.advice import (
     try_fence_device,
     watch,
 )
-from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.incident.configuration_lookups import agent_of, agent_type
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part

@@ -18,9 +18,8 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.advice.fencing import is_online
 from ha_report.diagnosis.build_finding import joined
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.investigation.row_search import row_for
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.diagnosis.rules.fencing.device_answers import (
     answer_of,
     lost_power,
@@ -39,10 +38,9 @@ from ha_report.diagnosis.rules.fencing.fencing_by_others import (
     why_broken,
 )
 from ha_report.incident import troubles
-from ha_report.incident.claim import Topic
 from ha_report.incident.configuration_lookups import fencing_option
 from ha_report.incident.event_lookups import between, events_of, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Finding, Part, Topic
 from ha_report.incident.history.present import has_returned
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event

@@ -20,11 +20,9 @@ from ha_report.diagnosis.advice import (
     turn_on_fencing,
 )
 from ha_report.diagnosis.build_finding import joined
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.impact.fenced_nodes import until_fenced
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.diagnosis.rules.fencing.locks_without_fencing import locks_without_fencing
-from ha_report.incident.claim import Claim
 from ha_report.incident.configuration_lookups import (
     configurations,
     is_disabled,
@@ -33,13 +31,13 @@ from ha_report.incident.configuration_lookups import (
     resource_of,
 )
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.history.intentions import DISABLED
 from ha_report.incident.history.last_state import is_left_alone, stopped_everywhere
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.present import has_returned
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Evidence
+from ha_report.incident.model import Event, Evidence, base_name
 from ha_report.incident.nodes.fence_devices import (
     fence_devices,
     fences_by_watchdog,
@@ -51,7 +49,6 @@ from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import clock, listed, some
-from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of, lines_marking, unclean_nodes, warning_of_pcs
 from ha_report.times import utc
 from ha_report.translation import Phrase

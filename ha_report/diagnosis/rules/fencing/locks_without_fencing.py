@@ -8,9 +8,9 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import add_fence_devices, storage, turn_on_fencing, watch
 from ha_report.diagnosis.build_finding import clean_up, joined
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
+from ha_report.diagnosis.rule import OPEN_CAUSE
 from ha_report.incident.configuration_lookups import parameters_of, properties_of, property_source
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part

@@ -6,8 +6,7 @@ Sources: crm_mon(8), --fence-history; sbd(8), SBD_STARTMODE; servant_md() in src
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import boot_history, cluster_daemons, fence_devices, look_for_node, watch
-from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.incident.configuration import SbdSlot
 from ha_report.incident.configuration_lookups import sbd_settings
 from ha_report.incident.event_lookups import quotes

@@ -16,7 +16,6 @@ from ha_report.diagnosis.advice import (
     storage,
     watch_attributes,
 )
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.impact.scheduler_reasons import (
     BANS,
     MOST_REASONS,
@@ -29,6 +28,7 @@ from ha_report.diagnosis.impact.scheduler_reasons import (
     state_of,
 )
 from ha_report.diagnosis.placement_remedies import is_after_failure
+from ha_report.diagnosis.rule import OPEN_CAUSE
 from ha_report.diagnosis.rules.held_back.start_refused import RULE, not_started
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Constraint
@@ -39,11 +39,10 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.history.waiting import roots_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Source
+from ha_report.incident.model import Source, base_name
 from ha_report.incident.nodes.ping_attributes import ping_attributes
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
-from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of
 from ha_report.times import utc
 from ha_report.translation import Phrase

@@ -7,14 +7,13 @@ Source: votequorum(5) of corosync: wait_for_all, which two_node turns on; `are_w
 from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, node_command, set_property, start_cluster, watch
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.impact.booted_nodes import rejoin
+from ha_report.diagnosis.rule import OPEN_CAUSE
 from ha_report.diagnosis.rules.held_back.start_refused import RULE, not_started, stop_of_all
-from ha_report.incident.claim import Claim
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import known_nodes, property_source, serves
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Claim, Finding
 from ha_report.incident.history.last_state import (
     absence_of,
     has_stopped_cluster,

@@ -14,10 +14,9 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.history.intentions import vanished
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import PROMOTED
+from ha_report.incident.model import PROMOTED, base_name
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
-from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of
 from ha_report.translation import Phrase
 

@@ -43,21 +43,19 @@ from ha_report.diagnosis.rules.held_back.stopped_by_hand import (
     unmanaged_running,
 )
 from ha_report.diagnosis.rules.held_back.tickets_and_promotion import waiting
-from ha_report.incident.claim import Claim, Depth, Topic
 from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.constraints import Tie, constraints_on
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Claim, Depth, Finding, Topic
 from ha_report.incident.history.last_state import is_down_now, is_node_up, stopped_everywhere
 from ha_report.incident.history.waiting import roots_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence
+from ha_report.incident.model import Evidence, base_name
 from ha_report.incident.nodes.ping_attributes import nodes_without_ping
 from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.nodes.separated_nodes import lacks_quorum_by_split
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed, some
-from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of, unclean_nodes, warning_of_pcs
 from ha_report.times import utc
 from ha_report.translation import Phrase

@@ -8,11 +8,10 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import cleanup, node_command, set_property, watch
 from ha_report.diagnosis.impact.spare_nodes import active_nodes
 from ha_report.diagnosis.rules.held_back.start_refused import RULE, in_maintenance
-from ha_report.incident.claim import Claim
 from ha_report.incident.configuration import Configuration
 from ha_report.incident.configuration_lookups import FALSE, TRUE, properties_of, property_source
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Claim, Finding
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Evidence, Source

@@ -3,10 +3,9 @@
 from collections.abc import Sequence
 
 from ha_report.diagnosis.advice import watch
-from ha_report.incident.claim import Claim
 from ha_report.incident.configuration_lookups import TRUE, properties_of, property_source
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Claim, Finding
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence

@@ -18,9 +18,8 @@ from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.pasted_text import pasted_text
-from ha_report.incident.model import RUNNING, Evidence, ResourceState
+from ha_report.incident.model import RUNNING, Evidence, ResourceState, base_name
 from ha_report.incident.phrases import listed
-from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import line_of
 from ha_report.translation import Phrase
 

@@ -10,7 +10,6 @@ from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, 
 from ha_report.diagnosis.impact.scheduler_reasons import not_listed, promotion_obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import RULE
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.claim import Claim
 from ha_report.incident.configuration import Constraint
 from ha_report.incident.configuration_lookups import configurations, is_promotable, parents_of, primitives_in
 from ha_report.incident.constraints import (
@@ -23,14 +22,13 @@ from ha_report.incident.constraints import (
     ties,
 )
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Claim, Finding
 from ha_report.incident.history.last_state import is_down_now
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import PROMOTED, UNPROMOTED, ResourceState
+from ha_report.incident.model import PROMOTED, UNPROMOTED, ResourceState, base_name
 from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
-from ha_report.incident.resource_names import base_name
 from ha_report.translation import Phrase
 
 _TICKET = when_used(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")

@@ -15,19 +15,17 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.messages.lone_reports import meaning_of
 from ha_report.diagnosis.subjects import is_unanswered
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.event_lookups import LONGEST, cluster_events, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.incident.history.overtaken import end_of_set_up, has_worked, is_of_set_up, is_overtaken
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clarity, crashed_script, without_traceback
 from ha_report.incident.lines.message_form import bare_message, is_complaint
 from ha_report.incident.lines.pasted_text import pasted_text
-from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.model import Event, Evidence, Source, base_name
 from ha_report.incident.operations.failures import agent_message, failures, lines_of_agent
 from ha_report.incident.operations.reported_failures import events_with_results
 from ha_report.incident.phrases import clean, clock, listed
-from ha_report.incident.resource_names import base_name
 from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.knowledge.base import daemon_symptoms, is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS

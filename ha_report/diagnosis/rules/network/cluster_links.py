@@ -10,11 +10,11 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import LINKS, networking, watch_attributes
 from ha_report.diagnosis.build_finding import joined
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.impact.fenced_nodes import and_fenced, was_fenced
 from ha_report.diagnosis.impact.frozen_nodes import deciding_timeout
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.investigation.network_cards import card_fault
+from ha_report.diagnosis.rule import OPEN_CAUSE
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes

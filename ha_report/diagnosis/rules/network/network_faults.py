@@ -8,18 +8,16 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking, watch, watch_attributes
 from ha_report.diagnosis.build_finding import joined
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.impact.fenced_nodes import and_fenced, was_fenced
 from ha_report.diagnosis.impact.frozen_nodes import WHY_STILL, deciding_timeout, look_at_stall, stood_still
 from ha_report.diagnosis.impact.scheduler_reasons import banning_attribute
 from ha_report.diagnosis.investigation.network_cards import card_fault
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.diagnosis.rules.network.cluster_links import links_down, watched_interfaces
 from ha_report.diagnosis.rules.network.split_brain import separate_clusters
-from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.configuration_lookups import property_source, serves
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.history.downtime import downtime, downtime_from
 from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.incident import Incident

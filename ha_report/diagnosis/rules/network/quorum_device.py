@@ -6,8 +6,7 @@ Sources: corosync-qdevice(8), and the flags and votes of corosync-quorumtool(8).
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import QUORUM, cluster_daemons
-from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part

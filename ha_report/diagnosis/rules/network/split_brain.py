@@ -19,11 +19,9 @@ from ha_report.diagnosis.advice import (
     watch,
 )
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.impact.frozen_nodes import stood_still
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.incident.addresses import ADDRESS_AGENTS
-from ha_report.incident.claim import Claim, Topic
 from ha_report.incident.configuration_lookups import (
     agent_of,
     agent_type,
@@ -33,11 +31,11 @@ from ha_report.incident.configuration_lookups import (
     serves,
 )
 from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.history.last_state import is_down_now, is_stopped_on_all_nodes, stopped_everywhere
 from ha_report.incident.history.stays import doubles_during
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Source
+from ha_report.incident.model import Event, Source, base_name
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.node_views import last_views
 from ha_report.incident.nodes.partitions import Partition, links_lost, partitions, stops_without_quorum
@@ -51,7 +49,6 @@ from ha_report.incident.nodes.separated_nodes import (
 )
 from ha_report.incident.nodes.stalls import paused
 from ha_report.incident.phrases import clock, listed, some
-from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 

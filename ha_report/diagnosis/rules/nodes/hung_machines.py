@@ -15,9 +15,8 @@ from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.diagnosis.rule import Rule
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.claim import Claim
 from ha_report.incident.event_lookups import between, events_of, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.operations.failure import Failure

@@ -10,10 +10,9 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import cluster_daemons, remove_node_entry, watch
 from ha_report.diagnosis.rule import Rule
-from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration_lookups import node_list
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.leftover_nodes import LeftoverNode, leftover_nodes
 from ha_report.incident.status_lines import lines_marking

@@ -7,9 +7,8 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.claim import Claim
 from ha_report.incident.event_lookups import between, events_of, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.nodes.members_left import name_of
 from ha_report.incident.phrases import clock, listed

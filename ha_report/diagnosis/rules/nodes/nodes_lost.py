@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import boot_history, journal, look_for_node, watch
 from ha_report.diagnosis.build_finding import joined
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
 from ha_report.diagnosis.impact.booted_nodes import (
     cause_of_end,
@@ -27,18 +26,17 @@ from ha_report.diagnosis.impact.frozen_nodes import blind_cause, blind_title, de
 from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.hypothesis import Hypothesis
 from ha_report.diagnosis.investigation.network_cards import card_fault
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.diagnosis.rules.nodes.lonely_nodes import cut_off, lonely_nodes
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_nodes
 from ha_report.incident import troubles
-from ha_report.incident.cache import per_incident
-from ha_report.incident.claim import Claim, Depth, Topic
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, quotes, written_by
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part, Topic
 from ha_report.incident.history.boot_ends import BootEnd, Ending, end_of, panic_of
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.present import starts_under_way
-from ha_report.incident.model import Event, Source
+from ha_report.incident.incident import per_incident
+from ha_report.incident.model import Event, Source, base_name
 from ha_report.incident.nodes.daemon_deaths import causing_death
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
@@ -50,7 +48,6 @@ from ha_report.incident.nodes.stalls import Stall, blind_observer, stall_of
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures, failures_between, result_lines
 from ha_report.incident.phrases import clock
-from ha_report.incident.resource_names import base_name
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 

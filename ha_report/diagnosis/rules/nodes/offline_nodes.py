@@ -14,12 +14,11 @@ from ha_report.diagnosis.advice import (
     fencing_history,
     watch,
 )
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.impact.fenced_nodes import until_fenced
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.incident.claim import Claim, Depth
+from ha_report.diagnosis.rule import OPEN_CAUSE
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.present import outside_cluster
 from ha_report.incident.model import Evidence, NodeState, Snapshot

@@ -6,7 +6,6 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import watch
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.impact.booted_nodes import (
     cause_of_end,
     look_outside,
@@ -17,10 +16,9 @@ from ha_report.diagnosis.impact.booted_nodes import (
     who_asked,
 )
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.rule import Rule
-from ha_report.incident.claim import Claim, Depth, Topic
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part, Topic
 from ha_report.incident.history.boot_ends import BootEnd, Ending, boot_ends
 from ha_report.incident.history.last_state import cluster_nodes, state_before
 from ha_report.incident.history.model import AWAY, Membership

@@ -9,17 +9,10 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import cluster_daemons
-from ha_report.diagnosis.build_finding import (
-    Conclusion,
-    clean_up,
-    finding_from,
-    related_failures,
-)
-from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.build_finding import Conclusion, clean_up, finding_from, related_failures
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.rule import Rule
-from ha_report.incident.claim import Claim
-from ha_report.incident.finding import Aspect, Part
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.incident.finding import Aspect, Claim, Part
 from ha_report.incident.lines.message_form import bare_message
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.phrases import listed

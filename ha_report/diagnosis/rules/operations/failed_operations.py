@@ -20,18 +20,16 @@ from ha_report.diagnosis.build_finding import (
     possibly_running,
     related_failures,
 )
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.impact.fenced_nodes import blocked_or_fenced
 from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.diagnosis.rules.operations.silent_answers import meaning_of, steps_of
 from ha_report.diagnosis.rules.operations.simultaneous_failures import failed_alike
 from ha_report.diagnosis.subjects import explained_failures
 from ha_report.incident import troubles
 from ha_report.incident.addresses import is_link_down
-from ha_report.incident.claim import Claim, Depth
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Claim, Depth, Finding
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import answer_text, failure_title, reported_reason, where

@@ -7,10 +7,9 @@ from itertools import takewhile
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import cluster_daemons, system
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
 from ha_report.diagnosis.investigation.explain import explain
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.event_lookups import quotes

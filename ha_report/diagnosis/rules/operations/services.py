@@ -15,11 +15,10 @@ from ha_report.diagnosis.advice import journal, look_closer, networking
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.build_finding import Conclusion, clean_up, finding_from, findings_on, related_failures
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.explained_finding import quotation
 from ha_report.diagnosis.investigation.address_attempts import attempt_of, start_without_nic
 from ha_report.diagnosis.investigation.leads import leads_of, request_to_end
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.addresses import is_address, is_gone, other_stopped, sharing

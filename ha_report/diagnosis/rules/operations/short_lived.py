@@ -10,12 +10,11 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import agent_log, watch
 from ha_report.diagnosis.build_finding import clean_up, joined
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
 from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.addresses import is_address

@@ -9,21 +9,18 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, forget_failures, look_closer, watch
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.impact.consequences import blocked_nodes, held_up, until_clean_up
-from ha_report.diagnosis.rule import Rule
-from ha_report.incident.claim import Depth, Topic
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.incident.configuration_lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.history.present import starts_under_way
-from ha_report.incident.model import Source
+from ha_report.incident.model import Source, base_name
 from ha_report.incident.operations.agent_log import words_in
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.stale_failures import StaleFailure, stale_failures
 from ha_report.incident.phrases import clock, date_and_clock, listed
-from ha_report.incident.resource_names import base_name
 from ha_report.incident.status_lines import lines_marking
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase

@@ -12,24 +12,16 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import kernel_log, look_closer
-from ha_report.diagnosis.build_finding import (
-    Conclusion,
-    clean_up,
-    finding_from,
-    findings_on,
-    related_failures,
-)
-from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.build_finding import Conclusion, clean_up, finding_from, findings_on, related_failures
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.incident.addresses import is_address
 from ha_report.incident.event_lookups import between, events_of, file_rank
 from ha_report.incident.finding import Finding
-from ha_report.incident.model import Event, OcfRc
+from ha_report.incident.model import Event, OcfRc, base_name
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import answer_text, failure_title, reported_reason, where
 from ha_report.incident.operations.failures import is_complete
-from ha_report.incident.resource_names import base_name
 from ha_report.numerals import whole_number
 from ha_report.times import SECOND
 from ha_report.translation import Phrase

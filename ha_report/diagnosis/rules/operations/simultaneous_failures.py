@@ -6,9 +6,9 @@ from collections import defaultdict
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.incident.cache import per_incident
 from ha_report.incident.event_lookups import TimeIndex
 from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.incident import per_incident
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed

@@ -6,8 +6,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import check, look_again, system, watch
-from ha_report.diagnosis.confidence import OPEN_CAUSE
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.incident.addresses import ADDRESS_AGENTS
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of, states_of
 from ha_report.incident.event_lookups import quotes

@@ -11,24 +11,17 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import look_closer, set_timeout, watch_operations
-from ha_report.diagnosis.build_finding import (
-    Conclusion,
-    clean_up,
-    findings_on,
-    related_failures,
-)
-from ha_report.diagnosis.confidence import OPEN_CAUSE
+from ha_report.diagnosis.build_finding import Conclusion, clean_up, findings_on, related_failures
 from ha_report.diagnosis.impact.fenced_nodes import blocked_or_fenced
 from ha_report.diagnosis.investigation.leads import has_given_up, is_stuck, last_progress, leads_of
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.diagnosis.rules.operations.simultaneous_failures import failed_alike
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
-from ha_report.incident.cache import per_incident
-from ha_report.incident.claim import Claim, Depth
 from ha_report.incident.configuration_lookups import resource_of
 from ha_report.incident.event_lookups import between, events_of, quotes, results_of
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part
+from ha_report.incident.incident import per_incident
 from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.operations.agent_log import last_lines, words_in

@@ -6,11 +6,10 @@ from collections.abc import Callable, Iterator, Sequence
 
 from ha_report.diagnosis.rule import Rule
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration import VersionFacts
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence
 from ha_report.incident.nodes.node_network import canonical_form

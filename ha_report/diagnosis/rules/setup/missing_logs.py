@@ -5,9 +5,8 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.rule import Rule
-from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import NOT_IN_BUNDLE, Event, InputFile
 from ha_report.incident.nodes.members_left import other_names

@@ -9,15 +9,13 @@ from ha_report.diagnosis.checks.run import faults_of, in_words
 from ha_report.diagnosis.checks.verdicts import Fault
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.check_result import CheckResult, Level
-from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration_lookups import configurations, primitives_in
-from ha_report.incident.finding import Finding
+from ha_report.incident.finding import Depth, Finding, Topic
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import TIMED_OUT
+from ha_report.incident.model import TIMED_OUT, base_name
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.partitions import partitions
-from ha_report.incident.resource_names import base_name
 
 # Checks by subject and id.  Those whose fault another rule finds as the cause of a failure are left to `audit`.
 _ALWAYS = (

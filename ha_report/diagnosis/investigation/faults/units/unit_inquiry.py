@@ -10,8 +10,8 @@ from ha_report.diagnosis.advice import system, units
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.investigation.statements import Origin
-from ha_report.incident.cache import per_incident
 from ha_report.incident.history.stays import stays_of
+from ha_report.incident.incident import per_incident
 from ha_report.incident.lines.named_things import Message
 from ha_report.incident.lines.system_log import hosts_near, lines_between
 from ha_report.incident.model import Source
