@@ -18,6 +18,7 @@
 #     standby node01 on
 #     failed proxy node02
 #
+# What several incidents of a round share goes into its services.sh, which they read in place of this file.
 # A failed command does not end the script, but a wait in vain does: so end with a wait for what the head claims.
 # The nodes start with an empty /var/log, and with no unit enabled but ssh and the cluster.
 #
@@ -46,6 +47,7 @@
 #   settle [NODE]                   until the cluster is idle, as NODE [node01] sees it; never ends the script
 #   running RESOURCE NODE           until it runs there
 #   failed RESOURCE NODE            until it has failed there
+#   barred RESOURCE NODE            until it may no longer run there: a start failed, or the default threshold is reached
 #   joined NODE                     until node01 sees it online
 #   rebooted NODE BOOT              until it has booted anew; take BOOT=$(boot_id NODE) before
 # Other
@@ -61,8 +63,10 @@ die() { echo "${0##*/}: $*" >&2; exit 1; }
 lab() { "$PROJECT/tests/lab/unitlab" "$@"; }
 ha_report() { "${HA_REPORT:-$PROJECT/.venv/bin/ha-report}" "$@"; }
 collect() {
-    ha_report collect -F "$HALAB_DIR/ssh_config" --from-node node01 "$OUT/$1" </dev/null
-    # The status is not 0 if a node is off, which may be the incident.
+    local node=node01
+    on $node true </dev/null || node=node02
+    ha_report collect -F "$HALAB_DIR/ssh_config" --from-node $node "$OUT/$1" </dev/null
+    # A node that is off may be the incident, so the bundle decides, and not the status.
     [ -s "$OUT/$1.tar.xz" ] || die "no bundle was collected"
 }
 
@@ -156,6 +160,12 @@ await() {
 settle() { on "${1:-node01}" 'sleep 1; timeout 70 crm_resource --wait' </dev/null >/dev/null 2>&1 || true; }
 running() { await "$2" "crm_resource --locate -r $1 | grep -q 'running on: $2'"; }
 failed() { await "$2" "crm_failcount -G -r $1 -N $2 | grep -q 'value=[1-9I]'"; settle "$2"; }
+barred() {
+    local limit
+    limit=$(on "$2" 'crm_attribute --type rsc_defaults -n migration-threshold -G -q -d 1000000' </dev/null)
+    await "$2" "count=\$(crm_failcount -G -q -r $1 -N $2); [ \$count = INFINITY ] || [ \$count -ge $limit ]"
+    settle "$2"
+}
 joined() {
     await node01 "crm_mon -1 --output-as=xml | grep '<node name=.$1' | grep 'online=.true' | grep -q 'pending=.false'"
     settle
