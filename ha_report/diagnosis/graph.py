@@ -119,9 +119,9 @@ def repeats(claims: Claims, rules: Mapping[str, Rule]) -> Iterator[Edge]:
     firsts: dict[tuple[object, ...], int] = {}
     for number, finding in claims.items():
         if rules[finding.rule].repeats and (finding.node or finding.resource):
-            first = firsts.setdefault(
-                (finding.rule, finding.severity, finding.resource, finding.node, finding.claim.over_us is None), number
-            )
+            cause = finding.claim.faulty if finding.claim.topic == Topic.LOST_NODE else None
+            key = finding.rule, finding.severity, finding.resource, finding.node, finding.claim.over_us is None, cause
+            first = firsts.setdefault(key, number)
             if first != number:
                 yield Edge(first, Relation.REPEAT, number)
 
@@ -224,6 +224,8 @@ def _is_error_on_absent_node(incident: Incident, cause: Finding, effect: Finding
     """An event needs a cause that is known to be no later; a state can have one from any time."""
     is_state = effect.time is None or effect.claim.depth == Depth.STATE or effect.claim.topic == Topic.HELD_BACK
     is_in_time = is_state or _seconds_between(cause, effect) >= -_AT_ONCE_S
+    if cause.claim.over_us and (is_state or (effect.time and microseconds(effect.time) > cause.claim.over_us)):
+        return False
     return is_in_time and cause.severity == "error" and cause.node in _absent_nodes(incident, effect)
 
 

@@ -5,15 +5,17 @@ from datetime import datetime, timedelta
 from enum import IntEnum
 from typing import NamedTuple
 
+from ha_report.diagnosis.confidence import rank_of
 from ha_report.diagnosis.rule import Rule, rank_of
-from ha_report.diagnosis.subjects import affected_resources
+from ha_report.diagnosis.subjects import affected_resources, failures_of_each
+from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration_lookups import multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME, cluster_events
 from ha_report.incident.finding import Depth, Finding, Topic
 from ha_report.incident.history.downtime import is_history
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.overtaken import is_quotation_overtaken
-from ha_report.incident.history.present import starts_under_way
+from ha_report.incident.history.present import is_forgotten, starts_under_way
 from ha_report.incident.history.service_state import down_resources, impaired_resources
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import base_name
@@ -77,10 +79,12 @@ def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[s
         if finding.claim.topic == Topic.HELD_BACK and finding.severity == "error"
         for name in finding.claim.resources
     }
-    ranks = {}
-    for number, finding in claims.items():
+    ranks, known = {}, failures(incident)
+    for (number, finding), own in zip(claims.items(), failures_of_each(incident, claims.values()), strict=True):
         rule = rules[finding.rule]
         outage = _outage(incident, finding, rule, restarted, held)
+        if finding.resource and own and all(is_forgotten(incident, known[each]) for each in own):
+            outage = max(outage, Outage.MAY_KEEP_ONE_DOWN)  # the cluster is free to try again
         is_old = is_outdated(incident, finding) or _is_long_before(incident, finding, latest)
         ranks[number] = Rank(
             urgency=Urgency.OUTDATED if is_old else _urgency(incident, finding, rule, outage),

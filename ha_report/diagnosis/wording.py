@@ -15,6 +15,7 @@ from ha_report.diagnosis.rule import OPEN_CAUSE, with_shown_confidence
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Aspect, Depth, Finding, Part, Topic
+from ha_report.incident.history.last_state import is_down_now
 from ha_report.incident.history.listing import last_status
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_form import Weight, is_mentioned
@@ -47,11 +48,29 @@ def findings_in_words(
         findings.append(with_misspelt_node(incident, _with_cause(finding, causes.get(number))))
     for addition in (_with_card_fault, _with_planned_fencing, _with_lost_quorum):
         _add_once(incident, findings, addition)
+    if findings:
+        findings[0] = findings[0]._replace(parts=(*findings[0].parts, *_on_other_nodes(incident, findings)))
     if findings and findings[0].confidence != "certain":
         findings[0] = findings[0]._replace(
             parts=(*findings[0].parts, *islice(_stray_errors(incident, findings), _QUOTED))
         )
     return [_finished(incident, with_changes(incident, finding)) for finding in findings]
+
+
+def _on_other_nodes(incident: Incident, findings: Sequence[Finding]) -> Iterator[Part]:
+    """Yield the other causes for which the resource of the first finding is down: each node can have its own."""
+    first, nodes = findings[0], {findings[0].node}
+    for other in findings[1:] if first.resource and first.claim.faulty else ():
+        is_own = other.resource == first.resource and other.claim.faulty not in (None, first.claim.faulty)
+        if (
+            is_own
+            and other.node not in nodes
+            and not other.claim.over_us
+            and is_down_now(incident, other.resource or "")
+        ):
+            nodes.add(other.node)
+            sentence = Phrase("There is a second cause: {why}.", why=other.title)
+            yield Part(Aspect.IMPACT, sentence, other.evidence[:1])
 
 
 def _stray_errors(incident: Incident, findings: Sequence[Finding]) -> Iterator[Part]:

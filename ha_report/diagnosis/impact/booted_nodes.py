@@ -2,12 +2,12 @@
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import cluster_daemons, start_cluster, system
+from ha_report.diagnosis.advice import boot_history, cluster_daemons, journal, start_cluster, system
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.history.boot_ends import BootEnd, Ending, Request
-from ha_report.incident.history.present import Outside, outside_cluster
+from ha_report.incident.history.present import Outside, outside_cluster, rejoined_after_boot
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.boots import Boot
@@ -45,7 +45,7 @@ def cause_of_panic(node: str, panic: Panic) -> Hypothesis:
         )
         fix = (step,)
     clause = Phrase("its kernel panicked ({reason})", reason=panic.reason)
-    return Hypothesis(Basis.RULE, "certain", clause, cause, sources=panic.sources, fix=fix)
+    return Hypothesis(Basis.RULE, "certain", clause, cause, sources=panic.sources, fix=fix, thing=panic.reason)
 
 
 def _of_watchdog(end: BootEnd) -> Hypothesis:
@@ -59,7 +59,8 @@ def _of_watchdog(end: BootEnd) -> Hypothesis:
         clause = Phrase("{why}, so the watchdog of sbd reset the machine", why=_OF_CLUSTER[end.lacked[0]])
         cause = Phrase("Without a readable disk, sbd keeps a node alive only while the cluster there is healthy.")
     sources = tuple(Source(each.file, each.line) for each in end.sources)
-    return Hypothesis(Basis.RULE, "certain" if end.is_stated else "likely", clause, cause, sources=sources, fix=fix)
+    confidence = "certain" if end.is_stated else "likely"
+    return Hypothesis(Basis.RULE, confidence, clause, cause, sources=sources, fix=fix, thing=f"sbd {end.lacked[0]}")
 
 
 def _after_watchdog(end: BootEnd) -> Iterator[str]:
@@ -88,13 +89,27 @@ def silent_end(incident: Incident, end: BootEnd) -> Iterator[Part]:
     yield Part(Aspect.OPEN, Phrase("These files have no crash dump. A freeze or a loss of power leaves none."))
 
 
-def look_outside(node: str) -> str:
-    """Return the step for a machine whose own logs have been read, and say nothing."""
-    return Phrase(
+def look_outside(incident: Incident, end: BootEnd) -> Iterator[str]:
+    """Yield the steps for a machine that went down without a word, or whose last lines are not in the files."""
+    node = end.boot.node
+    if end.how is Ending.UNKNOWN:
+        yield from find_out(incident, node, end.time_us)
+        return
+    yield Phrase(
         "The logs of {node} do not show the reason. Check the event log of its BMC or hypervisor, and its console."
         " Set up kdump to catch a panic next time.",
         node=node,
     )
+
+
+def find_out(incident: Incident, node: str, time_us: int) -> Iterator[str]:
+    """Yield how to read what a machine logged before it went down."""
+    yield Phrase(
+        "Find out what happened to {node} just before {time}: power, hardware, kernel, hypervisor or network:",
+        node=node,
+        time=clock(time_us),
+    )
+    yield from (boot_history(incident).on(node), journal(incident, time_us).on(node))
 
 
 def who_asked(request: Request) -> Iterator[Part]:
@@ -128,10 +143,10 @@ def not_enabled(outside: Outside) -> Phrase:
     )
 
 
-def rejoin(incident: Incident, node: str) -> Iterator[str]:
-    """Yield how to bring a node that is up into the cluster, now and after each boot; nothing if it is not outside."""
+def rejoin(incident: Incident, node: str, left_us: int | None = None) -> Iterator[str]:
+    """Yield how to bring a node that is up into the cluster, now and after each boot, if it is outside since it left."""
     outside = outside_cluster(incident, node)
-    if outside is None or outside.is_refused:
+    if outside is None or outside.is_refused or rejoined_after_boot(incident, node, left_us):
         return
     for unit in (unit for unit in outside.disabled if unit.state == "masked"):
         yield Phrase("If {unit} is no longer meant to be masked, unmask it:", unit=unit.name)

@@ -70,8 +70,25 @@ def _logged(incident: Incident) -> Iterator[_Change]:
         if event.time_us is not None and event.resource:
             is_stop = (event.value or "").lower() == "stopped"
             what = REMOVED if event.kind == "resource-deleted" else DISABLED if is_stop else None
-            source = Source(event.file, event.line)
-            yield from (_Change(event.time_us, name, what, source) for name in primitives_in(incident, event.resource))
+            source, names = Source(event.file, event.line), primitives_in(incident, event.resource)
+            if what == REMOVED and names == [event.resource]:  # no configuration has it any longer
+                names += _added_with(incident).get(event.resource, ())
+            yield from (_Change(event.time_us, name, what, source) for name in names)
+
+
+@per_incident
+def _added_with(incident: Incident) -> dict[str | None, list[str]]:
+    """Return the primitives with which each group or clone was added: their lines follow its line, without a path."""
+    members: dict[str | None, list[str]] = {}
+    current: dict[str, list[str]] = {}
+    for event in sorted(events_of(incident, "parent-added", "resource-added"), key=lambda each: (each.file, each.line)):
+        if event.kind == "parent-added":
+            members[event.resource] = current[event.file] = []
+        elif "/cib/" in event.text:
+            current.pop(event.file, None)
+        else:
+            current.get(event.file, []).append(event.resource or "")
+    return members
 
 
 def _shown(incident: Incident, names: set[str]) -> Iterator[_Change]:

@@ -17,7 +17,7 @@ from ha_report.incident.history.stays import next_start
 from ha_report.incident.history.weak_services import flapping_services
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, FailCount, FailedOperation, base_name
-from ha_report.incident.nodes.boots import Boot, boots_by_node
+from ha_report.incident.nodes.boots import Boot, boots_by_node, next_boot
 from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.nodes.sbd_slots import held_slots, sbd_refuses
@@ -119,6 +119,14 @@ def has_returned(incident: Incident, node: str, time_us: int | None) -> bool:
     """Say whether a node has joined the cluster anew since a time, so that nothing waits for it any longer."""
     member = membership_after(incident, node, time_us)
     return member is not None and (member.begin_us or 0) > (time_us or 0)
+
+
+def rejoined_after_boot(incident: Incident, node: str | None, time_us: int | None) -> int | None:
+    """Return when a node that is away at the end was a member again, after the first boot since a time."""
+    boot = next_boot(incident, node, time_us) if node and time_us and not is_node_up(incident, node) else None
+    periods = history_of(incident).nodes.get(boot.node, ()) if boot else ()
+    begins = (period.begin_us or 0 for period in periods if period.state == Membership.ONLINE)
+    return next((begin_us for begin_us in begins if boot and begin_us > boot.time_us), None)
 
 
 class Outside(NamedTuple):

@@ -9,12 +9,14 @@ import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.diagnosis.advice import repair_file_system, system
+from ha_report.diagnosis.advice import repair_file_system, storage, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.of_the_system import OF_STORAGE
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import agent_type, resource_of
 from ha_report.incident.constraints import tied_to
-from ha_report.incident.event_lookups import between, events_of
+from ha_report.incident.event_lookups import END_OF_TIME, between, events_of
+from ha_report.incident.finding import Part
 from ha_report.incident.incident import per_incident
 from ha_report.incident.lines.named_things import Error
 from ha_report.incident.model import Event, Source
@@ -33,6 +35,8 @@ _OF_DEVICE = when_used(r"(?i)input/output error|\bI/O error|\bEIO\b|structure ne
 _LSBLK = when_used(r"([ |`│├└─-]*)(\w[\w.+-]*) +\d+:(\d+) +[01] +\S+ +[01] +(\w+)")
 _PVS = when_used(r" +/dev/(?:mapper/)?(\S+) +(\S+) +lvm2 ")
 _DRBD = when_used(r'\b(device|disk)\s+"?(?:/dev/(?:mapper/)?|minor\s+)([\w/.+-]+)"?[^;]*;')
+_RESOURCE = when_used(r'\s*resource\s+"?([\w.-]+)')
+_THREAD = when_used(r"jbd2/(.+)-\d+|xfs[a-z-]+/(.+)")
 _MOST_LINES = 2000
 _DEVICE_MAPPER = ("lvm", "mpath", "crypt", "dm")
 
@@ -46,20 +50,68 @@ class Layer(NamedTuple):
 
 
 def storage_faults(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the file system of the resource, if the kernel had reported an error on it or on a device below it."""
+    """Yield the file system of the resource, if the kernel had reported trouble with it or with a device below it."""
     trouble = inquiry.trouble
     if trouble.period is None:
         return
     begin_us = min(inquiry.worked_us or trouble.period.begin_us - _BEFORE, trouble.period.begin_us)
-    events = between(events_of(inquiry.incident, "disk-error"), begin_us, trouble.period.end_us + SECOND)
-    errors = [event for event in events if event.writer == inquiry.node]
-    for resource in _file_systems(inquiry) if errors else ():
-        device = resource.parameters.get("device", "")
-        stack = _stack(inquiry.incident, inquiry.node, device)
+    events = between(events_of(inquiry.incident, *OF_STORAGE), begin_us, trouble.period.end_us + SECOND)
+    own = [event for event in events if event.writer == inquiry.node]
+    errors = [event for event in own if event.kind == "disk-error"]
+    for resource in _file_systems(inquiry) if own else ():
+        stack = _stack(inquiry.incident, inquiry.node, resource.parameters.get("device", ""))
         ended = next((event for event in errors if _file_system_of(event) in stack), None)
         failed = next((event for event in errors if _disk_of(event, stack)), None)
         if ended or failed:
             yield _fault(inquiry, resource, stack, failed, ended)
+        if trouble.timed_out:
+            yield from _hanging(inquiry, resource, stack, own)
+
+
+def _hanging(
+    inquiry: Inquiry, resource: ConfiguredResource, stack: dict[str, Source | None], events: list[Event]
+) -> Iterator[Fault]:
+    """Yield that DRBD had suspended the I/O of a file system, or that the kernel's threads for it were blocked."""
+    states = [
+        each for each in events if each.kind == "drbd-suspended" and {each.reason, f"drbd {each.reason}"} & stack.keys()
+    ]
+    suspended = [each for each in states[-1:] if each.value not in ("0", "no")]
+    recent = between(events, (inquiry.trouble.time_us or 0) - _BEFORE, END_OF_TIME)
+    tasks = (each for each in recent if each.kind == "task-blocked")
+    blocked = [
+        each for each in tasks if (match := _THREAD.fullmatch(each.reason or "")) and (match[1] or match[2]) in stack
+    ]
+    if not (suspended or blocked):
+        return
+    words = {"device": resource.parameters.get("device", ""), "node": inquiry.node}
+    if suspended:
+        title = Phrase("DRBD had suspended the I/O to {device}", **words)
+        step = Phrase(
+            "DRBD does that on request (drbdadm suspend-io), or until it has quorum or its peer is fenced. Check its state on {node}:",
+            **words,
+        )
+        fix = inquiry.here(step, storage.DRBD_STATE)
+    else:
+        title = Phrase("the I/O to {device} was hanging", **words)
+        step = Phrase("On {node}, look at the disk and the paths to it:", **words)
+        fix = inquiry.here(step, system.DISKS, system.DISK_PATHS)
+    parts = [_logged(inquiry, event) for event in (*suspended, *blocked[:1])]
+    parts.append(
+        inquiry.fact(Phrase("A process that waits for I/O cannot be killed, so a longer timeout does not help."))
+    )
+    yield Fault(
+        Bearing.PROVED if blocked or resource.id == inquiry.resource else Bearing.NAMED,
+        words["device"],
+        title,
+        tuple(parts),
+        fix,
+        kind="storage",
+    )
+
+
+def _logged(inquiry: Inquiry, event: Event) -> Part:
+    sentence = Phrase("At {time} the kernel logged: {words}.", time=clock(event.time_us), words=event.text.rstrip(". "))
+    return inquiry.fact(sentence, Source(event.file, event.line))
 
 
 def _file_systems(inquiry: Inquiry) -> list[ConfiguredResource]:
@@ -107,6 +159,7 @@ def _layers(incident: Incident, node: str) -> list[Layer]:
     found: list[Layer] = []
     above: list[tuple[int, str]] = []
     drbd: dict[str, str] = {}
+    resource = "drbd"
     files = (each.path for each in incident.inputs if each.node == node)
     for file in (path for path in files if path.endswith(("/disks.txt", "/drbd.conf", "/lsblk"))):
         for line in incident.quotes.around(Source(file, 1), 0, _MOST_LINES):
@@ -117,10 +170,13 @@ def _layers(incident: Incident, node: str) -> list[Layer]:
                 found += [Layer(row[2], f"dm-{row[3]}", source)] if row[4] in _DEVICE_MAPPER else []
             elif row := _PVS.match(line.text):
                 found.append(Layer(f"{row[2]}/", row[1], source))
+            elif row := _RESOURCE.match(line.text):
+                resource = f"drbd {row[1]}"
             for key, name in _DRBD.findall(line.text.partition("#")[0]):
                 drbd[key] = f"drbd{name}" if name.isdecimal() else _kernel_name(name)
                 if drbd.keys() == {"device", "disk"}:
-                    found.append(Layer(drbd.pop("device"), drbd.pop("disk"), source))
+                    device = drbd.pop("device")
+                    found += [Layer(device, drbd.pop("disk"), source), Layer(device, resource, source)]
     return found
 
 
@@ -144,14 +200,7 @@ def _fault(
             if ended
             else Phrase("the disk {disk} below {folder} had I/O errors", **words)
         )
-    parts = [
-        inquiry.fact(
-            Phrase("At {time} the kernel logged: {words}.", time=clock(event.time_us), words=event.text.rstrip(".")),
-            Source(event.file, event.line),
-        )
-        for event in (failed, ended)
-        if event
-    ]
+    parts = [_logged(inquiry, event) for event in (failed, ended) if event]
     mounts = Phrase("{provider} mounts {device} on {folder}.", **words)
     if disk and disk != device.removeprefix("/dev/"):
         mounts = Phrase("{provider} mounts {device} on {folder}, and {device} lies on {disk}.", **words)

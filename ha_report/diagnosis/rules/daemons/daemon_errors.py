@@ -19,7 +19,8 @@ from ha_report.incident import troubles
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.history.overtaken import end_of_set_up, is_of_set_up
-from ha_report.incident.history.present import membership_after
+from ha_report.incident.history.present import membership_after, rejoined_after_boot
+from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Evidence, Source, base_name
 from ha_report.incident.nodes.partitions import partitions
@@ -55,6 +56,8 @@ def _by_membership(incident: Incident, problem: DaemonProblem, finding: Finding)
     """Return a finding as over if its node is a member again; as a notice if it never left, or was only held up."""
     first, down = problem.events[0], problem.symptom.down
     member = membership_after(incident, problem.node, problem.last_us)
+    if down != FAULT and (back_us := rejoined_after_boot(incident, problem.node, problem.last_us)):
+        return finding._replace(claim=finding.claim._replace(over_us=back_us))
     if member is None or not (down == NODE_DOWN or (down == DAEMON_DOWN and first.program in _OF_MEMBERS)):
         return finding
     has_stayed = down == DAEMON_DOWN and (member.begin_us or END_OF_TIME) < (first.time_us or 0)

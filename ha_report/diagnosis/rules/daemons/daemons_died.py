@@ -14,9 +14,11 @@ from ha_report.diagnosis.impact.fenced_nodes import was_fenced
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.claim import Claim
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.history.present import rejoined_after_boot
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, base_name
 from ha_report.incident.nodes.daemon_deaths import COROSYNC, deaths, departures_caused_by
@@ -94,7 +96,7 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
         node=node,
         time=utc(first.time_us),
         evidence=joined(
-            quotes(incident, [*events[:3], *again[:3], *hung, *_broken_connections(incident, first)]),
+            quotes(incident, [*events[:3], *again[:3], *hung[:1], *hung[-1:], *_broken_connections(incident, first)]),
             *(part.proof for part in impact),
         ),
         remedy=(
@@ -106,6 +108,7 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
             kernel_log(incident, "", events[0].time_us),
         ),
         verify=(watch(incident),),
+        claim=Claim(over_us=rejoined_after_boot(incident, node, events[-1].time_us)),
     )
 
 
@@ -118,7 +121,7 @@ def _cause(node: str | None, daemon: str, again: list[Event], hung: list[Event])
         )
     if any(event.kind == "oom-kill" for event in again):
         yield Phrase("The kernel killed it because the machine ran out of memory.")
-    for event in hung:
+    for event in hung[:1]:
         yield Phrase(
             "{daemon} had not responded since {time}, so pacemakerd killed it. It hung, or the machine was frozen.",
             daemon=daemon,
@@ -147,10 +150,10 @@ def _impact(incident: Incident, node: str | None, daemon: str, died: list[Event]
 
 
 def _hung(incident: Incident, node: str | None, daemon: str, death: Event) -> list[Event]:
-    """Return the first line that the daemon did not answer before its death: pacemakerd then kills it."""
+    """Return the lines that the daemon did not answer before its death: pacemakerd then kills it."""
     end = death.time_us or 0
     near = between(events_of(incident, "daemon-hung"), end - _HUNG, end)
-    return [event for event in near if event.writer == node and event.value == daemon][:1]
+    return [event for event in near if event.writer == node and event.value == daemon]
 
 
 def _broken_connections(incident: Incident, death: Event) -> list[Event]:

@@ -38,9 +38,9 @@ def daemon_unanswering(incident: Incident) -> Iterator[Finding]:
         slow = tuple(f"{node.name}/{name}" for name in node.unanswered)
         if any(snapshot.nodes and snapshot.file.endswith(slow) for snapshot in incident.snapshots):
             continue  # a command that ran out of time had its answer: the host is slow
-        for daemon, beginnings in _ITEMS.items():
-            if items := [name for name in node.unanswered if name.startswith(beginnings)]:
-                yield _unanswering_finding(incident, node, daemon, items)
+        hung = {daemon: [name for name in node.unanswered if name.startswith(each)] for daemon, each in _ITEMS.items()}
+        if daemons := [daemon for daemon, items in hung.items() if items]:
+            yield _unanswering_finding(incident, node, daemons, [name for items in hung.values() for name in items])
 
 
 def _frozen_daemons(incident: Incident) -> Iterator[Finding]:
@@ -72,16 +72,22 @@ def _frozen_finding(incident: Incident, node: str | None, process: RunningProces
     )
 
 
-def _unanswering_finding(incident: Incident, node: CollectedNode, daemon: str, items: list[str]) -> Finding:
+def _unanswering_finding(incident: Incident, node: CollectedNode, daemons: list[str], items: list[str]) -> Finding:
     lines = [
-        event for event in events_of(incident, "daemon-hung") if event.writer == node.name and event.value == daemon
+        event for event in events_of(incident, "daemon-hung") if event.writer == node.name and event.value in daemons
     ]
     waits = Part(Aspect.IMPACT, Phrase("The node is still a member, so the cluster may wait for it."))
     return Finding(
         rule="daemon-unanswering",
         severity="error",
         confidence=OPEN_CAUSE if lines else "likely",
-        title=Phrase("{daemon} is not responding on {node}: commands that need it hang", daemon=daemon, node=node.name),
+        title=Phrase.counted(
+            "{daemon} is not responding on {node}: commands that need it hang",
+            "{daemon} are not responding on {node}: commands that need them hang",
+            len(daemons),
+            daemon=listed(daemons),
+            node=node.name,
+        ),
         cause=Phrase("While the logs were being collected, these commands timed out: {items}.", items=listed(items)),
         parts=(
             Part(Aspect.OPEN, Phrase("The daemon is hung, or the host is overloaded.")),

@@ -15,7 +15,7 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.subjects import is_unanswered
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
-from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.configuration_lookups import collected_nodes, configurations
 from ha_report.incident.event_lookups import cluster_events, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.overtaken import (
@@ -71,7 +71,7 @@ def meaning_of(incident: Incident, event: Event) -> Finding | None:
 
 
 def _stands(incident: Incident, event: Event) -> bool:
-    if is_of_set_up(event.time_us, end_of_set_up(incident)):
+    if is_of_set_up(event.time_us, end_of_set_up(incident)) or (event.time_us is None and collected_nodes(incident)):
         return False
     if is_about_other_unit(incident, event.program, event.text) and not _is_all_there_is(incident, event):
         return False

@@ -91,7 +91,8 @@ def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
             lines.setdefault(pair, (request, done))
     for (dc, node), of_pair in differences.items():
         middle = median(of_pair)
-        if len(of_pair) >= _LEAST and abs(middle) > _SKEW:
+        is_ahead = min(of_pair) > _LIMIT_S * SECOND and min(differences.get((node, dc), [0])) <= 0  # or only slow
+        if len(of_pair) >= _LEAST and (middle < -_SKEW or is_ahead):
             clocks = {"node": node, "dc": dc, "seconds": f"{abs(middle) / SECOND:.0f}"}
             yield Finding(
                 rule="clock-skew",

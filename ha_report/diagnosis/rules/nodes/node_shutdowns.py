@@ -16,6 +16,7 @@ from ha_report.incident.history.boot_ends import boot_after, shutdown_between
 from ha_report.incident.history.downtime import downtime_after_leaving
 from ha_report.incident.history.model import Membership
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.present import has_returned
 from ha_report.incident.nodes.daemon_deaths import stops_under_pacemaker
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.phrases import clock, listed
@@ -77,6 +78,7 @@ def _shut(incident: Incident, departure: Departure) -> Finding:
     title = Phrase("{node} was shut down cleanly at {time}", **words)
     if request and request.is_reboot:
         title = Phrase("{node} was rebooted cleanly at {time}", **words)
+    is_back = departure.back_us is not None or has_returned(incident, node, departure.time_us)
     start = (
         Phrase("Nothing failed. To bring {node} back, start the cluster there:", node=node),
         start_cluster(incident).on(node),
@@ -98,7 +100,7 @@ def _shut(incident: Incident, departure: Departure) -> Finding:
         node=node,
         time=utc(departure.proof[0].time_us),
         evidence=quotes(incident, [*(request.sources if request else ()), *departure.proof[:4], departure.reports[0]]),
-        remedy=tuple(rejoin(incident, node)) or start,
+        remedy=() if is_back else tuple(rejoin(incident, node)) or start,
         verify=(watch(incident),),
     )
 

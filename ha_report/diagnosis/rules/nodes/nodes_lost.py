@@ -10,12 +10,13 @@ from collections.abc import Iterator
 from functools import partial
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import boot_history, journal, look_for_node, watch
+from ha_report.diagnosis.advice import look_for_node, watch
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
 from ha_report.diagnosis.impact.booted_nodes import (
     cause_of_end,
     cause_of_panic,
+    find_out,
     look_outside,
     rejoin,
     silent_end,
@@ -34,7 +35,7 @@ from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, qu
 from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part, Topic
 from ha_report.incident.history.boot_ends import BootEnd, Ending, end_of, panic_of
 from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.history.present import starts_under_way
+from ha_report.incident.history.present import rejoined_after_boot, starts_under_way
 from ha_report.incident.incident import per_incident
 from ha_report.incident.model import Event, Source, base_name
 from ha_report.incident.nodes.daemon_deaths import causing_death
@@ -139,6 +140,8 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
         claim=Claim(
             depth=Depth.CAUSE if fault or blind or corosync or departure.kind == "left" else Depth.FAILURE,
             resources=_to_be_moved(incident, departure),
+            faulty=own.thing if own else None,
+            over_us=rejoined_after_boot(incident, departure.node, departure.time_us),
             includes_quorum=_lost_quorum(incident, departure) is not None,
         ),
     )
@@ -189,19 +192,12 @@ def _steps(
         *(() if end or is_node_up(incident, node) else look_for_node(incident, node, observer, fenced=is_fenced)),
         *(look_at_stall(incident, blind.node, blind.seconds) if blind else ()),
     )
-    if own or _is_silent(departure, end):
-        return *first, *(own.fix if own else [look_outside(node)]), *rejoin(incident, node)
-    return (
-        *first,
-        Phrase(
-            "Find out what happened to {node} just before {time}: power, hardware, kernel, hypervisor or network:",
-            node=node,
-            time=clock(departure.time_us),
-        ),
-        boot_history(incident).on(node),
-        journal(incident, departure.time_us).on(node),
-        *rejoin(incident, node),
+    unknown = (
+        look_outside(incident, end)
+        if end and _is_silent(departure, end)
+        else find_out(incident, node, departure.time_us)
     )
+    return *first, *(own.fix if own else unknown), *rejoin(incident, node, departure.time_us)
 
 
 def _lost_title(incident: Incident, departure: Departure, fault: str | None) -> Phrase:
@@ -292,7 +288,7 @@ def _fenced(incident: Incident, departure: Departure) -> Finding:
             Phrase("If this was intended, there is nothing to do.")
             if by_hand
             else Phrase("Fix the problem that the cluster reports on {node}.", node=departure.node),
-            *rejoin(incident, departure.node),
+            *rejoin(incident, departure.node, departure.time_us),
         ),
         verify=(watch(incident),),
     )

@@ -22,7 +22,7 @@ from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part, Topi
 from ha_report.incident.history.boot_ends import BootEnd, Ending, boot_ends
 from ha_report.incident.history.last_state import cluster_nodes, state_before
 from ha_report.incident.history.model import AWAY, Membership
-from ha_report.incident.history.present import Outside, outside_cluster
+from ha_report.incident.history.present import Outside, outside_cluster, rejoined_after_boot
 from ha_report.incident.history.service_state import down_resources
 from ha_report.incident.nodes.daemon_deaths import causing_death
 from ha_report.incident.phrases import clock
@@ -69,7 +69,7 @@ def _requested(incident: Incident, end: BootEnd) -> Finding:
 
 
 def _went_down(incident: Incident, end: BootEnd, severity: str) -> Finding:
-    node, cause = end.boot.node, cause_of_end(end)
+    node, cause, outside = end.boot.node, cause_of_end(end), outside_cluster(incident, end.boot.node)
     words = {"node": node, "time": clock(end.boot.time_us)}
     if cause:
         title = Phrase("{node} rebooted at {time}: {fault}", fault=cause.clause, **words)
@@ -83,19 +83,21 @@ def _went_down(incident: Incident, end: BootEnd, severity: str) -> Finding:
         confidence=cause.confidence if cause else OPEN_CAUSE,
         title=title,
         cause=cause.cause if cause else "",
-        parts=(*(() if cause else silent_end(incident, end)), *_outside(incident, end)),
+        parts=(
+            *(() if cause else silent_end(incident, end)),
+            *([what_followed(incident, end.boot)] if outside and outside.boot == end.boot else ()),
+        ),
         node=node,
         time=utc(end.time_us),
         evidence=quotes(incident, [*end.sources, end.boot.source]),
-        remedy=(*(cause.fix if cause else [look_outside(node)]), *rejoin(incident, node)),
+        remedy=(*(cause.fix if cause else look_outside(incident, end)), *rejoin(incident, node, end.boot.time_us)),
         verify=(watch(incident),),
-        claim=Claim(depth=Depth.CAUSE if cause else Depth.FAILURE),
+        claim=Claim(
+            depth=Depth.CAUSE if cause else Depth.FAILURE,
+            faulty=cause.thing if cause else None,
+            over_us=rejoined_after_boot(incident, node, end.boot.time_us),
+        ),
     )
-
-
-def _outside(incident: Incident, end: BootEnd) -> Iterator[Part]:
-    if outside_cluster(incident, end.boot.node):
-        yield what_followed(incident, end.boot)
 
 
 def node_outside(incident: Incident) -> Iterator[Finding]:

@@ -19,6 +19,7 @@ from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
     is_on,
     journal_of,
 )
+from ha_report.incident.finding import Part
 from ha_report.incident.lines.message_form import clause_of, is_complaint
 from ha_report.incident.lines.named_things import Message
 from ha_report.incident.nodes.node_system import system_of
@@ -162,8 +163,35 @@ def still_queued(case: UnitInquiry) -> Fault | None:
     fault = case.fault(
         bearing, Phrase("systemd was still waiting for the units that it depends on"), setting, (step,), parts, OF_RUN
     )
-    waiting = inquiry.fact(Phrase("These were still starting: {units}.", **words))
+    waiting = inquiry.fact(Phrase("These were still starting on {node}: {units}.", node=case.node, **words))
     return fault._replace(thing=case.unit.name, parts=(waiting, *fault.parts))
+
+
+def cancelled(case: UnitInquiry) -> Fault | None:
+    """Return that another job took the place of the cluster's start, with what asked for it."""
+    trouble = case.inquiry.trouble
+    said = case.said(r"/start (?:failed with result '|finished, result=)canceled")
+    if trouble.operation != "start" or not (said or any("result 'canceled'" in each for each in trouble.reasons)):
+        return None
+    name = re.escape(case.unit.name.removesuffix(".service"))
+    asked = first_match(
+        rf"COMMAND=\S*(systemctl .*\b(?:stop|restart|isolate)\b.*\b{name}\b.*)|^(System is \w.*)", case.journal
+    )
+    title = Phrase("another job of systemd canceled the start")
+    why = Phrase("A stop replaces a start that has not finished. The service itself did not fail.")
+    parts = [case.inquiry.fact(why, said[1].source if said else None), *([_logged(case, asked[1])] if asked else [])]
+    step = Phrase(
+        "Stop and start {resource} only through the cluster, or put it into maintenance first.",
+        resource=case.inquiry.resource,
+    )
+    return case.fault(
+        Bearing.PROVED if asked else Bearing.NAMED, title, None, (step,) if asked else case.read_log(), parts
+    )
+
+
+def _logged(case: UnitInquiry, line: JournalLine, *more: JournalLine) -> Part:
+    sentence = Phrase("At that time the log says: {line}.", line=line.words.rstrip("."))
+    return case.inquiry.fact(sentence, *(each.source for each in (line, *more)))
 
 
 def stopped_by_systemd(case: UnitInquiry) -> Fault | None:
@@ -185,15 +213,10 @@ def stopped_by_systemd(case: UnitInquiry) -> Fault | None:
             if other and (setting := _tie(case, unit, *names)):
                 words = {"unit": unit, "setting": setting.text, "resource": inquiry.resource}
                 title = Phrase("systemd stopped it because of {setting}", **words)
-                why = inquiry.fact(
-                    Phrase("At that time the log says: {line}.", line=other[1].words.rstrip(".")),
-                    other[1].source,
-                    stop.source,
-                )
                 step = Phrase(
                     "Put {resource} into maintenance before you start or stop {unit}, or remove that tie.", **words
                 )
-                return case.fault(Bearing.PROVED, title, setting, (step,), [why], OF_RUN)
+                return case.fault(Bearing.PROVED, title, setting, (step,), [_logged(case, other[1], stop)], OF_RUN)
     for change in system_of(inquiry.incident, case.node).package_changes:
         if abs((change.time_us or 0) - stop.time_us) <= _UPGRADE and trouble.speakers & {
             *re.split(r"[-\d.]+", change.package)

@@ -53,7 +53,9 @@ def out_of_memory(case: UnitInquiry) -> Fault | None:
     setting = setting if owner == case.unit.name else None
     usage = first_match(r"memory: usage \d+kB, limit (\d{1,15})kB", kernel)
     size = int(usage[0][1]) // 1024 if usage else None
-    limit = setting.text if setting else f"{size} MiB" if size else None
+    limit = f"{size} MiB" if size else None
+    if setting:  # systemctl set-property writes bytes
+        limit = f"{setting.name}={size}M" if size and setting.value == str(size * 2**20) else setting.text
     words = {"unit": owner, "limit": limit, "node": case.node}
     title = Phrase("the kernel killed it at the memory limit of {unit} ({limit|MemoryMax=})", **words)
     why = Phrase("{node} itself had not run out of memory.", **words)

@@ -21,6 +21,7 @@ _OF_THE_NODE = (needs.environment_file, needs.failed_step, needs.skipped)
 _OF_THE_RUN = (
     results.out_of_memory,
     others.failed_dependency,
+    others.cancelled,
     results.time_limit,
     results.not_ready,
     results.slow_stop,
