@@ -22,6 +22,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.lines.named_things import Message
 from ha_report.incident.model import base_name
 from ha_report.incident.nodes.node_paths import from_the_top
+from ha_report.incident.nodes.lost_nodes import tells_loss_of_node
 from ha_report.incident.operations.failures import failures
 from ha_report.knowledge.base import daemon_symptoms, links
 from ha_report.times import microseconds
@@ -240,6 +241,11 @@ def _is_right_after_on_its_node(incident: Incident, cause: Finding, effect: Find
     return 0 <= _seconds_between(cause, effect) <= _CLOCKS_S and cause.node in affected_nodes(incident, effect)
 
 
+def _led_to_its_fencing(incident: Incident, cause: Finding, effect: Finding) -> bool:
+    is_soon = cause.node == effect.node and 0 <= _seconds_between(cause, effect) <= _TOGETHER_S
+    return is_soon and tells_loss_of_node(incident, cause)
+
+
 def _is_timeout_after_error(incident: Incident, cause: Finding, effect: Finding) -> bool:
     is_soon = (
         cause.severity == "error" and cause.node == effect.node and 0 <= _seconds_between(cause, effect) <= _TOGETHER_S
@@ -264,5 +270,6 @@ TESTS: dict[str, Callable[[Incident, Finding, Finding], bool]] = {
     "about_unexplained_resource": _is_about_unexplained_resource,
     "right_after_on_its_node": _is_right_after_on_its_node,
     "unexplained_later_on_its_node": _is_unexplained_later_on_its_node,
+    "led_to_its_fencing": _led_to_its_fencing,
     "timeout_after_error": _is_timeout_after_error,
 }

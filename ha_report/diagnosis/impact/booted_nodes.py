@@ -156,6 +156,6 @@ def rejoin(incident: Incident, node: str, left_us: int | None = None) -> Iterato
         yield from (command.on(node) for command in (cluster_daemons.CLUSTER_SERVICES, cluster_daemons.CLUSTER_LOG))
     yield Phrase("Start the cluster on {nodes}:", nodes=node)
     yield start_cluster(incident).on(node)
-    if outside.disabled:
+    if any(unit.state == "disabled" for unit in outside.disabled):
         yield Phrase("If {node} should rejoin by itself after a boot, enable the cluster there:", node=node)
         yield cluster_daemons.START_AT_BOOT.on(node)

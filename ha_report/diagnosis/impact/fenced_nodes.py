@@ -13,7 +13,7 @@ from ha_report.incident.history.present import may_still_run
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Source, base_name
 from ha_report.incident.nodes.fence_devices import fencing_is_off
-from ha_report.incident.nodes.fencing import Fencing
+from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.nodes.lost_nodes import Departure
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import later
@@ -93,11 +93,14 @@ def fenced_for(incident: Incident, failure: Failure) -> ClusterResponse | None:
     results = (event for event in later(events_of(incident, "fencing-result"), since) if event.node == failure.node)
     done = next((event for event in results if event.status in ("OK", "Succeeded") or event.value == ""), None)
     if done is not None:
+        ends = (
+            each.end_us for each in fencings(incident) if done in each.results and each.end_us < (done.time_us or 0)
+        )
         return ClusterResponse(
             Phrase(
                 "{node} was fenced because of this at {time}, so that the resource could start on another node.",
                 node=failure.node,
-                time=clock(done.time_us),
+                time=clock(next(ends, done.time_us)),
             ),
             (*([decision] if decision else []), done),
         )

@@ -49,7 +49,7 @@ SENTENCES_WITH_USER = {
     (PACKAGE, "downgraded"): "{user} downgraded the package {subject} from {before|?} to {after|?}",
     (FILE, "modified"): "{user} edited {subject}",
     (FILE, CHANGED): "{user} replaced {subject} or set its owner or mode (now {after})",
-    (BOOT, "booted"): "{user} rebooted {subject}",
+    (BOOT, "booted"): "{subject} came up from the reboot by {user}",
     (KERNEL, CHANGED): "{user} rebooted {subject} into the kernel {after} (before: {before})",
 }
 OTHERWISE = "{subject} was changed"

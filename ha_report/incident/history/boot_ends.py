@@ -4,6 +4,9 @@ Sources: `inquisitor_child()` of sbd, which feeds the watchdog while it has most
 `set_servant_health()`; src/core/job.c and src/shutdown/shutdown.c of systemd.
 """
 
+from __future__ import annotations
+
+import re
 from collections.abc import Iterator
 from enum import Enum
 from typing import NamedTuple
@@ -12,6 +15,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import sbd_settings
 from ha_report.incident.event_lookups import END_OF_TIME, between, written_by
 from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.lines.message_form import clause_of
 from ha_report.incident.lines.stamps import DAY_S, clock_of
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.nodes.boots import Boot, boots_by_node, next_boot
@@ -19,6 +23,7 @@ from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.system_facts import Panic
+from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -28,16 +33,26 @@ _NOTICED = 180 * SECOND  # a machine can be up again before its peers report it 
 _LAST_WORDS = 60 * SECOND
 _LONGEST_SHUTDOWN = 1800 * SECOND  # TimeoutStopSec of pacemaker.service
 _AT_ONCE, _SCHEDULED = 60 * SECOND, 24 * 3600 * SECOND  # between a request and the shutdown
+_ANNOUNCED = 5 * SECOND
 _LINES_BEFORE = 200
 _SAVED = 600 * SECOND  # kdump and pstore write a dump within this time of the panic, or of the next boot
 _SHUT_DOWN = when_used(
     r"systemd(?:\[1\])?: (?:Reached target .*(?:Shutdown|Final Step)|Shutting down\.)|systemd-shutdown|witching to runlevel: [06]"
 )
-_COMMAND = r"(?:\S*/)?(?:(?:systemctl (?:-\S+ )*)?(?:reboot|poweroff|halt|kexec)|(?P<timed>shutdown)|(?:tel)?init [06])(?![\w./-])"
-_REBOOTS = when_used(_COMMAND)
-_OF_CRON = when_used(
-    rf"(?i:crond?)\[\d+\]: \((?P<user>\S+)\) CMD \((?P<command>(?:.{{0,200}}[ ;&|])?{_COMMAND}.{{0,80}})\)"
+_REBOOTS = when_used(
+    r"(?:\S*/)?(?:(?:systemctl (?:-\S+ )*)?(?:reboot|poweroff|halt|kexec)|(?P<timed>shutdown)|(?:tel)?init [06])(?![\w./-])"
 )
+_STOPS_CLUSTER = when_used(
+    r"(?:\S*/)?(?:(?:pcs|crm) cluster (?:stop|restart)|systemctl .*\b(?:stop|restart|--now)\b.* (?:pacemaker|corosync)"
+    r"|service (?:pacemaker|corosync|heartbeat) (?:stop|restart))"
+)
+_OF_CRON = when_used(r"(?i:crond?)\[\d+\]: \((?P<user>\S+)\) CMD \((?P<command>.{1,300})\)")
+_BETWEEN_COMMANDS = when_used(r"[;&|]+ *|\b(?:sudo|then) +")
+_JOB = when_used(
+    r"systemd\[1\]: Starting (?!systemd-|user|pacemaker|corosync)([\w@.-]+\.service) - (?!Cluster Controlled)"
+)
+_ANNOUNCES = when_used(r"(?i)\brebooting\b|\breboot(?:ing)? now\b|\b(?:will|to) reboot\b|\bpowering off\b")
+_OF_SYSTEM = ("systemd", "kernel", "shutdown", "sudo")
 _LOGIN = when_used(r"sshd[\w-]*\[\d+\]: Accepted \S+ for (?P<user>\S+) from (?P<address>\S+)")
 _REQUESTERS = {
     "key pressed": Phrase("its power key was pressed, or its hypervisor sent that signal"),
@@ -77,6 +92,7 @@ class Request(NamedTuple):
     sources: tuple[Source | Event, ...]
     reason: str | None = None  # a clause on who asked for it
     login: str | None = None  # a sentence on who was there, if no line shows who asked
+    job: str | None = None  # the unit that asked
 
 
 class BootEnd(NamedTuple):
@@ -114,7 +130,7 @@ def boot_after(incident: Incident, departure: Departure) -> Boot | None:
     boot = next_boot(incident, departure.node, since_us)
     if boot is None or boot.time_us > (departure.back_us or END_OF_TIME):
         return None
-    return None if between(starts, departure.time_us, boot.time_us - 1) else boot
+    return None if between(starts, departure.time_us, boot.time_us - _CLOCKS) else boot
 
 
 def end_of(incident: Incident, departure: Departure) -> BootEnd | None:
@@ -209,7 +225,7 @@ def _request_before(incident: Incident, boot: Boot) -> Request | None:
     line = _has_shut_down(boot)
     if request is None and line and boot.last_us:
         is_reboot = any("eboot" in each.text for each in boot.tail[-20:])
-        return _with_requester(incident, boot.node, Request(boot.last_us, is_reboot, (line,)), since_us)
+        return with_requester(incident, boot.node, Request(boot.last_us, is_reboot, (line,)))
     return request
 
 
@@ -218,26 +234,47 @@ def shutdown_between(incident: Incident, node: str, begin_us: int, end_us: int) 
     stops = between(written_by(incident, node, ("machine-stopping",)), begin_us, end_us)
     if not stops:
         return None
-    time_us = stops[-1].time_us or 0
-    earlier = [boot.time_us for boot in boots_by_node(incident).get(node, ()) if boot.time_us < time_us]
-    request = Request(time_us, "reboot" in (stops[-1].value or ""), (stops[-1],))
-    return _with_requester(incident, node, request, max(earlier, default=0))
+    request = Request(stops[-1].time_us or 0, "reboot" in (stops[-1].value or ""), (stops[-1],))
+    return with_requester(incident, node, request)
 
 
-def _with_requester(incident: Incident, node: str, request: Request, booted_us: int) -> Request:
-    lines = [*_lines_before(incident, request, booted_us)]
-    found = [*_requests(incident, node, booted_us, request.time_us)]
+def with_requester(incident: Incident, node: str, request: Request, *, of_machine: bool = True) -> Request:
+    """Return the shutdown of a machine, or only of its cluster, with who asked for it."""
+    boots = boots_by_node(incident).get(node, ())
+    booted_us = max((boot.time_us for boot in boots if boot.time_us < request.time_us), default=0)
+    lines, pattern = [*_lines_before(incident, request, booted_us)], _REBOOTS if of_machine else _STOPS_CLUSTER
+    found = [*_requests(incident, node, booted_us, request.time_us, pattern)]
     for time_us, line in lines:
-        if job := _OF_CRON.search(line.text):
+        if (job := _OF_CRON.search(line.text)) and any(map(pattern.match, _BETWEEN_COMMANDS.split(job["command"]))):
             reason = Phrase("a cron job of {user} ran {command}", user=job["user"], command=job["command"].strip())
             found.append((time_us, reason, Source(line.file, line.line)))
     if found:
         _, reason, source = max(found, key=lambda each: each[0])
         return request._replace(reason=reason, sources=(source, *request.sources))
-    for _, line in reversed(lines):
+    return _with_bystander(incident, request, lines)
+
+
+def _with_bystander(incident: Incident, request: Request, lines: list[tuple[int, Evidence]]) -> Request:
+    """Return a shutdown with the program that announced it; else with the job that was running, or the last login."""
+    for place, (time_us, line) in reversed([*enumerate(lines)]):
+        fields, source = incident.fields_of(line.text), Source(line.file, line.line)
+        program, is_near = fields.program or "systemd", time_us >= request.time_us - _ANNOUNCED
+        if is_near and _ANNOUNCES.search(fields.message) and not program.startswith((*_OF_SYSTEM, *CLUSTER_DAEMONS)):
+            reason = Phrase('{program} logged "{words}"', program=program, words=clause_of(fields.message))
+            is_unit = any(f"Starting {program}.service" in each.text for _, each in lines)
+            return request._replace(
+                reason=reason, sources=(source, *request.sources), job=f"{program}.service" if is_unit else None
+            )
+        job = _JOB.search(line.text)
+        if job and not any(
+            re.search(rf"(?:Started|Finished) {re.escape(job[1])}|{re.escape(job[1])}: ", each.text)
+            for _, each in lines[place:]
+        ):
+            sentence = Phrase("The job {unit} was running at that time.", unit=job[1])
+            return request._replace(login=sentence, sources=(*request.sources, source), job=job[1])
         if login := _LOGIN.search(line.text):
             sentence = Phrase("{user} had logged in from {address} within the last minute.", **login.groupdict())
-            return request._replace(login=sentence, sources=(*request.sources, Source(line.file, line.line)))
+            return request._replace(login=sentence, sources=(*request.sources, source))
     return request
 
 
@@ -253,15 +290,19 @@ def _lines_before(incident: Incident, request: Request, booted_us: int) -> Itera
             yield time_us, line
 
 
-def _requests(incident: Incident, node: str, booted_us: int, time_us: int) -> Iterator[tuple[int, Phrase, Source]]:
+def _requests(
+    incident: Incident, node: str, booted_us: int, time_us: int, pattern: re.Pattern[str]
+) -> Iterator[tuple[int, Phrase, Source]]:
     """Yield the requests that can have led to a shutdown at a time; shutdown(8) and an upgrade can schedule one."""
     since_us = max(booted_us, time_us - _SCHEDULED)
     for event in between(written_by(incident, node, ("shutdown-asked",)), since_us, time_us + SECOND):
         at = event.time_us or 0
-        if at >= time_us - _AT_ONCE or event.value == "reboot-required":
+        if pattern is _REBOOTS and (at >= time_us - _AT_ONCE or event.value == "reboot-required"):
             yield at, _REQUESTERS[event.value or ""], Source(event.file, event.line)
     for row in system_of(incident, node).sudo_commands:
-        match = _REBOOTS.match(row.command) if since_us <= (row.time_us or 0) <= time_us + SECOND else None
-        if match and ((row.time_us or 0) >= time_us - _AT_ONCE or (match["timed"] and " -c" not in row.command)):
+        match = pattern.match(row.command) if since_us <= (row.time_us or 0) <= time_us + SECOND else None
+        if match and (
+            (row.time_us or 0) >= time_us - _AT_ONCE or (match.groupdict().get("timed") and " -c" not in row.command)
+        ):
             command = row.command.partition(" ")[0].rpartition("/")[2] + "".join(row.command.partition(" ")[1:])
             yield row.time_us or 0, Phrase("{user} ran {command}", user=row.user, command=command), row.source

@@ -8,13 +8,13 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import configurations
-from ha_report.incident.event_lookups import END_OF_TIME, events_of
+from ha_report.incident.event_lookups import END_OF_TIME, between, events_of
 from ha_report.incident.history.log_times import OF_CONTROLLER, LogTimes, joined
 from ha_report.incident.history.model import AWAY, Membership, NodePeriod, Span
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import MEMBER, Event, Source
-from ha_report.incident.nodes.boots import Boot, boots_by_node
+from ha_report.incident.nodes.boots import Boot, boots_by_node, is_without_pacemaker
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.membership_views import separate_memberships
 from ha_report.incident.nodes.partitions import departures_from_cluster, partitions
@@ -63,13 +63,21 @@ def _sightings(incident: Incident, times: LogTimes) -> list[_Sighting]:
     found = [*_by_itself(incident, times), *_by_others(incident), *_by_statuses(incident, times)]
     found += _by_any_line(incident, {sighting.node for sighting in found})
     known = {sighting.node for sighting in found} | {name for each in configurations(incident) for name in each.nodes}
-    found += (sighting for sighting in _by_fencing(incident) if sighting.node in known)  # a target may be no node
+    found += (
+        sighting for sighting in _by_fencing(incident, times) if sighting.node in known
+    )  # a target may be no node
     found += (
         _Sighting(boot.time_us, _LOGGED, boot.time_us, node, Membership.BOOTED, boot.source, boot)
         for node, boots in boots_by_node(incident).items()
         for boot in boots
         if node in known
     )
+    # The others call a node a member as soon as its corosync has joined.
+    found = [
+        each
+        for each in found
+        if each.boot or each.state in AWAY or not is_without_pacemaker(incident, each.node, each.order_us)
+    ]
     others = {*incident.strangers, *(event.reason for event in events_of(incident, "ping-node"))}
     return [sighting for sighting in found if sighting.node not in others and " " not in sighting.node]
 
@@ -204,9 +212,12 @@ def _by_others(incident: Incident) -> Iterator[_Sighting]:
             yield _Sighting(left.back_us, _BACK, left.back_us, left.node, Membership.ONLINE, None)
 
 
-def _by_fencing(incident: Incident) -> Iterator[_Sighting]:
+def _by_fencing(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
     for event in events_of(incident, "node-unclean"):
         if event.node and event.time_us is not None:
+            alone = between(events_of(incident, "no-quorum"), event.time_us - SECOND, event.time_us + SECOND)
+            if any(each.writer == event.writer for each in alone) and times.covers(event.node, event.time_us):
+                continue  # the node's own log knows better than a partition without quorum
             yield _of_event(event, event.node, Membership.UNCLEAN, _LOGGED, event.time_us)
     for fencing in fencings(incident):
         if fencing.done:

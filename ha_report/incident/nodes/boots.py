@@ -57,6 +57,18 @@ def next_boot(incident: Incident, node: str, time_us: int) -> Boot | None:
     return boots[place] if place < len(boots) else None
 
 
+def is_without_pacemaker(incident: Incident, node: str, time_us: int) -> bool:
+    """Say whether a time is after the last boot of a machine, and its log shows that only corosync has started since."""
+    boot_us = max((boot.time_us - SECOND for boot in boots_by_node(incident).get(node, ())), default=END_OF_TIME)
+    own = (
+        written_by(incident, node, ("stack-started", "controller-state", "operation-result"))
+        if boot_us <= time_us
+        else []
+    )
+    programs = {event.program for event in between(own, boot_us, END_OF_TIME)}
+    return programs == {"corosync"} and any(event.program != "corosync" for event in own)
+
+
 def _boots(incident: Incident, node: str) -> list[Boot]:
     listed = sorted(system_of(incident, node).boots, key=lambda row: row.first_us)
     starts = sorted(_starts(incident, node, listed), key=lambda start: start.time_us)

@@ -11,6 +11,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, distinct_events, events_of
 from ha_report.incident.incident import per_incident
 from ha_report.incident.model import Event
+from ha_report.incident.nodes.boots import next_boot
 from ha_report.incident.nodes.fence_devices import agent_statements
 from ha_report.times import SECOND
 
@@ -140,10 +141,13 @@ def _fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
     ]
     clients = [found for event in run if (found := _CLIENT.search(event.text))]
     by_hand = bool(clients) and not any(match["program"] in _OF_CLUSTER for match in clients)
+    boot = next_boot(incident, node, end - 120 * SECOND)
+    resets = [each.time_us or 0 for each in devices if each not in bad] if boot and boot.time_us < end else []
+    done_us = next((time_us for time_us in resets if boot and time_us < boot.time_us), end)  # it was confirmed late
     return Fencing(
         node=node,
-        begin_us=begin,
-        end_us=end,
+        begin_us=min(begin, done_us),
+        end_us=done_us,
         done=worked(run[-1]) or any(worked(event) and (event.time_us or 0) >= end - 3 * SECOND for event in run),
         failed_tries=len(times),
         results=tuple(sorted(run, key=lambda event: (worked(event) != worked(run[-1]), -(event.time_us or 0)))),

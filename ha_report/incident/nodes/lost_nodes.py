@@ -14,6 +14,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, written_by
 from ha_report.incident.incident import per_incident
 from ha_report.incident.model import Event
+from ha_report.incident.nodes.boots import is_without_pacemaker, next_boot
 from ha_report.incident.nodes.fencing import Fencing, fencings, fencings_while_away
 from ha_report.incident.nodes.members_left import changes_of_members, label_of, node_names
 from ha_report.times import SECOND
@@ -30,7 +31,7 @@ _LONGEST_SHUTDOWN = 1200 * SECOND  # shutdown-escalation
 _SHUT = 90 * SECOND  # Heartbeat calls a node dead a deadtime after its shutdown
 _ALIVE = 3 * SECOND
 _RECENT = 10 * SECOND
-_LONGEST_TOKEN = 180 * SECOND  # token and consensus timeouts of a cluster over long distances
+LONGEST_TOKEN = 180 * SECOND  # token and consensus timeouts of a cluster over long distances
 _PROOFS = (
     "link-lost",
     "token-lost",
@@ -133,21 +134,39 @@ def _departure(incident: Incident, events: list[Event], back_us: int | None) -> 
     node, time_us = events[0].node, events[0].time_us
     if node is None or time_us is None:
         return None
+    reported_us, time_us = time_us, _down_unnoticed_us(incident, node, time_us) or time_us
+    back_us = None if back_us and is_without_pacemaker(incident, node, back_us) else back_us
     shutdown = _shutdown(incident, node, time_us)
     if shutdown and not _was_fenced_meanwhile(incident, node, shutdown[0].time_us or time_us, time_us):
         return Departure(node, time_us, "shutdown", tuple(events), tuple(shutdown), back_us)
     if _left_remotely(incident, events):
         return Departure(node, time_us, "shutdown", tuple(events), tuple(events[:1]), back_us)
     alive = _alive(incident, node, time_us, back_us) or _on_other_side(incident, node, time_us, events)
-    if alive:
+    if alive and time_us == reported_us:
         return Departure(node, time_us, "cut off", tuple(events), tuple(alive), back_us)
     fenced = _fenced_alive(incident, node, time_us)
     if fenced:
         return Departure(node, time_us, "fenced", tuple(events), tuple(fenced), back_us)
-    proof = tuple(_unclean(incident, node, events, time_us))
+    proof = tuple(_unclean(incident, node, events, reported_us))
     return Departure(
         node, time_us, "lost" if proof or not _has_left(incident, events) else "left", tuple(events), proof, back_us
     )
+
+
+def _down_unnoticed_us(incident: Incident, node: str, time_us: int) -> int | None:
+    """Return when a machine went down that had booted and started its cluster again before the others missed it."""
+    boot = next_boot(incident, node, time_us - LONGEST_TOKEN)
+    if (
+        boot is None
+        or not boot.last_us
+        or not between(written_by(incident, node, ("stack-started",)), boot.time_us - SECOND, time_us)
+    ):
+        return None
+    states = between(events_of(incident, "node-state"), boot.last_us - _ALIVE, time_us - 1)
+    if time_us - boot.last_us > LONGEST_TOKEN or any(each.node == node != each.writer for each in states):
+        return None
+    signs = between(events_of(incident, "fencing-device-result", "link-lost"), boot.last_us, boot.time_us - 1)
+    return next((each.time_us for each in signs if each.node in (node, None)), boot.time_us - SECOND)
 
 
 def _has_left(incident: Incident, events: list[Event]) -> bool:
@@ -167,6 +186,8 @@ def _shutdown(incident: Incident, node: str, time_us: int) -> list[Event]:
         if event.writer == node and event.time_us is not None
     ]
     begin = max([begin, *started])
+    restarts = between(written_by(incident, node, ("stack-started",)), time_us + 1, end)
+    end = min([end, *(event.time_us or end for event in restarts)])
     events = [
         event
         for event in between(events_of(incident, "stack-stopping", "stack-stopped"), begin, end)
@@ -200,7 +221,7 @@ def _was_fenced_meanwhile(incident: Incident, node: str, begin_us: int, time_us:
         events_of(incident, "fencing-scheduled", "fencing-requested"), begin_us - _TOGETHER, time_us + _RECENT
     )
     return any(event.node == node for event in requests) and any(
-        fencing.node == node and fencing.done and begin_us - _TOGETHER <= fencing.end_us <= time_us + _LONGEST_TOKEN
+        fencing.node == node and fencing.done and begin_us - _TOGETHER <= fencing.end_us <= time_us + LONGEST_TOKEN
         for fencing in fencings(incident)
     )
 
@@ -273,7 +294,7 @@ def _unclean(incident: Incident, node: str, events: list[Event], time_us: int) -
     reports = [event for event in near if not ids or not (failed := _failed_ids(event)) or ids & failed]
     links = [
         event
-        for event in between(events_of(incident, "link-lost"), time_us - _LONGEST_TOKEN, time_us)
+        for event in between(events_of(incident, "link-lost"), time_us - LONGEST_TOKEN, time_us)
         if event.value in ids and event.writer != node
     ]
     last_links = {event.writer: event for event in links}.values()  # earlier ones came up again

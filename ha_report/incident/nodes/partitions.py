@@ -10,6 +10,7 @@ from ha_report.incident.configuration_lookups import properties_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of
 from ha_report.incident.incident import per_incident
 from ha_report.incident.model import Event
+from ha_report.incident.nodes.fencing import fencings_while_away
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.numerals import natural
 from ha_report.times import SECOND
@@ -51,14 +52,21 @@ def seen_only_by_cut_off(incident: Incident, departure: Departure) -> bool:
 
 
 def departures_from_cluster(incident: Incident) -> list[Departure]:
-    """Return the nodes that left; where the cluster split into unequal parts, only those of the smaller part."""
+    """Return the nodes that left; where the cluster split, only those of the smaller or the fenced part."""
     stayed = {
         id(departure)
         for partition in partitions(incident)
         for departure in partition.departures
-        if partition.cut_off and departure.node not in partition.cut_off
+        if (losers := partition.cut_off or _fenced_side(incident, partition)) and departure.node not in losers
     }
     return [departure for departure in departures(incident) if id(departure) not in stayed]
+
+
+def _fenced_side(incident: Incident, partition: Partition) -> tuple[str, ...]:
+    during = fencings_while_away(incident, partition.begin_us, partition.end_us)
+    fenced = {fencing.node for fencing in during if fencing.done and fencing.end_us - partition.begin_us <= _TOGETHER}
+    sides = [side for side in partition.sides if fenced & set(side)]
+    return sides[0] if len(sides) == 1 else ()
 
 
 @per_incident

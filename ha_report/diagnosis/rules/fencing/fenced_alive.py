@@ -21,6 +21,7 @@ from ha_report.incident.event_lookups import between, distinct_events, events_of
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
+from ha_report.incident.nodes.boots import Boot, next_boot
 from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS, device_for
 from ha_report.incident.nodes.fencing import Fencing, fencings, worked
 from ha_report.incident.phrases import clock
@@ -28,6 +29,7 @@ from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
 _NEAR = 600 * SECOND  # until the notification reaches a node that was restarted
+_RESET = 30 * SECOND  # a machine can boot this long before the first result of its fencing
 
 
 def fenced_alive(incident: Incident) -> Iterator[Finding]:
@@ -38,7 +40,39 @@ def fenced_alive(incident: Incident) -> Iterator[Finding]:
     for event in distinct_events(events_of(incident, "fencing-of-itself")):
         own = (fencing for fencing in fencings(incident) if fencing.node == event.writer)
         near = (fencing for fencing in own if abs(fencing.end_us - (event.time_us or 0)) <= _NEAR)
-        yield _finding(incident, event, next(near, None))
+        fencing = next(near, None)
+        boot = next_boot(incident, fencing.node, fencing.begin_us - _RESET) if fencing else None
+        is_early = boot is not None and boot.time_us < (event.time_us or 0)
+        yield _back_too_early(incident, event, boot) if boot and is_early else _finding(incident, event, fencing)
+
+
+def _back_too_early(incident: Incident, event: Event, boot: Boot) -> Finding:
+    words = {"node": boot.node, "time": clock(event.time_us), "by": event.value or Phrase("another node")}
+    return Finding(
+        rule="fenced-alive",
+        severity="error",
+        confidence="certain",
+        title=Phrase("{node} was back before its fencing was confirmed, and stopped its cluster services", **words),
+        cause=Phrase.joined(
+            [
+                Phrase("It booted at {time}.", time=clock(boot.time_us)),
+                Phrase("At {time} it was notified that {by} had fenced it.", **words),
+            ]
+        ),
+        parts=(Part(Aspect.IMPACT, Phrase("Pacemaker then stops itself and does not restart.")),),
+        node=boot.node,
+        time=utc(event.time_us),
+        evidence=quotes(incident, [event, boot.source]),
+        remedy=(
+            Phrase("Start the cluster again on {node}:", **words),
+            start_cluster(incident).on(boot.node),
+            Phrase(
+                "The other nodes must first declare the node lost (timeouts token and consensus). Add a delay before corosync starts:"
+            ),
+            EDIT_COROSYNC_UNIT,
+        ),
+        verify=(watch(incident),),
+    )
 
 
 def _ran_before(incident: Incident, event: Event, fencing: Fencing | None) -> Event | None:

@@ -11,6 +11,7 @@ from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.impact.fenced_nodes import and_fenced, was_fenced
 from ha_report.diagnosis.impact.frozen_nodes import WHY_STILL, deciding_timeout, look_at_stall, stood_still
 from ha_report.diagnosis.impact.scheduler_reasons import banning_attribute
+from ha_report.diagnosis.investigation.before_loss import links_down_us, suspect_of_loss
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.diagnosis.rules.network.cluster_links import links_down, watched_interfaces
@@ -22,6 +23,7 @@ from ha_report.incident.history.downtime import downtime, downtime_from
 from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Source
+from ha_report.incident.nodes.boots import next_boot
 from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.nodes.partitions import Partition, links_lost, partitions
@@ -62,11 +64,23 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
     nodes = partition.cut_off or tuple(dict.fromkeys(fencing.node for fencing in fenced)) or _nodes(partition)
     sides = len(nodes) < len(_nodes(partition))
     quorum = set(nodes) & set(partition.without_quorum)
-    times = {"time": clock(partition.begin_us), "end": clock(partition.end_us)}
-    when = Phrase("at {time}", **times) if partition.end_us is None else Phrase("from {time} to {end}", **times)
+    down_us = links_down_us(incident, partition.begin_us)
+    times = {
+        "time": clock(down_us if partition.begin_us - down_us > _NEAR else partition.begin_us),
+        "end": clock(partition.end_us),
+    }
+    has_booted = any(
+        (boot := next_boot(incident, node, down_us)) and boot.time_us < (partition.end_us or 0) for node in nodes
+    )
+    when = (
+        Phrase("at {time}", **times)
+        if partition.end_us is None or has_booted
+        else Phrase("from {time} to {end}", **times)
+    )
     frozen = {event.writer: event for event in paused(incident, partition) if event.writer}
     still = next(iter(frozen)) if len(frozen) == 1 else None
     card = card_fault(incident, nodes[0], partition.begin_us) if len(nodes) == 1 else None
+    suspect = None if still else suspect_of_loss(incident, _nodes(partition), partition.begin_us)
     what = (
         Phrase(
             "{node} was frozen for {seconds} s, and lost contact with the others",
@@ -97,7 +111,8 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
         title=Phrase("{what} {when}", what=what, when=when)
         + (Phrase(", and lost quorum") if quorum else "")
         + and_fenced(fenced)
-        + (Phrase(": {fault}", fault=card.fault) if card else ""),
+        + (Phrase(": {fault}", fault=card.fault) if card else "")
+        + (suspect.clause if suspect else ""),
         cause=Phrase.joined(_cut_off_cause(incident, partition, nodes)),
         node=nodes[0] if sides else None,
         claim=Claim(nodes=tuple(nodes), includes_quorum=bool(quorum)),
@@ -105,14 +120,16 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
         evidence=joined(card.lines if card else (), quotes(incident, _cut_off_sources(incident, partition, nodes))),
         parts=(
             *(deciding_timeout(incident, still) if still else ()),
+            *(suspect.parts if suspect else ()),
             *_cut_off_impact(incident, partition, fenced, lost_quorum=bool(quorum)),
         ),
         remedy=(
             *(look_at_stall(incident, still, milliseconds(frozen[still]) / SECOND_MS) if still else ()),
+            *([suspect.step] if suspect else ()),
             *(card.remedy if card else ()),
             *(() if still and not card else _look_at_network(nodes if sides else ())),
         ),
-        verify=(Phrase("Check that all links are connected and all nodes are members:"), QUORUM),
+        verify=(Phrase("Check that all links are connected and all nodes are members:"), LINKS, QUORUM),
         references=("corosync.conf(5): interface, link_mode, token",),
     )
 

@@ -10,9 +10,9 @@ from ha_report.diagnosis.advice import is_1_0, journal, start_cluster, watch
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
 from ha_report.diagnosis.impact.booted_nodes import rejoin, what_followed, who_asked
 from ha_report.diagnosis.rule import Rule
-from ha_report.incident.event_lookups import END_OF_TIME, quotes
+from ha_report.incident.event_lookups import END_OF_TIME, between, quotes, written_by
 from ha_report.incident.finding import Aspect, Finding, Part
-from ha_report.incident.history.boot_ends import boot_after, shutdown_between
+from ha_report.incident.history.boot_ends import Request, boot_after, shutdown_between, with_requester
 from ha_report.incident.history.downtime import downtime_after_leaving
 from ha_report.incident.history.model import Membership
 from ha_report.incident.history.periods import history_of
@@ -73,12 +73,27 @@ def _shut(incident: Incident, departure: Departure) -> Finding:
     moved = [gap for gap in downtime_after_leaving(incident, departure.node, departure.time_us, _SOON) if gap.end_us]
     went = Phrase("{resources} moved.", resources=listed(gap.resource for gap in moved)) if moved else ""
     node, boot = departure.node, boot_after(incident, departure)
-    request = shutdown_between(incident, node, (departure.proof[0].time_us or 0) - _SOON, departure.time_us + SECOND)
+    until_us = min(departure.time_us + _SOON, boot.time_us) if boot else departure.time_us + SECOND
+    request = shutdown_between(incident, node, (departure.proof[0].time_us or 0) - _SOON, until_us)
+    asked = request or (
+        with_requester(
+            incident, node, Request(events[0].time_us or 0, is_reboot=False, sources=(events[0],)), of_machine=False
+        )
+        if events
+        else None
+    )
     words = {"node": node, "time": clock(_time_of_shutdown(incident, departure))}
     title = Phrase("{node} was shut down cleanly at {time}", **words)
     if request and request.is_reboot:
         title = Phrase("{node} was rebooted cleanly at {time}", **words)
-    is_back = departure.back_us is not None or has_returned(incident, node, departure.time_us)
+    elif asked and asked.reason and not request:
+        title = Phrase("The cluster was stopped on {name} at {time}", name=node, time=words["time"])
+    restarts = between(written_by(incident, node, ("stack-started",)), departure.time_us + SECOND, END_OF_TIME)
+    is_back = (
+        departure.back_us
+        or has_returned(incident, node, departure.time_us)
+        or any(each.program != "corosync" for each in restarts)
+    )
     start = (
         Phrase("Nothing failed. To bring {node} back, start the cluster there:", node=node),
         start_cluster(incident).on(node),
@@ -87,19 +102,19 @@ def _shut(incident: Incident, departure: Departure) -> Finding:
         rule="node-shutdown",
         severity="notice",
         confidence="certain" if events or request else "likely",
-        title=Phrase("{title}: {why}", title=title, why=request.reason) if request and request.reason else title,
+        title=Phrase("{title}: {why}", title=title, why=asked.reason) if asked and asked.reason else title,
         cause=""
-        if request
+        if request or (asked and (asked.reason or asked.job))
         else Phrase("An administrator, or a system shutdown, stopped {program} on it.", program=program),
         parts=(
-            *(who_asked(request) if request else ()),
+            *(who_asked(asked) if asked and (request or asked.job) else ()),
             Part(Aspect.IMPACT, went),
             *([what_followed(incident, boot)] if boot else ()),
             Part(Aspect.IMPACT, back),
         ),
         node=node,
         time=utc(departure.proof[0].time_us),
-        evidence=quotes(incident, [*(request.sources if request else ()), *departure.proof[:4], departure.reports[0]]),
+        evidence=quotes(incident, [*(asked.sources if asked else ()), *departure.proof[:4], departure.reports[0]]),
         remedy=() if is_back else tuple(rejoin(incident, node)) or start,
         verify=(watch(incident),),
     )

@@ -24,6 +24,7 @@ from ha_report.diagnosis.impact.booted_nodes import (
 )
 from ha_report.diagnosis.impact.fenced_nodes import fenced_for, how_it_was_fenced, moves_from
 from ha_report.diagnosis.impact.frozen_nodes import blind_cause, blind_title, deciding_timeout, look_at_stall
+from ha_report.diagnosis.investigation.before_loss import suspect_of_loss
 from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.hypothesis import Hypothesis
 from ha_report.diagnosis.investigation.network_cards import card_fault
@@ -151,6 +152,9 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
         incident, troubles.of_lost_node(incident, departure.node, departure.time_us), hypothesis_of(draft)
     )
     finding = explained(incident, draft, explanation, Frame(partial(_lost_title, incident, departure), steps))
+    if not (frozen or blind) and (suspect := suspect_of_loss(incident, [departure.node], departure.time_us)):
+        parts, remedy = (*finding.parts, *suspect.parts), (suspect.step, *finding.remedy)
+        finding = finding._replace(title=finding.title + suspect.clause, parts=parts, remedy=remedy)
     return finding if sure else finding._replace(confidence="likely")
 
 

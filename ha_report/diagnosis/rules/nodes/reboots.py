@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import watch
+from ha_report.diagnosis.advice import system, watch
+from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.impact.booted_nodes import (
     cause_of_end,
     look_outside,
@@ -17,13 +18,17 @@ from ha_report.diagnosis.impact.booted_nodes import (
 )
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.claim import Claim, Depth, Topic
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part, Topic
-from ha_report.incident.history.boot_ends import BootEnd, Ending, boot_ends
+from ha_report.incident.history.boot_ends import BootEnd, Ending, Request, boot_ends
 from ha_report.incident.history.last_state import cluster_nodes, state_before
 from ha_report.incident.history.model import AWAY, Membership
 from ha_report.incident.history.present import Outside, outside_cluster, rejoined_after_boot
 from ha_report.incident.history.service_state import down_resources
+from ha_report.incident.lines.system_log import system_lines, words_of
+from ha_report.incident.nodes.boots import Boot
 from ha_report.incident.nodes.daemon_deaths import causing_death
 from ha_report.incident.phrases import clock
 from ha_report.times import utc
@@ -31,6 +36,8 @@ from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
+
+_SWITCHED_OFF = when_used(r"(?:Created symlink|Removed) .*/(?:pacemaker|corosync)\.service\W*(?:/dev/null\W*)?$")
 
 
 def node_rebooted(incident: Incident) -> Iterator[Finding]:
@@ -116,6 +123,16 @@ def _has_failed_to_start(incident: Incident, node: str, outside: Outside) -> boo
 
 def _not_rejoined(incident: Incident, node: str, outside: Outside) -> Finding:
     boot = outside.boot
+    request = boot_ends(incident)[boot].request if boot else None
+    job = request.job if request and outside.disabled else None
+    again = (
+        (
+            Phrase("Check what the job {unit} does to the cluster's units, or this will happen again:", unit=job),
+            system.UNIT_FILE.given(unit=job).on(node),
+        )
+        if job
+        else ()
+    )
     why = not_enabled(outside) if outside.disabled else Phrase("Pacemaker has not started there since the boot")
     unknown = (
         Phrase("Pacemaker is enabled at boot, so it may still be waiting for other units.")
@@ -127,18 +144,30 @@ def _not_rejoined(incident: Incident, node: str, outside: Outside) -> Finding:
         severity="error" if outside.disabled and down_resources(incident) else "warning",
         confidence=OPEN_CAUSE if not outside.disabled else "certain" if boot else "likely",
         title=Phrase("{node} is up but outside the cluster: {why}", node=node, why=why),
-        cause=Phrase("It booted at {time}.", time=clock(boot.time_us)) if boot else "",
+        cause="",
         parts=(
+            *(_before_boot(incident, boot, request) if boot else ()),
             *(() if outside.disabled else [Part(Aspect.OPEN, unknown)]),
             Part(Aspect.IMPACT, Phrase("It cannot take over any resources until it has joined.")),
         ),
         node=node,
         time=utc(boot.time_us if boot else None),
         evidence=quotes(incident, [*(unit.source for unit in outside.disabled), boot.source if boot else None]),
-        remedy=tuple(rejoin(incident, node)),
+        remedy=(*rejoin(incident, node), *again),
         verify=(watch(incident),),
         claim=Claim(depth=Depth.CAUSE if outside.disabled else Depth.STATE),
     )
+
+
+def _before_boot(incident: Incident, boot: Boot, request: Request | None) -> Iterator[Part]:
+    """Yield who asked for a boot, and the line on a unit that was masked or disabled just before."""
+    if request:
+        for line in system_lines(incident, boot.node, request.time_us, _SWITCHED_OFF)[:1]:
+            yield Part(Aspect.CAUSE, Phrase("Before the boot, the log says: {line}.", line=words_of(line)), (line,))
+    if request and request.reason:
+        sentence = Phrase("It was shut down at {time}: {why}.", time=clock(request.time_us), why=request.reason)
+        yield Part(Aspect.CAUSE, sentence, quotes(incident, request.sources[:1]))
+    yield Part(Aspect.IMPACT, Phrase("It booted at {time}.", time=clock(boot.time_us)))
 
 
 RULES = (

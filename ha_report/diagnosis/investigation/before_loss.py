@@ -1,0 +1,58 @@
+"""What was done on a node in the seconds before the others lost it."""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from ha_report.files.safe_regex import when_used
+from ha_report.incident.changes.change import COMMAND, PACKAGE
+from ha_report.incident.changes.listing import changes_of
+from ha_report.incident.event_lookups import between, events_of, quotes
+from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.incident import Incident
+from ha_report.incident.lines.system_log import lines_between, words_of
+from ha_report.incident.nodes.lost_nodes import LONGEST_TOKEN
+from ha_report.incident.phrases import clock
+from ha_report.knowledge.model import CLUSTER_DAEMONS
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+
+_NOTICED = 30 * SECOND  # until corosync calls a link down
+_TOGETHER = 10 * SECOND  # between the reports of two nodes on a link
+_OF_NETWORK = when_used(r"\b(?:eth|en[ospx]\w*|em|bond|team|br|vlan|ib)\d+\b|\b(?:iptables|nftables|firewalld?)\b")
+_OF_CLUSTER = when_used(r"crm|pcs|cibadmin|stonith_admin")
+
+
+class Suspect(NamedTuple):
+    """A command or a change of a package, of which only the time shows that it is the cause."""
+
+    clause: Phrase  # the end of a title
+    parts: tuple[Part, ...]
+    step: Phrase
+
+
+def links_down_us(incident: Incident, time_us: int) -> int:
+    """Return when the links went down whose loss the cluster reported at a time, after its token and consensus timeouts."""
+    events = between(events_of(incident, "link-lost"), time_us - LONGEST_TOKEN, time_us)
+    last_us = events[-1].time_us or 0 if events else time_us
+    return next((event.time_us or 0 for event in between(events, last_us - _TOGETHER, last_us)), time_us)
+
+
+def suspect_of_loss(incident: Incident, nodes: Iterable[str], time_us: int) -> Suspect | None:
+    """Return the last thing that was done on one of the nodes, shortly before the links went down."""
+    down_us, names = links_down_us(incident, time_us), set(nodes)
+    recent = (each for each in reversed(changes_of(incident)) if down_us - _NOTICED <= each.time_us <= down_us)
+    own = (each for each in recent if each.node in names and each.kind in (COMMAND, PACKAGE))
+    change = next((each for each in own if not _OF_CLUSTER.match(each.subject)), None)
+    if change is None:
+        return None
+    sentence = Phrase("{change} {when}", change=change.sentence, when=Phrase("at {time}", time=clock(change.time_us)))
+    parts = [Part(Aspect.CHANGED, Phrase("{change}.", change=sentence), quotes(incident, change.sources))]
+    for _, line in lines_between(incident, change.node, change.time_us, down_us):
+        fields = incident.fields_of(line.text)
+        if fields.program not in (*CLUSTER_DAEMONS, "sudo") and _OF_NETWORK.search(fields.message) and len(parts) == 1:
+            parts.append(Part(Aspect.CAUSE, Phrase("At that time the log says: {line}.", line=words_of(line)), (line,)))
+    step = Phrase(
+        "Check what that change does to {node} and its network. Before it is repeated or completed, stop the cluster there.",
+        node=change.node,
+    )
+    return Suspect(Phrase("; just before, {change}", change=change.sentence), tuple(parts), step)
