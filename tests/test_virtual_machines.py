@@ -60,3 +60,34 @@ def test_what_collect_gathers_from_healthy_machines_has_no_finding_above_a_notic
     report = report_of("set-up-web")
     assert {finding["severity"] for finding in report["findings"]} == {"notice"}
     assert (report["state"]["nodes_online"], report["state"]["resources_running"]) == (2, 3)
+
+
+@pytest.mark.parametrize(
+    ("name", "words"),
+    [
+        ("lvm-system-id", "vg-db could not start on node2: the node has no system ID for LVM"),
+        ("lvm-system-id", "DRBD had a split brain"),  # drbd-split-brain followed it
+        ("stop-hangs", "fs-nfs could not stop on node2: DRBD had suspended the I/O to /dev/drbd0"),
+        ("unit-sandbox", "on node1: AppArmor denies it access to /etc/nginx/conf.d/upload.conf"),
+        ("unit-sandbox", "on node2: /var/log/nginx is read-only for it because of ProtectSystem=strict"),
+    ],
+)
+def test_an_error_names_the_cause(name, words):
+    assert any(words in finding["title"] for finding in errors_of(name))
+
+
+def test_the_first_finding_has_the_cause_on_each_node():
+    assert "ProtectSystem=strict" in errors_of("unit-sandbox")[0]["cause"]
+
+
+def test_a_planned_reboot_of_a_slow_machine_is_only_a_notice():
+    findings = report_of("planned-reboot")["findings"]
+    assert {finding["severity"] for finding in findings} == {"notice"}
+    assert findings[0]["title"].startswith("node1 was rebooted cleanly")
+    assert not findings[0]["remedy"]
+
+
+def test_a_machine_that_was_reset_is_up_but_not_enabled():
+    first = errors_of("reset-not-enabled")[0]
+    assert "without a shutdown" in first["title"]
+    assert "corosync and pacemaker are not enabled at boot" in first["cause"]

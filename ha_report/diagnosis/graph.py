@@ -21,8 +21,8 @@ from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.named_things import Message
 from ha_report.incident.model import base_name
-from ha_report.incident.nodes.node_paths import from_the_top
 from ha_report.incident.nodes.lost_nodes import tells_loss_of_node
+from ha_report.incident.nodes.node_paths import from_the_top
 from ha_report.incident.operations.failures import failures
 from ha_report.knowledge.base import daemon_symptoms, links
 from ha_report.times import microseconds
@@ -108,7 +108,10 @@ def covered(claims: Claims) -> Iterator[Edge]:
 
 
 def _covers(error: Finding, message: Finding, causes: tuple[str, ...]) -> bool:
-    if message.evidence and message.evidence[0] in error.evidence:
+    if any(
+        line in error.evidence
+        for line in message.evidence[: 2 if error.claim.topic in (Topic.NETWORK, Topic.SPLIT) else 1]
+    ):
         return True
     if not any(fnmatchcase(error.rule, pattern) for pattern in causes):
         return False

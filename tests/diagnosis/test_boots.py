@@ -209,3 +209,53 @@ def test_what_ran_on_a_machine_that_nobody_saw_go_down_stopped_when_its_log_ende
     incident = read(RUNNING + BOOT, "")
     stopped = history_of(incident).last("web")["node02"]
     assert (stopped.state.value, clock(stopped.begin_us)) == ("stopped", "02:01:21")
+
+
+AGAIN = """\
+02:09:10 pacemakerd[57]: notice: Starting Pacemaker 2.1.5
+02:09:20 pacemaker-controld[95]: notice: State transition S_PENDING -> S_NOT_DC
+02:20:00 chronyd[70]: Selected source 192.0.2.1
+02:23:00 kernel: Linux version 6.1.0-18-amd64 (builder@example.org) #1 SMP
+02:29:00 chronyd[70]: Selected source 192.0.2.1
+"""
+BACK = "02:09:15 pacemaker-controld[95]: notice: Node node02 state is now member\n"
+LOST_AGAIN = LOST.replace("02:01:", "02:20:").replace("02:03:", "02:21:")
+
+
+def test_the_cause_of_one_reset_is_not_given_for_the_next(read):
+    incident = read(RUNNING + NO_DISK + RESET + BOOT + AGAIN, PEER + LOST + BACK + LOST_AGAIN)
+    last, first = (finding for finding in findings_of(incident) if finding.rule == "node-lost")
+    assert "02:20:37" in last.title
+    assert "sbd" not in last.title + last.cause
+    assert "lost its disk" in first.title
+    assert "$ systemctl start pacemaker" not in first.remedy
+
+
+def test_a_stop_of_the_cluster_names_who_asked_for_it(read):
+    sudo = "02:01:30 sudo[9]:    alice : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/sbin/pcs cluster stop\n"
+    incident = read(RUNNING + sudo + SHUTDOWN.split("\n", 1)[1], PEER + LEFT)
+    assert titles(incident, "node-shutdown") == ["The cluster was stopped on node02 at 02:01:36: alice ran pcs cluster stop"]
+
+
+def test_a_job_that_was_running_is_named_but_not_blamed_for_a_reboot(read):
+    job = "02:01:25 systemd[1]: Starting patch.service - Monthly patches...\n"
+    (finding,) = (each for each in findings_of(read(RUNNING + job + SHUTDOWN + BOOT, PEER + LEFT)) if each.rule == "node-shutdown")
+    assert "patch.service" in finding.cause
+    assert "patch" not in finding.title
+
+
+@pytest.mark.parametrize(("time", "is_named"), [("02:01:21", True), ("02:00:30", False)])
+def test_only_a_command_just_before_a_loss_is_named(read, time, is_named):
+    sudo = f"{time} sudo[9]:    alice : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/sbin/modprobe -r igb\n"
+    (title,) = titles(read("".join(sorted((RUNNING + sudo).splitlines(keepends=True)))), "node-lost")
+    assert ("modprobe -r igb" in title) is is_named
+
+
+def test_a_partition_without_quorum_does_not_make_a_working_node_unclean(read):
+    alone = (
+        "02:00:30 pacemaker-schedulerd[94]: warning: Fencing and resource management disabled due to lack of quorum\n"
+        "02:00:30 pacemaker-schedulerd[94]: warning: Node node01 is unclean\n"
+    )
+    working = PEER + PEER.replace("02:00:01", "02:01:00")
+    periods = history_of(read("".join(sorted((RUNNING + alone).splitlines(keepends=True))), working)).nodes["node01"]
+    assert [period.state for period in periods] == [Membership.ONLINE]

@@ -232,3 +232,52 @@ def test_a_start_is_predicted_to_fail_without_a_file_that_is_not_optional(bundle
     with bundle(result(10, "probe", "not running"), setting, paths_txt=paths("/etc/books.env")) as incident:
         faults = [(fault.thing, fault.rc) for fault in start_faults(incident, "books", "node02")]
     assert faults == [("/etc/books.env", OcfRc.UNKNOWN_ERROR)] * fails
+
+
+def test_a_start_that_another_job_canceled_is_not_blamed_on_the_service(bundle):
+    sudo = line(28, "sudo[5]:    alice : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/bin/systemctl stop books")
+    answer = "error (systemd start job for books.service failed with result 'canceled')"
+    finding = first_of(bundle(sudo + result(30, "start", answer)))
+    assert "canceled the start" in finding.title
+    assert "systemctl stop books" in finding.cause
+
+
+def stopped_while_running(*said):
+    found = result(50, "monitor", "not running | call=9 key=books_monitor_40000 rc=7")
+    return result(10, "start", "ok") + "".join(line(40, text) for text in said) + found
+
+
+STOPPING = "systemd[1]: Stopping books.service - Cluster Controlled books..."
+
+
+def test_a_unit_that_systemd_stopped_with_another_names_the_tie(bundle):
+    log = stopped_while_running(STOPPING, "systemd[1]: Stopping keys.service - Keys...")
+    assert "because of BindsTo=keys.service" in first_of(bundle(log, "[Unit]\nBindsTo=keys.service")).title
+
+
+def test_a_unit_that_an_upgrade_stopped_names_the_package(bundle):
+    upgrade = "# ha-report: package-log\n2026-11-23 02:05:39 upgrade books:amd64 1.0 1.1\n"
+    finding = first_of(bundle(stopped_while_running(STOPPING), packages_txt=upgrade))
+    assert "stopped while the package books was changed" in finding.title
+
+
+@pytest.mark.parametrize(("end", "words"), [("killed, status=9/KILL", "KILL"), ("dumped, status=11/SEGV", "SEGV")])
+def test_the_signal_that_ended_a_unit_is_named(bundle, end, words):
+    finding = first_of(bundle(stopped_while_running(f"systemd[1]: books.service: Main process exited, code={end}")))
+    assert words in finding.title
+    assert "error in its configuration" not in finding.cause
+
+
+@pytest.mark.parametrize(
+    ("said", "words"),
+    [
+        (("block drbd0: susp( 0 -> 1 )",), "DRBD had suspended the I/O"),
+        (("INFO: task xfsaild/drbd0:77 blocked for more than 120 seconds.",), "the I/O to /dev/drbd0 was hanging"),
+        (("block drbd0: susp( 0 -> 1 )", "block drbd0: susp( 1 -> 0 )"), None),
+        (("block drbd1: susp( 0 -> 1 )", "INFO: task jbd2/sda1-8:77 blocked for more than 120 seconds."), None),
+    ],
+)
+def test_a_stop_that_timed_out_waited_for_the_io_of_its_own_device_only(bundle, said, words):
+    log = "".join(line(20, f"kernel: {text}") for text in said) + result(50, "stop", "Timed Out after 20s")
+    title = first_of(bundle(log.replace("for books", "for disk"))).title
+    assert words in title if words else "I/O" not in title

@@ -154,7 +154,7 @@ def _between(changes: Sequence[Change], begin_us: int, end_us: int) -> list[Chan
     reboots = (
         change
         for change in changes[last : min(later, last + _MOST_ASKED)]
-        if change.kind in (BOOT, KERNEL) and change.since_us is not None and change.since_us <= end_us
+        if change.kind == KERNEL and change.since_us is not None and change.since_us <= end_us
     )
     return [*changes[max(first, last - _MOST_ASKED) : last], *reboots]
 
@@ -238,8 +238,7 @@ def _touch(subject: _Subject, change: Change, time_us: int) -> _Touch:
     if not subject.resources:
         is_near = change.kind != COMMAND or time_us - change.time_us <= _MINUTES
         is_of_stack = _OF_STACK.search((change.command if change.kind == COMMAND else change.subject) or "")
-        is_reboot = change.kind == KERNEL or (change.kind == BOOT and change.time_us > time_us)
-        return _Touch.SERVICE if is_near and (is_of_stack or is_reboot) else _Touch.NOT
+        return _Touch.SERVICE if is_near and (is_of_stack or change.kind == KERNEL) else _Touch.NOT
     if subject.topic is Topic.HELD_BACK:
         is_ended = _ENDS.match(change.command or "") and _is_of_service(subject, change.command or "")
         return _Touch.NAMED if change.kind == COMMAND and is_ended else _Touch.NOT
@@ -298,7 +297,8 @@ def _touch_of_package(subject: _Subject, package: str) -> _Touch:
         return _Touch.NAMED
     if _is_of_service(subject, package):
         return _Touch.SERVICE
-    return _Touch.SURROUNDINGS if package.startswith(subject.agents) else _Touch.NOT
+    is_of_a_package = (subject.faulty or "").startswith(("/usr/bin/", "/usr/sbin/", "/usr/lib", "/bin/", "/sbin/"))
+    return _Touch.SURROUNDINGS if is_of_a_package or package.startswith(subject.agents) else _Touch.NOT
 
 
 def _touch_of_path(subject: _Subject, path: str) -> _Touch:
