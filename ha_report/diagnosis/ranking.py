@@ -8,6 +8,7 @@ from typing import NamedTuple
 from ha_report.diagnosis.confidence import rank_of
 from ha_report.diagnosis.rule import Rule, rank_of
 from ha_report.diagnosis.subjects import affected_resources, failures_of_each
+from ha_report.incident.cache import per_incident
 from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration_lookups import multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME, cluster_events
@@ -17,6 +18,7 @@ from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.overtaken import is_quotation_overtaken
 from ha_report.incident.history.present import is_forgotten, starts_under_way
 from ha_report.incident.history.service_state import down_resources, impaired_resources
+from ha_report.incident.history.waiting import waiting_for
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import base_name
 from ha_report.incident.nodes.lost_nodes import tells_loss_of_node
@@ -134,7 +136,8 @@ def _outage(
     name = base_name(finding.resource or "")
     node_is_up = is_node_up(incident, finding.node) if rule.until_node_returns and finding.node else None
     impaired = affected_resources(incident, finding) & impaired_resources(incident)
-    is_back = not name and node_is_up and not (impaired and finding.claim.topic == Topic.LOST_NODE)
+    is_untried = finding.claim.topic == Topic.LOST_NODE and impaired and not impaired <= _failed_starts(incident)
+    is_back = not name and node_is_up and not is_untried
     if is_history(incident, name, microseconds(finding.time)) if name and finding.time else is_back:
         return Outage.OVER
     if impaired and name not in restarted:
@@ -152,6 +155,15 @@ def _outage(
         return Outage.NONE
     is_missing = name in multi_node_resources(incident) and finding.node in places.stopped
     return Outage.INSTANCE_IS_MISSING if is_missing else Outage.OVER
+
+
+@per_incident
+def _failed_starts(incident: Incident) -> set[str]:
+    """Return the resources that a failed start keeps down, with those that wait for them."""
+    names = {
+        each.resource for each in failures(incident) if each.operation == "start" and not is_forgotten(incident, each)
+    }
+    return names | {waiting.dependent for name in names for waiting in waiting_for(incident, name)}
 
 
 def _is_long_before(incident: Incident, finding: Finding, latest: datetime | None) -> bool:

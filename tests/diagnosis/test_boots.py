@@ -234,12 +234,16 @@ def test_the_cause_of_one_reset_is_not_given_for_the_next(read):
 def test_a_stop_of_the_cluster_names_who_asked_for_it(read):
     sudo = "02:01:30 sudo[9]:    alice : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/sbin/pcs cluster stop\n"
     incident = read(RUNNING + sudo + SHUTDOWN.split("\n", 1)[1], PEER + LEFT)
-    assert titles(incident, "node-shutdown") == ["The cluster was stopped on node02 at 02:01:36: alice ran pcs cluster stop"]
+    assert titles(incident, "node-shutdown") == [
+        "The cluster was stopped on node02 at 02:01:36: alice ran pcs cluster stop"
+    ]
 
 
 def test_a_job_that_was_running_is_named_but_not_blamed_for_a_reboot(read):
     job = "02:01:25 systemd[1]: Starting patch.service - Monthly patches...\n"
-    (finding,) = (each for each in findings_of(read(RUNNING + job + SHUTDOWN + BOOT, PEER + LEFT)) if each.rule == "node-shutdown")
+    (finding,) = (
+        each for each in findings_of(read(RUNNING + job + SHUTDOWN + BOOT, PEER + LEFT)) if each.rule == "node-shutdown"
+    )
     assert "patch.service" in finding.cause
     assert "patch" not in finding.title
 

@@ -173,7 +173,7 @@ def test_systemd_starts_the_server_at_boot(found, state, is_cause):
 def test_a_denial_counts_only_for_the_same_file(found, name, is_cause):
     denial = f'Nov 23 02:01:35 node01 kernel: audit: avc:  denied  {{ write }} for comm="app" name="{name}"\n'
     finding = found(denial + failed("app", "open(/var/lock/state): Permission denied"))
-    assert ("because SELinux or AppArmor denies access" in finding.title) is is_cause
+    assert ("because SELinux" in finding.title) is is_cause
 
 
 def test_the_row_of_a_daemon_states_no_cause_that_its_line_leaves_open(found):

@@ -127,9 +127,7 @@ SETTINGS = {
     ),
     "memory": (
         "MemoryMax=40M",
-        (
-            "kernel: oom-kill:constraint=CONSTRAINT_MEMCG,oom_memcg=/books.service,task_memcg=/books.service,task=a",
-        ),
+        ("kernel: oom-kill:constraint=CONSTRAINT_MEMCG,oom_memcg=/books.service,task_memcg=/books.service,task=a",),
         "memory limit of books.service (MemoryMax=40M)",
         "MemoryMax *=/d",
     ),
@@ -176,7 +174,7 @@ DENIALS = {
         "restorecon -Rv /srv/a",
     ),
     "port": (
-        'avc:  denied  { name_bind } for src=8090 scontext=u:r:httpd_t:s0 tcontext=u:r:port_t:s0 tclass=tcp_socket',
+        "avc:  denied  { name_bind } for src=8090 scontext=u:r:httpd_t:s0 tcontext=u:r:port_t:s0 tclass=tcp_socket",
         "cannot bind to 0.0.0.0:8090",
         "semanage port -a -t http_port_t -p tcp 8090",
     ),
@@ -252,7 +250,10 @@ STOPPING = "systemd[1]: Stopping books.service - Cluster Controlled books..."
 
 def test_a_unit_that_systemd_stopped_with_another_names_the_tie(bundle):
     log = stopped_while_running(STOPPING, "systemd[1]: Stopping keys.service - Keys...")
-    assert "because of BindsTo=keys.service" in first_of(bundle(log, "[Unit]\nBindsTo=keys.service")).title
+    assert (
+        "because of BindsTo=keys.service"
+        in first_of(bundle(log, "[Unit]\nBindsTo=keys.service", "BindsTo=keys.service")).title
+    )
 
 
 def test_a_unit_that_an_upgrade_stopped_names_the_package(bundle):

@@ -48,7 +48,7 @@ def _fitted(incident: Incident, command: Command) -> Command | None:
     if fitted and fitted.text.startswith(_OF_SYSTEMD) and not has_systemd(incident):
         text = _without_systemd(incident, shlex.split(fitted.text))
         return fitted.reworded(text) if text else None
-    return fitted
+    return None if fitted and "&& systemctl " in fitted.text and not has_systemd(incident) else fitted
 
 
 def _without_pacemaker(incident: Incident, command: Command) -> Command | None:

@@ -123,7 +123,7 @@ def has_returned(incident: Incident, node: str, time_us: int | None) -> bool:
 
 def rejoined_after_boot(incident: Incident, node: str | None, time_us: int | None) -> int | None:
     """Return when a node that is away at the end was a member again, after the first boot since a time."""
-    boot = next_boot(incident, node, time_us) if node and time_us and not is_node_up(incident, node) else None
+    boot = next_boot(incident, node, time_us) if node and time_us and absence_of(incident, node) else None
     periods = history_of(incident).nodes.get(boot.node, ()) if boot else ()
     begins = (period.begin_us or 0 for period in periods if period.state == Membership.ONLINE)
     return next((begin_us for begin_us in begins if boot and begin_us > boot.time_us), None)

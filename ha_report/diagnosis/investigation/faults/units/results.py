@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import re
 
-from ha_report.diagnosis.advice import units
+from ha_report.diagnosis.advice import system, units
+from ha_report.diagnosis.investigation.before import job_before
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
     OF_RUN,
@@ -22,6 +23,7 @@ from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
 _FAILED = r"process exited, code=\w+,? status=(?!0\b)(\d+)"
+_CRASHES = ("SEGV", "ABRT", "BUS", "ILL", "FPE")
 _AT_ONCE = 5 * SECOND
 _PID_FILE = r"(?:Can't open PID file|PID file) (/\S+) .*\(yet\?\)|never wrote its PID file|New main PID \d+ does not"
 _SPAN = r"(\d+)\s*(ms|us|h|m|s|)[a-z]*"
@@ -68,6 +70,28 @@ def out_of_memory(case: UnitInquiry) -> Fault | None:
         is_overruled = setting and is_drop_in(setting.path) and not is_set_by_command(setting)
         fix = (step, case.override(higher)[1] if is_overruled else units.SET_PROPERTY.given(unit=owner, setting=higher))
     return case.fault(Bearing.PROVED if group else Bearing.NAMED, title, setting, fix, parts)
+
+
+def signalled(case: UnitInquiry) -> Fault | None:
+    """Return the signal that ended the service, unless it gave a reason, or a job or a command came just before."""
+    incident, trouble = case.inquiry.incident, case.inquiry.trouble
+    said = case.said(r"[Mm]ain process exited, code=(killed|dumped), status=\d+/(\w+)")
+    if said is None or case.messages or trouble.period is None or trouble.timed_out or case.said(r"^Stopping "):
+        return None
+    if job_before(incident, trouble) or first_match(r"COMMAND=", case.journal):
+        return None
+    if said[0][1] == "dumped" or said[0][2] in _CRASHES:
+        title = Phrase("its main process crashed with SIG{signal}", signal=said[0][2])
+        step = Phrase(
+            "Look for a core file of {daemon} and for kernel messages. A newer version may contain a fix:",
+            daemon=case.unit.name,
+        )
+        return case.fault(Bearing.NAMED, title, None, (step, system.CORE_FILES))
+    title = Phrase("its main process was killed with SIG{signal}", signal=said[0][2])
+    why = case.inquiry.fact(
+        Phrase("systemd was not stopping it. These files do not show who sent the signal."), said[1].source
+    )
+    return case.fault(Bearing.NAMED, title, None, case.read_log(), [why])
 
 
 def time_limit(case: UnitInquiry) -> Fault | None:

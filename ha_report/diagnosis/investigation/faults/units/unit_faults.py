@@ -41,6 +41,7 @@ def unit_faults(inquiry: Inquiry) -> Iterator[Fault]:
         faults += [find(case) for find in _OF_THE_NODE]
         faults += [] if case.said(r"^Start(?:ing|ed) ") else [needs.refused(case)]
     faults += [*(find(case) for find in _OF_THE_RUN), *sandbox_faults(case)]
+    faults += [] if any(faults) else [results.signalled(case)]
     for fault in filter(None, faults):
         # On another node, only what follows from its own settings and facts holds.
         if inquiry.node == trouble.node or (fault.kind != OF_RUN and not case.has_run_with(fault.thing)):
