@@ -5,11 +5,8 @@ from datetime import datetime, timedelta
 from enum import IntEnum
 from typing import NamedTuple
 
-from ha_report.diagnosis.confidence import rank_of
 from ha_report.diagnosis.rule import Rule, rank_of
 from ha_report.diagnosis.subjects import affected_resources, failures_of_each
-from ha_report.incident.cache import per_incident
-from ha_report.incident.claim import Depth, Topic
 from ha_report.incident.configuration_lookups import multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME, cluster_events
 from ha_report.incident.finding import Depth, Finding, Topic
@@ -19,7 +16,7 @@ from ha_report.incident.history.overtaken import is_quotation_overtaken
 from ha_report.incident.history.present import is_forgotten, starts_under_way
 from ha_report.incident.history.service_state import down_resources, impaired_resources
 from ha_report.incident.history.waiting import waiting_for
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import base_name
 from ha_report.incident.nodes.lost_nodes import tells_loss_of_node
 from ha_report.incident.nodes.quorum import needs_quorum

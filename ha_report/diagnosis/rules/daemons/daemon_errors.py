@@ -20,7 +20,6 @@ from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.history.overtaken import end_of_set_up, is_of_set_up
 from ha_report.incident.history.present import membership_after, rejoined_after_boot
-from ha_report.incident.history.set_up import end_of_set_up, is_of_set_up
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Evidence, Source, base_name
 from ha_report.incident.nodes.partitions import partitions

@@ -14,10 +14,9 @@ from ha_report.diagnosis.impact.fenced_nodes import was_fenced
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.claim import Claim
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.history.present import rejoined_after_boot
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, base_name

@@ -6,7 +6,6 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import system, watch
-from ha_report.diagnosis.confidence import OPEN_CAUSE
 from ha_report.diagnosis.impact.booted_nodes import (
     cause_of_end,
     look_outside,
@@ -19,7 +18,6 @@ from ha_report.diagnosis.impact.booted_nodes import (
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.claim import Claim, Depth, Topic
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part, Topic
 from ha_report.incident.history.boot_ends import BootEnd, Ending, Request, boot_ends
