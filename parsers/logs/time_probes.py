@@ -2,14 +2,18 @@
 
 import os
 from collections.abc import Iterator
+from itertools import islice
 from typing import NamedTuple
 
+from ha_report.files.safe_regex import when_used
 from parsers.logs.clock import SECOND, FileClock, Moment
 from parsers.logs.headers import LineReader
 from parsers.text.plain_text import plain
 
 _FIRST_READ = 1 << 12  # bytes read for a probe, at first
-_LONGEST_READ = 1 << 20  # and at most: a line may be that long, or many may have no time
+_LONGEST_READ = 1 << 21  # and at most: a line may be that long, or many may have no time
+_MOST_TRIED = 16  # lines with a time of day; a service's log may have it in an unknown format on all of them
+_CLOCK = when_used(rb":\d\d:\d\d")
 # Microseconds.  The scheduler alone writes every quarter of an hour (cluster-recheck-interval).
 LONG_SILENCE = 3600 * SECOND
 _TAIL = 1 << 15  # bytes in which the last time is searched
@@ -36,21 +40,21 @@ class Prober:
 
     def probe_after(self, place: int) -> Probe | None:
         """Return the first line with a time that begins after the byte `place`; None if there is none near."""
-        size = _FIRST_READ
-        while True:
-            piece = os.pread(self._descriptor, size, place)
-            found = self._first_in(piece, 0 if place == 0 else piece.find(b"\n") + 1)
-            if found is not None or size >= _LONGEST_READ or len(piece) < size:
-                return found and Probe(place + found.place, found.moment)
-            size *= 8
-
-    def _first_in(self, piece: bytes, begin: int) -> Probe | None:
-        while (end := piece.find(b"\n", begin)) >= 0:
-            moment = self._time_in(piece[begin:end])
-            if moment is not None:
+        for begin, raw in islice(self._lines_with_clock(place), _MOST_TRIED):
+            if (moment := self._time_in(raw)) is not None:
                 return Probe(begin, moment)
-            begin = end + 1
         return None
+
+    def _lines_with_clock(self, place: int) -> Iterator[tuple[int, bytes]]:
+        """Yield the lines after a byte that may have a time, each with its place: not those of a stack trace."""
+        size, end = _FIRST_READ, 0
+        while size <= _LONGEST_READ:
+            piece = os.pread(self._descriptor, size, place)
+            end = end or (place and piece.find(b"\n") + 1)
+            while (clock := _CLOCK.search(piece, end)) and (newline := piece.find(b"\n", clock.end())) >= 0:
+                begin, end = piece.rfind(b"\n", 0, clock.end()) + 1, newline + 1
+                yield place + begin, piece[begin:newline]
+            size *= 2
 
     def last_before(self, end: int) -> Moment | None:
         """Return the last time shortly before the byte `end`."""

@@ -86,6 +86,18 @@ def test_an_empty_first_line_hides_no_time_from_a_probe(prober_of):
     assert (probe.place, minute_of(probe.moment)) == (1, 1)
 
 
+@pytest.mark.parametrize("filler", [NO_TIME * 20_000, b"x" * 500_000 + b"\n"], ids=["a stack trace", "a long line"])
+def test_a_probe_passes_what_has_no_time(prober_of, filler):
+    probe = prober_of(lines_at(1) + filler + lines_at(2)).probe_after(1)
+    assert (probe.place, minute_of(probe.moment)) == (WIDTH + len(filler), 2)
+
+
+@pytest.mark.parametrize(("unknown", "minute"), [(10, 2), (100, None)])
+def test_a_probe_gives_up_on_times_in_an_unknown_format(prober_of, unknown, minute):
+    probe = prober_of(b"31-Aug-2026 21:47:20.000 SEVERE [main] failed\n" * unknown + lines_at(2)).probe_after(0)
+    assert minute_of(probe and probe.moment) == minute
+
+
 def test_the_last_time_before_a_place_is_that_of_the_nearest_line_with_one(prober_of):
     data = lines_at(1, 2) + NO_TIME
     assert minute_of(prober_of(data + lines_at(3)).last_before(len(data))) == 2
