@@ -32,7 +32,6 @@ _ZONE_STEP_S = 900
 _MOST_DEATHS, _MOST_JOB_LINES, _MOST_STRETCHES = 5, 5000, 20
 _LOGS_OF_CRON = ("syslog", "messages", "cron", "cron.log", "journal.log")
 _CRON = when_used(r"(?i)\bCROND?\[\d+\]: \(\S+\) CMD \((?P<job>.+)\)")
-_ANY_JOB = when_used(r" CMD \(|: Starting ")
 _TIMER = when_used(r"systemd\[1\]: Starting (?P<job>.+?)(?: - .*|\.\.\.)$")  # jobs.txt has only the units of timers
 
 
@@ -65,8 +64,8 @@ def job_before(incident: Incident, trouble: Trouble) -> Hypothesis | None:
     failure = trouble.failure
     if failure is None or failure not in _monitors(incident).get((trouble.resource, trouble.node), ()):
         return None
-    deaths = _times(failure)[:_MOST_DEATHS]
-    before = [dict(_jobs(incident, trouble, time_us)) for time_us in deaths]
+    deaths, lines = _times(failure)[:_MOST_DEATHS], _job_lines(incident, trouble)
+    before = [dict(_jobs(incident, trouble, lines, time_us)) for time_us in deaths]
     common = [job for job in (before[0] if before else ()) if all(job in jobs for jobs in before)]
     if not common:
         return None
@@ -92,14 +91,14 @@ def job_before(incident: Incident, trouble: Trouble) -> Hypothesis | None:
     )
 
 
-def _jobs(incident: Incident, trouble: Trouble, time_us: int) -> Iterator[tuple[str, Evidence]]:
+def _jobs(incident: Incident, trouble: Trouble, lines: list[Evidence], time_us: int) -> Iterator[tuple[str, Evidence]]:
     """Yield the jobs that began since the last monitor before the one at `time_us`."""
     interval_s = (trouble.failure.first.interval_ms or 10_000) // 1000 if trouble.failure else 0
     ahead = (first.second - (trouble.time_us or 0) // SECOND for first in stamps_of(incident, trouble))
     zones_s = {0, *(round(seconds / _ZONE_STEP_S) * _ZONE_STEP_S for seconds in ahead)}
     clocks = [Stamp((time_us // SECOND + zone_s) % DAY_S, None) for zone_s in zones_s]
     days = {stamp_at(time_us, incident.zone).day, stamp_at(time_us).day, None}
-    for line in _job_lines(incident, trouble):
+    for line in lines:
         written, found = stamp_of(line.text), _CRON.search(line.text) or _TIMER.search(line.text)
         if (
             written
@@ -110,19 +109,20 @@ def _jobs(incident: Incident, trouble: Trouble, time_us: int) -> Iterator[tuple[
             yield found["job"].strip().removesuffix(" ..."), line
 
 
-@per_incident
 def _job_lines(incident: Incident, trouble: Trouble) -> list[Evidence]:
     """Return the lines on jobs: those of cron around the failure and at the end of a system log, and all of jobs.txt."""
-    quotes = incident.quotes
-    stretches = [(file, line - NEARBY_LINES, line + NEARBY_LINES, _CRON) for file, line in trouble.sources]
+    stretches = [(file, line - NEARBY_LINES, line + NEARBY_LINES, False) for file, line in trouble.sources]
     for file in incident.inputs:
         is_list = file.format == "system-jobs"
         if file.node == trouble.node and (is_list or posixpath.basename(file.path) in _LOGS_OF_CRON):
-            stretches.append((file.path, file.lines - _MOST_JOB_LINES, file.lines, _ANY_JOB if is_list else _CRON))
-    return [
-        line
-        for file, first, last, pattern in stretches[-_MOST_STRETCHES:]
-        if last <= _MOST_JOB_LINES or not quotes.only_from_the_beginning(file, [(first, last)])
-        for line in quotes.stretch(file, max(first, 1), last)
-        if pattern.search(line.text) and incident.fields_of(line.text).node in (None, trouble.node)
-    ]
+            stretches.append((file.path, file.lines - _MOST_JOB_LINES, file.lines, is_list))
+    lines = (line for stretch in stretches[-_MOST_STRETCHES:] for line in _job_lines_in(incident, *stretch))
+    return [line for line in lines if incident.fields_of(line.text).node in (None, trouble.node)]
+
+
+@per_incident  # all failures on a node share the end of its log
+def _job_lines_in(incident: Incident, file: str, first: int, last: int, is_list: bool) -> list[Evidence]:
+    if last > _MOST_JOB_LINES and incident.quotes.only_from_the_beginning(file, [(first, last)]):
+        return []
+    lines = incident.quotes.stretch(file, max(first, 1), last)
+    return [line for line in lines if " CMD (" in line.text or (is_list and ": Starting " in line.text)]

@@ -6,11 +6,12 @@ import re
 from array import array
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import lru_cache
-from itertools import islice
+from itertools import chain, islice, takewhile
+from operator import attrgetter
 from pathlib import Path
 from typing import BinaryIO
 
@@ -29,8 +30,11 @@ _QUOTED_BYTES = 4 * LONGEST  # in which so many characters fit
 _CONTINUED = when_used(r".* (?:status|origin)=.*,")
 _CONTINUATION = when_used(r"\s+(?:last-rc-change|last-failed|last-successful|completed)=")
 _BACK = 300  # lines: up to this distance, reading backwards from a known place is faster
-_PAGE, _MOST_PAGES = 100, 100  # routine lines are passed in pages of so many lines, and in so many pages
-_Numbered = tuple[int, str]
+_PAGE, _MOST_PAGES = (
+    100,
+    100,
+)  # lines of a page, which neighbouring troubles share; pages of routine lines that are passed
+_Test = Callable[[Evidence], bool]
 
 
 @dataclass
@@ -71,7 +75,7 @@ class Quotes:
         self._passed: dict[str, list[tuple[int, int]]] = {}  # of files without places, as far as they were read
         self._ahead: dict[tuple[str, int, int], tuple[str, ...]] = {}
         self._lines = lru_cache(maxsize=4096)(self._read)
-        self._around = lru_cache(maxsize=16)(self._read_around)  # several rules search the same lines
+        self._near = lru_cache(maxsize=16)(self._without_routine)  # several rules search the same lines
         self._page = lru_cache(maxsize=4 * _MOST_PAGES)(self._read_page)
         self._matched: dict[Source, Evidence] = {}  # the last matches, which are quoted next
 
@@ -91,39 +95,45 @@ class Quotes:
 
     def stretch(self, file: str, first: int, last: int) -> list[Evidence]:
         """Return all lines from `first` to `last`."""
-        return [Evidence(file, number, text) for number, text in enumerate(self._lines(file, first, last), first)]
+        if self.is_compressed(file) or not 0 < first <= last - _PAGE or last > self.length(file):
+            return _numbered(file, self._lines(file, first, last), first)
+        pages, skipped = range((first - 1) // _PAGE, (last - 1) // _PAGE + 1), (first - 1) % _PAGE
+        return [*chain.from_iterable(self._page(file, page) for page in pages)][skipped : skipped + last - first + 1]
 
-    def around(self, source: Source, before: int, after: int) -> list[Evidence]:
-        """Return the line at `source` with `before` lines before it and `after` lines after it, without routine lines."""
-        return [Evidence(source.file, *line) for line in self._around(source, before, after)]
+    def around(self, source: Source, before: int, after: int, is_near: _Test = bool) -> list[Evidence]:
+        """Return the line at `source` with `before` lines before it and `after` lines after it, without routine lines.
+
+        For each of those there is one more from further away, as long as it `is_near`.
+        """
+        file, first, last = source.file, max(source.line - before, 1), source.line + after
+        near, has_routine = self._near(file, first, last)
+        if not has_routine:
+            return [*near]
+        above = bisect_left(near, source.line, key=attrgetter("line"))
+        earlier = (line for page in _pages(first - 1, -1) for line in self._page(file, page)[::-1] if line.line < first)
+        pages = range(last // _PAGE, self.length(file) // _PAGE + 1) if source.line == 1 else _pages(last, 1)
+        later = (line for page in pages for line in self._page(file, page) if line.line > last)
+        wanted_before, wanted_after = before - above, after + 1 - (len(near) - above)
+        return [*_further(earlier, wanted_before, is_near)[::-1], *near, *_further(later, wanted_after, is_near)]
 
     def matching(self, source: Source, reach: int, pattern: re.Pattern[str]) -> list[Evidence]:
         """Return the lines that match, up to `reach` lines before and after `source`."""
-        file, lines = source.file, self._around(source, reach, reach)
-        self._matched = {Source(file, line): Evidence(file, line, text) for line, text in lines if pattern.search(text)}
+        lines = self.around(source, reach, reach)
+        self._matched = {Source(line.file, line.line): line for line in lines if pattern.search(line.text)}
         return list(self._matched.values())
 
-    def _read_around(self, source: Source, before: int, after: int) -> list[_Numbered]:
-        """Return the numbered lines around `source`; for each routine line among them, one more from further away."""
-        file, first, last = source.file, max(source.line - before, 1), source.line + after
-        texts = self._lines(file, first, last)
-        near = _without_routine(texts, first)
-        if len(near) == len(texts):
-            return near
-        above = sum(number < source.line for number, _ in near)
-        earlier = (line for page in _pages(first - 1, -1) for line in self._page(file, page)[::-1] if line[0] < first)
-        end = self._places[file].total
-        pages = range(last // _PAGE, end // _PAGE + 1) if source.line == 1 else _pages(last, 1)
-        later = (line for page in pages for line in self._page(file, page) if line[0] > last)
-        wanted_before, wanted_after = before - above, after + 1 - (len(near) - above)
-        return [*reversed([*islice(earlier, max(wanted_before, 0))]), *near, *islice(later, max(wanted_after, 0))]
+    def _without_routine(self, file: str, first: int, last: int) -> tuple[list[Evidence], bool]:
+        """Return a stretch without its routine lines, and whether it has any."""
+        lines = self.stretch(file, first, last)
+        others = [line for line in lines if not is_routine(line.text)]
+        return others, len(others) < len(lines)
 
-    def _read_page(self, file: str, page: int) -> list[_Numbered]:
-        """Return the lines of a page that are not routine; none if a long compressed file would have to be unpacked for it."""
+    def _read_page(self, file: str, page: int) -> list[Evidence]:
+        """Return the lines of a page; none if a long compressed file would have to be unpacked for it."""
         first, last, places = page * _PAGE + 1, (page + 1) * _PAGE, self._places[file]
         if first > places.total or (not places.passed and first > _PAGE * _MOST_PAGES):
             return []
-        return _without_routine(self._read(file, first, last), first)
+        return _numbered(file, self._read(file, first, last), first)
 
     def length(self, file: str) -> int:
         """Return how many lines a log has; 0 for any other file."""
@@ -169,7 +179,7 @@ class Quotes:
         path, places = self._paths.get(file), self._places[file]
         kept = places.at_hand(first, last)
         if kept is not None:
-            return tuple(map(_shown, kept))
+            return _shown(kept)
         if path is None:
             return ()
         try:
@@ -190,8 +200,12 @@ class Quotes:
             return ()
 
 
-def _without_routine(texts: Iterable[str], first: int) -> list[_Numbered]:
-    return [(number, text) for number, text in enumerate(texts, first) if not is_routine(text)]
+def _numbered(file: str, texts: Iterable[str], first: int) -> list[Evidence]:
+    return [Evidence(file, number, text) for number, text in enumerate(texts, first)]
+
+
+def _further(lines: Iterable[Evidence], most: int, is_near: _Test) -> list[Evidence]:
+    return [*islice(takewhile(is_near, (line for line in lines if not is_routine(line.text))), max(most, 0))]
 
 
 def _pages(line: int, step: int) -> range:
@@ -238,7 +252,7 @@ class _Lines:
         while self._newlines <= last - self._number and self._read():
             pass
         begin, end = first - self._number, last - self._number + 1
-        return tuple(_shown(line) for line in self._block.split(b"\n", end)[begin:end])
+        return _shown(self._block.split(b"\n", end)[begin:end])
 
     def _drop_whole_lines(self) -> None:
         if self._newlines:
@@ -266,5 +280,5 @@ def _from_newline(block: bytes) -> bytes:
     return newline + rest
 
 
-def _shown(line: bytes) -> str:
-    return line.decode("utf-8", "replace").rstrip("\r")[:LONGEST]
+def _shown(lines: Iterable[bytes]) -> tuple[str, ...]:
+    return tuple([line.decode("utf-8", "replace").rstrip("\r")[:LONGEST] for line in lines])

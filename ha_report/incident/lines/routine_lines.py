@@ -1,5 +1,7 @@
 """Lines that every machine logs all day, and that bear on no cluster: jobs of cron, logins and their sessions."""
 
+from functools import lru_cache
+
 from ha_report.files.safe_regex import when_used
 
 _MESSAGES = {
@@ -13,6 +15,7 @@ _MESSAGES = {
 _ROUTINE = when_used("|".join(rf" {program}(?:\[\d+\])?: (?:{message})" for program, message in _MESSAGES.items()))
 
 
+@lru_cache(maxsize=2048)  # neighbouring troubles share their lines
 def is_routine(line: str) -> bool:
     """Say whether a whole line is one of them; its program is the word before the first colon and blank."""
     return _ROUTINE.match(line, line.rfind(" ", 0, line.find(": "))) is not None

@@ -61,6 +61,7 @@ def stamp_at(time_us: int, zone: timezone = timezone.utc) -> Stamp:
     return Stamp(local.hour * 3600 + local.minute * 60 + local.second, (local.month, local.day))
 
 
+@lru_cache(maxsize=2048)  # neighbouring troubles share their lines
 def clock_of(text: str) -> int | None:
     """Return the second of the day in the header of a line."""
     found = _TIME_OF_DAY.search(text, 0, 60)

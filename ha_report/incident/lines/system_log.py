@@ -46,20 +46,31 @@ def lines_between(incident: Incident, node: str | None, begin_us: int, end_us: i
 
     Of a busy log they are those near the begin, the middle and the end.
     """
-    found: dict[Evidence, int] = {}
-    for event in dict.fromkeys(
-        event for at in _instants(begin_us, end_us) for event in _events_near(incident, node, at)
+    events = dict.fromkeys(event for at in _instants(begin_us, end_us) for event in _events_near(incident, node, at))
+    seconds = range(begin_us // SECOND, end_us // SECOND + 1)
+    found = {line: time_us for event in events for line, time_us in _lines_in(incident, event, seconds)}
+    return [(time_us, line) for line, time_us in sorted(found.items())]
+
+
+def _lines_in(incident: Incident, event: Event, seconds: range) -> Iterator[tuple[Evidence, int]]:
+    """Yield the lines around an event that were written in some seconds, each with its time."""
+    anchor = Source(event.file, event.line)
+    if incident.quotes.only_from_the_beginning(anchor.file, [_stretch(anchor)]):
+        _read_ahead(incident)
+    if (known := clock_of(incident.quotes.evidence(anchor).text)) is None:
+        return
+    own = (event.time_us or 0) // SECOND
+    reached = range(min(own, seconds.start), max(own + 1, seconds.stop))
+
+    def second_of(line: Evidence) -> int | None:
+        written = clock_of(line.text)
+        return None if written is None else own + (written - known + DAY_S // 2) % DAY_S - DAY_S // 2
+
+    for line in incident.quotes.around(
+        anchor, NEARBY_LINES, NEARBY_LINES, lambda line: (second_of(line) or own) in reached
     ):
-        anchor = Source(event.file, event.line)
-        if incident.quotes.only_from_the_beginning(anchor.file, [_stretch(anchor)]):
-            _read_ahead(incident)
-        known = clock_of(incident.quotes.evidence(anchor).text)
-        for line in incident.quotes.around(anchor, NEARBY_LINES, NEARBY_LINES):
-            if known is not None and (written := clock_of(line.text)) is not None:
-                second = (event.time_us or 0) // SECOND + (written - known + DAY_S // 2) % DAY_S - DAY_S // 2
-                if begin_us // SECOND <= second <= end_us // SECOND:
-                    found[line] = second * SECOND
-    return sorted(((time_us, line) for line, time_us in found.items()), key=lambda pair: (pair[1].file, pair[1].line))
+        if (second := second_of(line)) is not None and second in seconds:
+            yield line, second * SECOND
 
 
 def hosts_near(incident: Incident, node: str | None, period: Period) -> set[str | None]:
