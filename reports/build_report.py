@@ -20,7 +20,7 @@ from ha_report.times import instant, utc
 from reports.build_summary import summary_as_read
 from reports.configuration_table import settings_of
 from reports.context_lines import line_contexts
-from reports.event_rows import change_rows, quoted_rows
+from reports.event_rows import change_rows, event_table, quoted_rows
 from reports.excerpts import excerpt_of
 from reports.postmortem.build_postmortem import postmortem_of
 from reports.report_data import Downtime, FailureGroup, InputRow, Placement, Report, StoryStep
@@ -45,8 +45,12 @@ def build_report(
     version: str,
     answers: ClusterAnswers | None = None,
     checker: Checker = lambda _incident, _topic: (),
+    for_terminal: bool = False,
 ) -> Report:
-    """Return the report; `findings` are in their order, the root cause first, and `answers` say where each resource may run."""
+    """Return the report; `findings` are in their order, the root cause first, and `answers` say where each resource may run.
+
+    A terminal shows no postmortem, and events only where there is no story.
+    """
     summary = summary_as_read(incident, findings, version)
     events, verdict, proofs = summary.events, summary.verdict, summary.proofs
     timeline = build_timeline(incident, events, [card.node.name for card in summary.cards])
@@ -68,7 +72,7 @@ def build_report(
         failed_operations=tuple(incident.failed_operations),
         quoted_rows=besides_events,
         excerpt=excerpt_of(
-            events.with_rows(besides_events),
+            event_table(()) if for_terminal and story else events.with_rows(besides_events),
             failure_times(summary.failure_groups, findings, story),
             {Source(line.file, line.line) for line in proofs[verdict.evidence].first},
         ),
@@ -87,7 +91,7 @@ def build_report(
         answers=answers,
         older=older_failures(incident, findings, verdict),
     )
-    postmortem = postmortem_of(incident, report, told, checker)
+    postmortem = None if for_terminal else postmortem_of(incident, report, told, checker)
     return in_original_lines(replace(report, postmortem=postmortem), incident.line_maps)
 
 

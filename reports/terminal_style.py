@@ -21,7 +21,8 @@ WIDTH = 80
 COLOURS = {"error": "1;31", "warning": "1;33", "notice": "1;32", "head": "1", "soft": "2", "mark": "7"}
 NOT_FIRST = "、。，．：；？！）］｝」』】〉》ーぁぃぅぇぉっゃゅょァィゥェォッャュョ々"
 NOT_LAST = "（［｛「『【〈《"
-_WIDE = "[\u2e80-\u9fff\uf900-\ufaff\uff01-\uff60\uffe0-\uffe6]"
+_FIRST_WIDE = "\u2e80"  # the set of all takes 4 ms to compile
+_WIDE = f"[{_FIRST_WIDE}-\u9fff\uf900-\ufaff\uff01-\uff60\uffe0-\uffe6]"
 # Compiled by the first text that needs it: so many characters take 5 ms.
 _UNIT = rf"\s+|[{NOT_LAST}]*{_WIDE}[{NOT_FIRST}]*|(?:(?!{_WIDE})\S)+[{NOT_FIRST}]*"
 
@@ -61,7 +62,7 @@ class Terminal(NamedTuple):
 
 def wrapped(text: str, width: int, first: str, later: str) -> list[str]:
     """Return lines of at most `width` columns; `first` begins the first line, `later` the others.  Longer words are cut."""
-    if not re.search(_WIDE, text):
+    if max(text, default="") < _FIRST_WIDE or not re.search(_WIDE, text):
         return textwrap.wrap(text, width, initial_indent=first, subsequent_indent=later, break_on_hyphens=False)
     lines = [first]
     for unit in _units(text, width - max(columns(first), columns(later))):

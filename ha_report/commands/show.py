@@ -112,7 +112,7 @@ def _whole(incident: Incident, diagnosis: Diagnosis, mask: Mask, language: str, 
     from reports import terminal  # noqa: PLC0415
     from reports.build_report import build_report  # noqa: PLC0415
 
-    report = mask(build_report(incident, diagnosis.findings, version=__version__))
+    report = mask(build_report(incident, diagnosis.findings, version=__version__, for_terminal=True))
     look = {"encoding": sys.stdout.encoding or "ascii", "language": language}
     lines = terminal.lines(report, colour=screen.wants_colour(), width=screen.width(), everything=everything, **look)
     return "\n".join(lines)

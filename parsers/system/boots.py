@@ -12,8 +12,6 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime, timezone
 from itertools import pairwise
 
-from dateutil.parser import parse
-
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import Source
 from ha_report.incident.system_facts import ListedBoot, Panic, SystemFacts
@@ -49,6 +47,8 @@ def listed(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
 
 
 def _instant(text: str, time: NodeTime, zone: str = "") -> int | None:
+    from dateutil.parser import parse  # noqa: PLC0415 - takes a hundredth of a small report
+
     try:
         written: datetime = parse(text)
         return microseconds(written.replace(tzinfo=written.tzinfo or (timezone.utc if zone == "UTC" else time.zone)))

@@ -188,9 +188,9 @@ def _cut_off_sources(
 def _unreachable(incident: Incident) -> Iterator[Finding]:
     """Yield the nodes with a ping attribute that fell to 0, unless it keeps a resource down, which is another finding."""
     banning = {ban[1] for name in stopped_everywhere(incident) if (ban := banning_attribute(incident, name))}
-    changes = [
-        event for event in distinct_events(events_of(incident, "attribute-changed")) if "ping" in (event.reason or "")
-    ]
+    changes = distinct_events(
+        each for each in events_of(incident, "attribute-changed") if "ping" in (each.reason or "")
+    )
     up: set[tuple[str | None, str | None]] = set()
     lost: dict[tuple[str | None, str | None], Event] = {}
     for event in changes:
