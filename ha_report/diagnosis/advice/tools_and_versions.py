@@ -10,9 +10,9 @@ from ha_report.incident.incident import Incident, per_incident
 
 Shell = Literal["crm", "pcs"]
 # Red Hat's family dropped crmsh with release 6.4, and its packages end in ".el7" and the like.
-_RED_HAT = re.compile(r"\.(?:el[7-9]|el\d\d|fc\d)|Red Hat|CentOS|AlmaLinux|Rocky|Fedora|Oracle Linux", re.IGNORECASE)
-_SUSE = re.compile(r"SUSE|SLES", re.IGNORECASE)
-_DEBIAN = re.compile(r"Debian|Ubuntu|[+~]deb\d", re.IGNORECASE)
+_RED_HAT = when_used(r"\.(?:el[7-9]|el\d\d|fc\d)|Red Hat|CentOS|AlmaLinux|Rocky|Fedora|Oracle Linux", re.IGNORECASE)
+_SUSE = when_used(r"SUSE|SLES", re.IGNORECASE)
+_DEBIAN = when_used(r"Debian|Ubuntu|[+~]deb\d", re.IGNORECASE)
 # Releases before Red Hat's 7, SUSE's 12, Debian 8 and Ubuntu 15.04.
 _BEFORE_SYSTEMD = when_used(
     r"\.el[56]|(?:Red Hat|CentOS|Oracle Linux|Scientific)\D*[56]\b|(?:SUSE Linux Enterprise|SLES)\D*1[01]\b"

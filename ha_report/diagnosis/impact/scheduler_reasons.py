@@ -252,12 +252,11 @@ def _fail_counts(incident: Incident, name: str, node: str) -> Iterator[Reason]:
 @per_incident
 def _red_health(incident: Incident, node: str) -> list[tuple[str, Source | Evidence | None]]:
     """Return the health attributes of a node that are red, with their proof: by the logs, then by a status."""
-    changes = distinct_events(events_of(incident, "attribute-changed"))
-    logged = {
-        event.reason or "": (event.value, Source(event.file, event.line)) for event in changes if event.node == node
-    }
+    of_node = (event for event in events_of(incident, "attribute-changed") if event.node == node)
+    changes = distinct_events(event for event in of_node if (event.reason or "").startswith("#health"))
+    logged = {event.reason or "": (event.value, Source(event.file, event.line)) for event in changes}
     found: list[tuple[str, Source | Evidence | None]] = [
-        (name, source) for name, (value, source) in logged.items() if name.startswith("#health") and value == "red"
+        (name, source) for name, (value, source) in logged.items() if value == "red"
     ]
     for name, value in incident.attributes.get(node, {}).items():
         if name.startswith("#health") and value in ("red", *MINUS_INFINITY):

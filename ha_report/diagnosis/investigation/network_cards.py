@@ -22,26 +22,26 @@ _OFFLOADS = Phrase(
 # The kernel's words, and what they mean; a hung card also loses its link, so it comes first.
 _FAULTS: tuple[tuple[re.Pattern[str], Callable[[str], Phrase]], ...] = (
     (
-        re.compile(r"Detected (?:Hardware|Tx) Unit Hang|Reset adapter unexpectedly|TX driver issue detected"),
+        when_used(r"Detected (?:Hardware|Tx) Unit Hang|Reset adapter unexpectedly|TX driver issue detected"),
         lambda card: Phrase("{card} hung", card=card),
     ),
     (
-        re.compile(r"NETDEV WATCHDOG|[Tt]ransmit (?:queue \d+ )?timed out|[Tt]ransmit timeout|tx_timeout"),
+        when_used(r"NETDEV WATCHDOG|[Tt]ransmit (?:queue \d+ )?timed out|[Tt]ransmit timeout|tx_timeout"),
         lambda card: Phrase("{card} stopped transmitting", card=card),
     ),
     (
-        re.compile(
+        when_used(
             r"[Ff]irmware (?:error|not responding|hang)|[Ff]atal (?:firmware )?error|health poll failed|PCIe link lost|MC assert"
         ),
         lambda card: Phrase("the firmware of {card} failed", card=card),
     ),
     (
-        re.compile(r"[Ll]ink (?:is|status definitely) [Dd]own|: link down\b|[Ll]ost carrier"),
+        when_used(r"[Ll]ink (?:is|status definitely) [Dd]own|: link down\b|[Ll]ost carrier"),
         lambda card: Phrase("{card} lost its link", card=card),
     ),
 )
 _DEAD_BOND = when_used(r"\b(?P<bond>[\w.@-]+): now running without any active interface")
-_OF_KERNEL = re.compile(
+_OF_KERNEL = when_used(
     r"\bkernel: .*(?:" + "|".join((_DEAD_BOND.pattern, *(words.pattern for words, _ in _FAULTS))) + ")"
 )
 # "e1000e 0000:02:00.0 eth0: ...", "NETDEV WATCHDOG: eth0 (tg3): ...", "eth0: Link is down", "for interface eth1".

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from fnmatch import fnmatchcase
+from functools import lru_cache
 from typing import NamedTuple
 
 from ha_report.diagnosis.investigation.captures import GROUP_NUMBER, has_usable_values
@@ -17,6 +18,7 @@ from ha_report.translation import Phrase
 SEARCHED = 2048  # characters of a message: longer than a stack trace; only a crafted line is longer
 # An error of the shell begins with the script that it runs: an OCF agent, or one of haresources or init.d.
 _SHELL_ERROR = when_used(r"/(?:resource\.d/+(?:[\w.-]+/+)?|init\.d/+)([\w.-]+): (?:line )?\d+: ")
+_WILDCARD = when_used(r"[*?]|\[.*\]")
 _SHORTEST_MATCH = 10  # characters: if the agent is not known, less can be the words of any program
 # Errors of the C library (strerror(3)): every program writes them, so they do not tell whose row is meant.
 _OF_ANY_PROGRAM = when_used(
@@ -185,9 +187,12 @@ def _is_agent(agent: str, pattern: str) -> bool:
     return _fits(agent, name) and (name != "*" or pattern.startswith("ocf:"))
 
 
+@lru_cache(maxsize=4096)
 def _fits(name: str, pattern: str) -> bool:
-    """Return whether a name matches a pattern, which is most often a name itself; fnmatch compiles an expression for each."""
-    return name == pattern or (any(sign in pattern for sign in "*?[") and fnmatchcase(name, pattern))
+    """Return whether a name matches a pattern; its ends rule out most, and fnmatch compiles an expression for each."""
+    begin, *rest = _WILDCARD.split(pattern)
+    may_fit = bool(rest) and name.startswith(begin) and name.endswith(rest[-1])
+    return name == pattern or (may_fit and fnmatchcase(name, pattern))
 
 
 def sentence(template: str, names: Mapping[str, str]) -> str:

@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator
 from itertools import pairwise, takewhile
 from xml.etree.ElementTree import Element
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.crm_shell.resources import Known, Renderer, settings, values
 from ha_report.incident.crm_shell.words import NotInWords, childless, described, identifier, only, value, word
 
@@ -21,7 +22,7 @@ OLD_ACL_WORDS = ("ref", "tag", "attribute")
 _NVPAIR = r"(?:/nvpair\[@name='(?P<attribute>[^']*)'\])?"
 _RESOURCE = r"//primitive\[@id='(?P<id>[^']*)'\]"
 SHORTCUTS = {
-    name: re.compile(pattern)
+    name: when_used(pattern)
     for name, pattern in {
         "cib": "/cib",
         "status": "/cib/status",

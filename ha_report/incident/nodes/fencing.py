@@ -23,8 +23,8 @@ _APART = 600 * SECOND
 _STILL_PENDING = 60 * SECOND  # a node is fenced even if it came back after the request
 LISTED = "crm_mon"  # the program of results that only snapshots list
 # -ENODEV of 1.1 to 2.1, PCMK_EXEC_NO_FENCE_DEVICE of 2.1.3 and later: no device that could fence the node was found.
-_NO_DEVICE = re.compile(r"[Nn]o such device|No fence device")
-_TIMED_OUT = re.compile(r"[Tt]imed? ?out|TIMEOUT|Timer expired|did not complete within")
+_NO_DEVICE = when_used(r"[Nn]o such device|No fence device")
+_TIMED_OUT = when_used(r"[Tt]imed? ?out|TIMEOUT|Timer expired|did not complete within")
 # The client that requested it, as in: for pacemaker-controld.95@node01, on behalf of stonith_admin.1940, client=crmd.95.
 _CLIENT = when_used(
     r"(?:\bfor (?:client )?|on behalf of |client=|by client )(?P<program>[\w-]+)\.\d+(?:@(?P<node>[^\s.:,]+))?"

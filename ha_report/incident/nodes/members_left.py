@@ -5,7 +5,6 @@ Sources: `memb_state_operational_enter()` of exec/totemsrp.c in corosync, which 
 
 from __future__ import annotations
 
-import re
 from bisect import bisect_left
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
@@ -20,8 +19,8 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
     from ha_report.incident.model import Event
 
-_LEFT = re.compile(r"\bleft: ([\d ]+)")
-_JOINED = re.compile(r"\bjoined: ([\d ]+)")
+_LEFT = when_used(r"\bleft: ([\d ]+)")
+_JOINED = when_used(r"\bjoined: ([\d ]+)")
 _ID = when_used(r"\b(?:node)?id=([1-9]\d*)\b|^Node \S+\[(\d+)\]")
 _FENCINGS = ("fencing-scheduled", "fencing-requested", "fencing-result")
 _AT_ONCE = 5 * SECOND

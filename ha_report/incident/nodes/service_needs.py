@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.config_differences import config_files, differing_lines
 from ha_report.incident.configuration_lookups import agent_type, machine_facts, resource_of
 from ha_report.incident.incident import per_incident
@@ -20,9 +21,9 @@ if TYPE_CHECKING:
     from ha_report.incident.system_facts import Need
     from ha_report.incident.trouble import Trouble
 
-_OF_ACCOUNT = re.compile(r"(?!(?:test|monitor|replication|check|db)_)(?:\w+_)?(?:user|pgdba|owner|run_?as)")
-_OF_SECRET = re.compile(r"(?i)pass|pwd|secret|token|key")
-_HOST = re.compile(r"(?<![\w.-])(\d{1,3}(?:\.\d{1,3}){3}|[A-Za-z][\w.-]{0,200})(?::(\d{1,5}))?(?![\w.-])")
+_OF_ACCOUNT = when_used(r"(?!(?:test|monitor|replication|check|db)_)(?:\w+_)?(?:user|pgdba|owner|run_?as)")
+_OF_SECRET = when_used(r"(?i)pass|pwd|secret|token|key")
+_HOST = when_used(r"(?<![\w.-])(\d{1,3}(?:\.\d{1,3}){3}|[A-Za-z][\w.-]{0,200})(?::(\d{1,5}))?(?![\w.-])")
 _INTERPRETERS = ("python", "java", "perl", "ruby", "node", "sh", "bash", "socat", "nc")
 _PROGRAMS = {"pgsql": ("postgres", "postmaster"), "mysql": ("mysqld", "mariadbd"), "apache": ("apache2", "httpd"), "redis": ("redis-server",)}  # fmt: skip
 
