@@ -209,8 +209,8 @@ def growth(table):
     ):
         many = max(table.scaled(most), 10)
         few = {f"{many // 10:,}": table.report(table.bundle(kind, many // 10))}
-        costs = table.measure(table.report(table.bundle(kind, many)), 1, few, only_here=True)
-        table.row(f"{many:,} {words}", "11 × a tenth", costs)
+        costs = table.measure(table.report(table.bundle(kind, many)), 1, few)
+        table.row(f"{many:,} {words}", f"{NO_SLOWER}; 11 × a tenth", costs)
 
 
 def machine_logs(table):
