@@ -54,7 +54,13 @@ def memory(available):
 
 def facts(test, subject, chance):
     """Return files that agree with the claim of a test, and files that contradict it."""
-    if test == "path_missing":
+    if test == "port_taken":
+        head = "Netid State Recv-Q Send-Q Local Address:Port Peer Address:Port Process\n"
+        row = 'tcp LISTEN 0 0 0.0.0.0:{} 0.0.0.0:* users:(("other",pid=7,fd=3))\n'
+        return {"sockets.txt": head + row.format(subject)}, {"sockets.txt": head + row.format(22)}
+    if test == "program_missing" and not subject.startswith("/"):
+        return {}, {"paths.txt": existing(f"/usr/sbin/{subject}", FAILED_S, mode="-rwxr-xr-x")}
+    if test in ("path_missing", "program_missing"):
         changed_s = FAILED_S + chance.choice((-1, 1)) * chance.randrange(60, 86_400)
         there = {"paths.txt": existing(subject, changed_s), "mounts.txt": ROOT_MOUNT}
         return {"paths.txt": f"# ha-report: paths\nmissing\t{subject}\n"}, there
@@ -80,7 +86,8 @@ def sample():
 @pytest.mark.parametrize("row", sample(), ids=lambda row: row.id)
 def test_a_certain_cause_is_no_longer_certain_if_its_fact_is_contradicted(row, tmp_path):
     match = row.search(LineReader().read(row.examples[0]).message)
-    said = f"/srv/spool/queue: {match[0]}" if row.test == "no_space" else match[0]
+    whole = {"no_space": "/srv/spool/queue: {}", "port_taken": "{}: Address already in use"}
+    said = whole.get(row.test, "{}").format(match[0])
     subject = next((value for name, value in match.groupdict().items() if value and f"{{{name}" in row.subject), "")
     agent = row.agents[0].replace("ocf:*", "ocf:shop:tally").replace("*", subject)
     agreeing, contradicting = facts(row.test, subject, random.Random(row.id))  # noqa: S311

@@ -7,7 +7,7 @@ from tests.rules.incidents import diagnosed
 
 REASON = "FATAL: seal of ledger.7 is from epoch 3, wanted 5"
 NOISE = "ERROR: cannot load plugin /opt/tally/fax.so: No such file or directory"
-MORE_TIME = "give it a timeout"
+MORE_TIME = "raise its timeout"
 TIMED_OUT = "Timed Out after 90s"
 EARLIER = "2026-11-23T00:00:00+09:00 node01 CRON[3]: session opened\n" * 500  # a short text counts as chosen lines
 

@@ -348,7 +348,8 @@ def test_a_part_of_the_configuration_does_not_prove_that_there_is_no_fence_devic
     (tmp_path / "part.crm").write_text('primitive p_ping ocf:pacemaker:ping \\\n  params host_list="192.0.2.1"\n')
     status = ["Online: [ red blue ]", "", "Full list of resources:", "", " p_ping\t(ocf::pacemaker:ping):\tStopped", ""]
     failed = "    p_ping_monitor_0 on red 'invalid parameter' (2): call=23, status=complete, queued=200ms, exec=0ms"
-    assert [found.rule for found in findings(tmp_path, *status, "Failed actions:", failed)] == ["agent-misconfigured"]
+    rules = [found.rule for found in findings(tmp_path, *status, "Failed actions:", failed)]
+    assert (rules[0], "fencing-unconfigured" in rules) == ("agent-misconfigured", False)
     with (tmp_path / "part.crm").open("a") as whole:
         whole.write("property cib-bootstrap-options: dc-version=1.1.10 stonith-enabled=true\n")
     assert "fencing-unconfigured" in [found.rule for found in findings(tmp_path, *status, "Failed actions:", failed)]

@@ -16,7 +16,7 @@ from ha_report.incident.incident import Incident
 from ha_report.translation import Phrase
 
 _HEARTBEAT_NODES = Command("cl_status nodestatus NODE")
-_OF_SYSTEMD = ("systemctl", "journalctl", "coredumpctl")
+_OF_SYSTEMD = when_used(r"(?:^|&& )(?:systemctl|journalctl|coredumpctl)")
 _BEFORE_SEARCHED = ("-u", "--unit", "-t", "-e")  # options of journalctl, and of a grep after it
 _MEMBERS = ("crm_mon ", "crm_node -l")
 _PACEMAKERS_UNIT = when_used(r"systemctl (?:start|stop|status) (?:pacemaker|pacemaker corosync|corosync pacemaker)")
@@ -45,8 +45,8 @@ def _fitted(incident: Incident, command: Command) -> Command | None:
     if is_heartbeat(incident):
         command = {LINKS: show_links(incident), QUORUM: _HEARTBEAT_NODES}.get(command, command)
     fitted = command if runs_pacemaker(incident) else _without_pacemaker(incident, command)
-    if fitted and fitted.text.startswith(_OF_SYSTEMD) and not has_systemd(incident):
-        text = _without_systemd(incident, shlex.split(fitted.text))
+    if fitted and _OF_SYSTEMD.search(fitted.text) and not has_systemd(incident):
+        text = _OF_SYSTEMD.match(fitted.text) and _without_systemd(incident, shlex.split(fitted.text))
         return fitted.reworded(text) if text else None
     return None if fitted and "&& systemctl " in fitted.text and not has_systemd(incident) else fitted
 

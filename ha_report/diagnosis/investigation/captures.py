@@ -6,13 +6,13 @@ import re
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.phrases import without_loose_end
+from ha_report.incident.service_names import SERVICE_CLASSES
 from ha_report.knowledge.model import Symptom
 
 GROUP_NUMBER = when_used(r"_\d+$")  # of a group for a value that can be in several places
 _OF_NODES = frozenset(("node", "peer", "target", "primary"))
 _NODE_NAME = when_used(r"['\"]?\w[\w.:-]*['\"]?")
 _NULL_POINTERS = ("(null)", "<null>")  # as C and Pacemaker print them
-_SERVICE_CLASSES = ("systemd", "service", "lsb")
 
 
 def has_usable_values(row: Symptom, match: re.Match[str]) -> bool:
@@ -38,7 +38,7 @@ def is_of_other_unit(row: Symptom, match: re.Match[str], agent: str | None) -> b
     A unit that it requires counts as well: systemd then calls that a unit, and names both.
     """
     standard, _, name = (agent or "").partition(":")
-    if standard not in _SERVICE_CLASSES or row.is_of_site or "unit" not in row.title_names:
+    if standard not in SERVICE_CLASSES or row.is_of_site or "unit" not in row.title_names:
         return False
     own = _stem(name)
     units = (value for group, value in match.groupdict().items() if value and GROUP_NUMBER.sub("", group) == "unit")

@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.investigation.captures import GROUP_NUMBER, has_usable_values
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.lines.message_form import is_general
 from ha_report.incident.phrases import clean, without_loose_end
 from ha_report.knowledge.base import cached_by_site, symptoms
 from ha_report.knowledge.model import OF_FAMILY, OF_ONE_AGENT, Symptom
@@ -20,13 +21,6 @@ SEARCHED = 2048  # characters of a message: longer than a stack trace; only a cr
 _SHELL_ERROR = when_used(r"/(?:resource\.d/+(?:[\w.-]+/+)?|init\.d/+)([\w.-]+): (?:line )?\d+: ")
 _WILDCARD = when_used(r"[*?]|\[.*\]")
 _SHORTEST_MATCH = 10  # characters: if the agent is not known, less can be the words of any program
-# Errors of the C library (strerror(3)): every program writes them, so they do not tell whose row is meant.
-_OF_ANY_PROGRAM = when_used(
-    r"\W*(?:permission denied|no such (?:file or directory|device|process)|no such device or address|invalid argument|timed? ?out"
-    r"|connection (?:refused|timed out|reset by peer|aborted)|operation (?:not permitted|not supported|timed out|failed)|input/output error"
-    r"|no route to host|host is down|network is unreachable|broken pipe|file exists|not found|access denied|authentication failed)\W*",
-    re.IGNORECASE,
-)
 _STEM = when_used(r"[A-Za-z]+")
 _SHORTEST_STEM = 5
 
@@ -119,7 +113,7 @@ def _can_be_of(row: Symptom, match: re.Match[str], resource: str | None) -> bool
 
 
 def _is_of_any_program(match: re.Match[str]) -> bool:
-    return _OF_ANY_PROGRAM.fullmatch(match[0]) is not None and not any(match.groupdict().values())
+    return is_general(match[0]) and not any(match.groupdict().values())
 
 
 @cached_by_site()

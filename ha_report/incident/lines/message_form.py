@@ -32,7 +32,7 @@ _AT_LINE = when_used(r"/[\w.-]+\W{1,3}line \d")  # of a file that the program re
 # Errors of the C library (strerror(3)) and the like: they do not say what failed.
 _GENERAL = when_used(
     r"(?i)\W*(?:permission denied|no such (?:file or directory|device(?: or address)?|process)|invalid argument"
-    r"|connection (?:refused|timed out|reset by peer)|operation not (?:permitted|supported)|input/output error"
+    r"|connection (?:refused|timed out|reset by peer|aborted)|operation not (?:permitted|supported)|host is down|input/output error"
     r"|no route to host|network is unreachable|broken pipe|file exists|not found|access denied"
     r"|no space left on device|read-only file system|name or service not known|temporary failure in name resolution)\W*"
 )

@@ -34,7 +34,10 @@ if TYPE_CHECKING:
     from ha_report.incident.finding import Part
     from ha_report.incident.system_facts import PathStatus
 
-OF_ACCOUNT = when_used(r"(?i)(?:^|_)(?:user(?:name)?|pgdba|owner|account|run_?as)$")
+# Not test_user and its like, with which an agent logs in to a database.
+OF_ACCOUNT = when_used(
+    r"(?i)^(?!test_|monitor_|replication_|check_|db_)(?:.*_)?(?:user(?:name)?|pgdba|owner|account|run_?as)$"
+)
 _RUNS_AS = when_used(r"(?i)(?:[\w.]*[._])?(?:user(?:name)?|setuid|run_?as)[ =:]+['\"]?([a-z_][\w-]*)['\"]?(?: \S+)?;?")
 _LETTERS = {READ: "r", WRITE: "w", ENTER: "x"}
 _ANYBODY_RUNS = 0o111

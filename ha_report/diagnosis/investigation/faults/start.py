@@ -32,7 +32,6 @@ if TYPE_CHECKING:
 # Parameters that name what a service reads or runs.  What others name, it may create; for a missing httpd, agents find another.
 _READ = when_used(r"(?i)conf|cfg|^(?:pgdata|datadir|device)$")
 _RUN = when_used(r"(?i)bin(?:ary|file|dir)?$|exe$|program|script|^(?:pgctl|psql)$")
-_OF_DATABASES = ("test_", "monitor_", "replication_", "check_", "db_")  # such as test_user, which no node knows
 # Agents that add no interface, account or file to a node, other than what they mount.
 _BRING_NOTHING = frozenset(
     "IPaddr2 IPaddr IPv6addr IPsrcaddr Route SendArp Filesystem LVM LVM-activate drbd Raid1 iscsi lvmlockd controld sfex ping"
@@ -128,7 +127,7 @@ def _of_parameters(inquiry: Inquiry, *, is_running: bool) -> Iterator[Fault | No
             is_needed = name in own and bool(_READ.search(name) or _RUN.search(name)) and not is_log(value)
             if is_running or (is_needed and is_stock):
                 faults += _of_path(inquiry, name, value, is_needed=is_needed, is_running=is_running)
-        elif value and OF_ACCOUNT.search(name) and not name.startswith(_OF_DATABASES):
+        elif value and OF_ACCOUNT.search(name):
             fault = missing_account(inquiry, value, Bearing.NEARBY, needs_peer=True)
             faults.append(_failing(fault, is_certain=name in own or is_stock))
         elif name in own and is_running:

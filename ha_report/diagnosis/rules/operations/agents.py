@@ -138,7 +138,12 @@ def _missing(incident: Incident, failures: list[Failure]) -> Conclusion:
     absent = absence["program"] if absence else reported_reason(incident, first)
     no_agent = (first.first.status or "").lower() == "not installed"
     agent = first.agent or Phrase("of this resource")
-    outcome = _elsewhere(first, nodes) if runs_elsewhere(incident, first) else ()
+    only_probe = Phrase(
+        "Only a probe failed, and {resource} is running on another node. If it should never run on {nodes}, a location constraint with resource-discovery=never avoids the probe.",
+        resource=first.resource,
+        nodes=nodes,
+    )
+    outcome = [Part(Aspect.IMPACT, only_probe)] if runs_elsewhere(incident, first) else []
     other = absent is not None and not no_agent and not (absence or _names_what_is_absent(absent))
     no_such_agent = absent is None and is_unknown_agent(first.agent)
     programs = programs_of(first.agent)
@@ -233,20 +238,6 @@ def _provide(first: Failure, nodes: str) -> Iterator[str]:
             nodes=nodes,
             resource=first.resource,
         )
-
-
-def _elsewhere(first: Failure, nodes: str) -> tuple[Part, ...]:
-    """Return the sentence that nothing is wrong if the node should not run the resource."""
-    return (
-        Part(
-            Aspect.IMPACT,
-            Phrase(
-                "Only a probe failed, and {resource} is running on another node. If it should never run on {nodes}, a location constraint with resource-discovery=never avoids the probe.",
-                resource=first.resource,
-                nodes=nodes,
-            ),
-        ),
-    )
 
 
 RULES = (
