@@ -12,6 +12,7 @@ from fnmatch import fnmatchcase
 from math import inf
 from typing import NamedTuple
 
+from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
 from ha_report.diagnosis.investigation.hypothesis import Basis
 from ha_report.diagnosis.rule import Rule, rank_of
 from ha_report.diagnosis.subjects import affected_nodes, affected_resources, explained_failures, failures_of_each
@@ -142,20 +143,22 @@ def foreshadowed(incident: Incident, claims: Claims) -> Iterator[Edge]:
         if {known[each].operation for each in own} in ({"start"}, {"stop"}):
             earlier = monitors[known[min(own)].resource, claims[source].node]
             for target in earlier:
-                if len(explained[target] - own) == 1 and _foreshadows(claims[target], claims[source]):
+                if len(explained[target] - own) == 1 and _foreshadows(incident, claims[target], claims[source]):
                     earlier.remove(target)
                     yield Edge(source, Relation.FORESHADOWED, target)
                     break
 
 
-def _foreshadows(monitor: Finding, later: Finding) -> bool:
+def _foreshadows(incident: Incident, monitor: Finding, later: Finding) -> bool:
     is_inherited = any(each.is_chosen and each.basis == Basis.EARLIER.value for each in later.claim.tested)
-    is_same = _cause_of(monitor) is not None and _cause_of(monitor) == _cause_of(later)
+    is_same = _cause_of(incident, monitor) is not None and _cause_of(incident, monitor) == _cause_of(incident, later)
     return (is_inherited or is_same) and 0 <= _seconds_between(monitor, later) <= _TOGETHER_S
 
 
-def _cause_of(finding: Finding) -> str | None:
-    return finding.claim.faulty or finding.symptom or next(iter(_messages(finding)), None)
+def _cause_of(incident: Incident, finding: Finding) -> str | None:
+    """Before Pacemaker 1.1.18, a failure without a reason can show that of an earlier one."""
+    said = _messages(finding) if has_pacemaker(incident, 1, 1, 18) else []
+    return finding.claim.faulty or finding.symptom or next(iter(said), None)
 
 
 def _messages(finding: Finding) -> list[str]:

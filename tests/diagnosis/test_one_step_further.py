@@ -81,3 +81,74 @@ def test_failures_are_linked_by_node_period_and_named_thing(tmp_path, time, node
     )
     assert ("Most likely cause: fs failed its monitor" in found["shop"].cause) is is_linked
     assert "Most likely cause" not in found["fs"].cause
+
+
+def on_one_node(folder, lines, **files):
+    """Return the first finding on a bundle whose syslog has `lines`, each as its time and its text."""
+    (folder / "red").mkdir()
+    log = "".join(f"2026-03-02T{time}+00:00 red {text}\n" for time, text in [result("10:00:00", "start", "ok"), *lines])
+    for name, text in {"syslog": log, **{f"{name}.txt": text for name, text in files.items()}}.items():
+        (folder / "red" / name).write_text(text)
+    (folder / "description.txt").write_text("Date: Mon Mar  2 11:05:00 UTC 2026\n")
+    with read_incident([str(folder)], None, lambda _line: None, jobs=1) as (incident, _):
+        return findings_of(incident)[0]
+
+
+def result(time, operation, outcome):
+    return time, f"pacemaker-controld[9]:  notice: Result of {operation} operation for shop on red: {outcome}"
+
+
+def configured(**files):
+    """Return the configuration and its paths; each file is given as its text, and how many minutes after 10:00 it was written."""
+    texts = "".join(f"==> /etc/shop/{name}.conf\n{text}\n\n" for name, (text, _) in files.items())
+    row = "-rw-r--r--\tuid=0(root)\tgid=0(root)\t{0}\t{0}\t-\t-\t/etc/shop/{1}.conf\n"
+    rows = "".join(row.format(1772445600 + 60 * minutes, name) for name, (_, minutes) in files.items())
+    return {"service_config": f"# ha-report: service-config\n{texts}", "paths": f"# ha-report: paths\n{rows}"}
+
+
+def restarted(reason, *lines):
+    return [result("11:00:00", "stop", "ok"), *lines, result("11:00:02", "start", f"error ({reason})")]
+
+
+def test_new_siblings_of_a_rejected_file_are_told_and_old_ones_are_not(tmp_path):
+    files = configured(shop=("port 80", -90), new=("port 80", 30), old=("a 1", -90))
+    cause = on_one_node(tmp_path, restarted("duplicate port in /etc/shop/shop.conf:1"), **files).cause
+    assert "/etc/shop/new.conf, in the same directory, was written at 10:30:00" in cause
+    assert "old.conf" not in cause
+
+
+@pytest.mark.parametrize(
+    ("reason", "other_minutes", "is_named"),
+    [("giving up", -90, True), ("giving up", 40, False), ("licence has expired", -90, False)],
+)
+def test_an_edit_leads_only_if_it_is_the_only_one_and_no_message_has_a_reason(
+    tmp_path, reason, other_minutes, is_named
+):
+    finding = on_one_node(tmp_path, restarted(reason), **configured(shop=("a 1", 30), more=("b 1", other_minutes)))
+    assert ("was edited" in finding.title) is is_named
+
+
+@pytest.mark.parametrize(
+    ("said", "is_reason"), [("key /etc/shop/key is missing", True), ("pid file /run/shop.pid does not exist", False)]
+)
+def test_what_an_agent_notes_before_a_vague_error_counts_unless_it_is_routine(tmp_path, said, is_reason):
+    lines = ("11:00:01", f"shop(shop)[7]: INFO: {said}"), ("11:00:01", "shop(shop)[7]: ERROR: shop returned error")
+    assert (said in on_one_node(tmp_path, restarted("shop returned error", *lines)).title) is is_reason
+
+
+@pytest.mark.parametrize(("time", "is_told"), [("10:59:58", True), ("10:58:00", False)])
+def test_a_job_just_before_a_single_death_is_told_as_a_coincidence(tmp_path, time, is_told):
+    job = time, "CRON[5]: (root) CMD (/usr/local/bin/tidy)"
+    finding = on_one_node(tmp_path, [job, result("11:00:00", "monitor", "not running")])
+    assert ("/usr/local/bin/tidy ran on red just before. That may be a coincidence" in finding.cause) is is_told
+    assert "tidy" not in finding.title
+
+
+@pytest.mark.parametrize(("reserved", "is_cause"), [(0, True), (512, False)])
+def test_a_demand_for_huge_pages_is_the_cause_only_if_none_are_reserved(tmp_path, reserved, is_cause):
+    files = {
+        **configured(shop=("huge_pages = on", -90)),
+        "sysctl": f"# ha-report: sysctl\nvm.nr_hugepages = {reserved}\n",
+    }
+    finding = on_one_node(tmp_path, restarted("mmap: Cannot allocate memory"), **files)
+    assert ("has huge_pages = on, but no huge pages are reserved" in finding.title) is is_cause

@@ -5,6 +5,7 @@ from functools import cache
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
+from ha_report.incident.changes.listing import changes_of
 from ha_report.reading import read_incident
 from tests.conftest import ROOT
 
@@ -67,3 +68,24 @@ def test_entries_of_one_owner_count_whatever_their_mode_is():
 
 def test_the_command_that_stopped_an_unmonitored_service_is_told():
     assert "ran sudo systemctl stop tinyproxy" in findings("maintenance-forgotten")[0].cause
+
+
+def test_a_start_that_was_repaired_on_one_node_gets_no_steps_of_the_repair():
+    [web] = [each for each in findings("earlier-one-is-over") if each.resource == "web" and each.severity == "error"]
+    assert web.remedy == (
+        "web has since started on node02, but not on node01. Check that the same repair was made there.",
+    )
+
+
+def test_more_time_is_not_advised_for_a_service_that_gave_up():
+    assert not [step for each in findings("squid-swap-dirs") for step in each.remedy if "timeout" in step]
+
+
+def test_a_new_ctime_of_a_directory_of_the_system_is_no_change():
+    with read_incident([str(ROOT / "tests/data/services/nats-new-option.tar.xz")], None, print, jobs=1) as (
+        incident,
+        _,
+    ):
+        changed = {change.subject for change in changes_of(incident)}
+    assert "/etc/nats-server.conf" in changed
+    assert "/etc" not in changed

@@ -338,6 +338,8 @@ def _told(incident: Incident, same: Sequence[Change], time_us: int) -> Part:
         when = Phrase("between {begin} and {end}", begin=shown(begin_us), end=shown(change.time_us))
     nodes = None if change.kind in (BOOT, KERNEL) else listed(sorted(filter(None, last)))
     proof = quotes(incident, (source for change in last.values() for source in change.sources))
+    if change.kind == FILE and change.command:  # sed -i, for one, replaces a link with a file
+        when = Phrase("{when}, with {program}", when=when, program=change.command.partition(" ")[0])
     return Part(Aspect.CHANGED, Phrase("{change}.", change=attributed(change, nodes, when)), proof)
 
 

@@ -82,19 +82,23 @@ def start_refused(incident: Incident) -> Iterator[Finding]:
         *maintenance(incident, [name for name in waiting_for if name not in by_hand]),
     ]
     others = not_listed(incident)
+    disabled = []
     for root, dependents in roots_of(incident, waiting_for).items():
         if (setting := stopped_by_hand(incident, root)) is not None:
-            found.append(_by_hand(incident, root, setting, dependents))
+            disabled.append(_by_hand(incident, root, setting, dependents))
         else:
             others += [root, *(tie.dependent for tie in dependents)]
-    found += unmanaged_by_configuration(incident)
+    found += [*_with_one_notice(disabled), *unmanaged_by_configuration(incident)]
     yield from unmanaged_running(incident)
     yield from missing_replicas(incident)
     yield from left_out_resources(incident)
-    explained = {finding.resource for finding in found}
+    explained = {finding.resource for finding in (*found, *disabled)}
     found += waiting(incident, [name for name in waiting_for if name not in explained])
     found += kept_from_all_nodes(incident, others, only_stated=any(finding.severity == "error" for finding in found))
-    found += [*left_by_moves(incident, {finding.resource for finding in found}), *banned_by_failures(incident)]
+    found += [
+        *left_by_moves(incident, {finding.resource for finding in (*found, *disabled)}),
+        *banned_by_failures(incident),
+    ]
     yield from (*found, *drbd_fence_constraints(incident, found))
     if not is_split and not any(finding.resource for finding in found):
         yield from _without_reason(incident, stopped)
@@ -106,6 +110,23 @@ def _stopped(incident: Incident) -> list[str]:
     failed = {name for name in failed if needs_quorum(incident) or not is_held_by_setting(incident, name)}
     names = [name for name in stopped_everywhere(incident) if name not in failed and is_down_now(incident, name)]
     return sorted(names, key=lambda name: not serves(incident, name))
+
+
+def _with_one_notice(disabled: list[Finding]) -> list[Finding]:
+    """Return the findings on disabled resources; those that keep nothing else down are told together."""
+    notices = [finding for finding in disabled if finding.severity == "notice"]
+    if len(notices) <= 1:
+        return disabled
+    names = tuple(name for finding in notices for name in finding.claim.resources)
+    commands = (step for finding in notices for step in finding.remedy[1:])
+    together = notices[0]._replace(
+        title=Phrase("{names} are stopped because target-role is Stopped", names=some(names)),
+        cause=Phrase("An administrator stopped them; nothing failed."),
+        evidence=tuple(line for finding in notices for line in finding.evidence),
+        claim=Claim(resources=names),
+        remedy=(Phrase("Start those again that should run:"), *commands),
+    )
+    return [*(finding for finding in disabled if finding not in notices), together]
 
 
 def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[Tie]) -> Finding:

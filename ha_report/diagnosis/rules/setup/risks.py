@@ -7,7 +7,9 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import CHECK_CONFIGURATION
 from ha_report.diagnosis.checks.run import faults_of, in_words
 from ha_report.diagnosis.checks.verdicts import Fault
+from ha_report.diagnosis.investigation.leads import has_given_up
 from ha_report.diagnosis.rule import Rule
+from ha_report.incident import troubles
 from ha_report.incident.check_result import CheckResult, Level
 from ha_report.incident.configuration_lookups import configurations, primitives_in
 from ha_report.incident.finding import Depth, Finding, Topic
@@ -16,6 +18,7 @@ from ha_report.incident.model import TIMED_OUT, base_name
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.partitions import partitions
+from ha_report.incident.operations.failures import failures
 
 # Checks by subject and id.  Those whose fault another rule finds as the cause of a failure are left to `audit`.
 _ALWAYS = (
@@ -58,6 +61,11 @@ def risky_configuration(incident: Incident) -> Iterator[Finding]:
 def _on_failed_resources(incident: Incident) -> Iterator[Finding]:
     failed = {base_name(row.resource) for row in incident.failed_operations}
     late = {(base_name(row.resource), row.operation) for row in incident.failed_operations if row.status == TIMED_OUT}
+    late -= {  # more time would not have helped these
+        (failure.resource, failure.operation)
+        for failure in failures(incident)
+        if failure.timed_out and has_given_up(incident, troubles.of_failure(incident, failure))
+    }
 
     def bears(fault: Fault) -> bool:
         if "operation" in fault.words:
