@@ -118,7 +118,7 @@ def test_a_window_that_ends_when_it_begins_is_empty():
 
 def test_pseudonyms_need_masked_secrets():
     assert job("--anonymize").manifest.asked["sanitize"]
-    assert not job("--no-redact").asked["sanitize"]
+    assert not job("--no-redact").manifest.asked["sanitize"]
     with pytest.raises(click.UsageError, match="leave out --no-redact"):
         job("--anonymize", "--no-redact")
 
