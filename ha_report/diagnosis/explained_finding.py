@@ -18,6 +18,7 @@ from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.lines.whole_messages import advice_in
 from ha_report.incident.model import Evidence, Source
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_program
+from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.operations.failures import is_logged
 from ha_report.incident.phrases import clock, listed
 from ha_report.incident.service_names import is_one_of
@@ -189,6 +190,8 @@ def quotation(incident: Incident, trouble: Trouble, line: Statement, sentence: s
 
 
 def _speaker(trouble: Trouble, line: Statement) -> str | None:
+    if line.words in ("inactive", "activating", "deactivating") and unit_name(trouble.agent):
+        return "systemd"  # the executor gives the state of a unit as its reason
     return _agent_name(trouble) if line.origin is Origin.AGENT else PurePosixPath(line.speaker).name or None
 
 

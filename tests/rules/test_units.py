@@ -217,8 +217,9 @@ def test_two_nodes_with_two_causes_get_two_findings(bundle):
     assert "node01" not in title
 
 
-def test_a_unit_is_down_from_when_systemd_saw_it_end(bundle):
-    log = result(10, "start", "ok") + line(12, EXITED.format("1/FAILURE")) + result(50, "monitor", "not running")
+@pytest.mark.parametrize("end", [EXITED.format("1/FAILURE"), "systemd[1]: Stopped Cluster Controlled books."])
+def test_a_unit_is_down_from_when_systemd_saw_it_end(bundle, end):
+    log = result(10, "start", "ok") + line(12, end) + result(50, "monitor", "not running")
     with bundle(log.replace("not running", "not running | call=9 key=books_monitor_40000 rc=7")) as incident:
         assert utc(stays_of(incident, "books")[-1].end_us).second == 12
 

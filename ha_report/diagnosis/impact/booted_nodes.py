@@ -112,9 +112,20 @@ def find_out(incident: Incident, node: str, time_us: int) -> Iterator[str]:
     yield from (boot_history(incident).on(node), journal(incident, time_us).on(node))
 
 
+def title_of_shutdown(node: str, time_us: int | None, request: Request | None) -> Phrase:
+    """Return that a node was shut down or rebooted on request, and by whom."""
+    words = {"node": node, "time": clock(time_us)}
+    title = Phrase("{node} was shut down cleanly at {time}", **words)
+    if request and request.is_reboot:
+        title = Phrase("{node} was rebooted cleanly at {time}", **words)
+    elif request and request.reason and not request.of_machine:
+        title = Phrase("The cluster was stopped on {name} at {time}", name=node, time=words["time"])
+    return Phrase("{title}: {why}", title=title, why=request.reason) if request and request.reason else title
+
+
 def who_asked(request: Request) -> Iterator[Part]:
     """Yield what is known of a shutdown of which no line says who asked for it."""
-    if request.reason is None:
+    if request.reason is None and (request.of_machine or request.job):
         yield Part(
             Aspect.OPEN, Phrase.joined([Phrase("These files do not show who asked for it."), request.login or ""])
         )

@@ -19,7 +19,10 @@ from ha_report.translation import Phrase
 _NOTICED = 30 * SECOND  # until corosync calls a link down
 _TOGETHER = 10 * SECOND  # between the reports of two nodes on a link
 _OF_NETWORK = when_used(r"\b(?:eth|en[ospx]\w*|em|bond|team|br|vlan|ib)\d+\b|\b(?:iptables|nftables|firewalld?)\b")
-_OF_CLUSTER = when_used(r"crm|pcs|cibadmin|stonith_admin")
+_DISRUPTIVE = when_used(
+    r"ip|if(?:down|up|config)|nmcli|netplan|networkctl|ethtool|ip6?tables\S*|nft|firewall-cmd|ufw|tc|modprobe|rmmod|sysctl"
+    r"|systemctl|service|p?kill(?:all)?|dpkg|apt(?:-get)?|dnf|yum|rpm|zypper|ansible\S*|puppet|salt\S*|\S+\.(?:sh|py)"
+)
 
 
 class Suspect(NamedTuple):
@@ -42,7 +45,7 @@ def suspect_of_loss(incident: Incident, nodes: Iterable[str], time_us: int) -> S
     down_us, names = links_down_us(incident, time_us), set(nodes)
     recent = (each for each in reversed(changes_of(incident)) if down_us - _NOTICED <= each.time_us <= down_us)
     own = (each for each in recent if each.node in names and each.kind in (COMMAND, PACKAGE))
-    change = next((each for each in own if not _OF_CLUSTER.match(each.subject)), None)
+    change = next((each for each in own if each.kind == PACKAGE or _DISRUPTIVE.fullmatch(each.subject)), None)
     if change is None:
         return None
     sentence = Phrase("{change} {when}", change=change.sentence, when=Phrase("at {time}", time=clock(change.time_us)))

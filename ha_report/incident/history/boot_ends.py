@@ -23,7 +23,6 @@ from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.system_facts import Panic
-from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -52,7 +51,7 @@ _JOB = when_used(
     r"systemd\[1\]: Starting (?!systemd-|user|pacemaker|corosync)([\w@.-]+\.service) - (?!Cluster Controlled)"
 )
 _ANNOUNCES = when_used(r"(?i)\brebooting\b|\breboot(?:ing)? now\b|\b(?:will|to) reboot\b|\bpowering off\b")
-_OF_SYSTEM = ("systemd", "kernel", "shutdown", "sudo")
+_OF_SYSTEM = ("systemd", "kernel", "shutdown", "sudo", "pacemaker", "crmd", "stonith", "fence_", "sbd")
 _LOGIN = when_used(r"sshd[\w-]*\[\d+\]: Accepted \S+ for (?P<user>\S+) from (?P<address>\S+)")
 _REQUESTERS = {
     "key pressed": Phrase("its power key was pressed, or its hypervisor sent that signal"),
@@ -85,14 +84,15 @@ class Ending(Enum):
 
 
 class Request(NamedTuple):
-    """A shutdown of a whole machine."""
+    """A shutdown of a machine, or only of its cluster."""
 
     time_us: int
     is_reboot: bool
     sources: tuple[Source | Event, ...]
     reason: str | None = None  # a clause on who asked for it
     login: str | None = None  # a sentence on who was there, if no line shows who asked
-    job: str | None = None  # the unit that asked
+    job: str | None = None  # the unit that asked, or was running
+    of_machine: bool = True
 
 
 class BootEnd(NamedTuple):
@@ -238,11 +238,11 @@ def shutdown_between(incident: Incident, node: str, begin_us: int, end_us: int) 
     return with_requester(incident, node, request)
 
 
-def with_requester(incident: Incident, node: str, request: Request, *, of_machine: bool = True) -> Request:
+def with_requester(incident: Incident, node: str, request: Request) -> Request:
     """Return the shutdown of a machine, or only of its cluster, with who asked for it."""
     boots = boots_by_node(incident).get(node, ())
     booted_us = max((boot.time_us for boot in boots if boot.time_us < request.time_us), default=0)
-    lines, pattern = [*_lines_before(incident, request, booted_us)], _REBOOTS if of_machine else _STOPS_CLUSTER
+    lines, pattern = [*_lines_before(incident, request, booted_us)], _REBOOTS if request.of_machine else _STOPS_CLUSTER
     found = [*_requests(incident, node, booted_us, request.time_us, pattern)]
     for time_us, line in lines:
         if (job := _OF_CRON.search(line.text)) and any(map(pattern.match, _BETWEEN_COMMANDS.split(job["command"]))):
@@ -259,7 +259,7 @@ def _with_bystander(incident: Incident, request: Request, lines: list[tuple[int,
     for place, (time_us, line) in reversed([*enumerate(lines)]):
         fields, source = incident.fields_of(line.text), Source(line.file, line.line)
         program, is_near = fields.program or "systemd", time_us >= request.time_us - _ANNOUNCED
-        if is_near and _ANNOUNCES.search(fields.message) and not program.startswith((*_OF_SYSTEM, *CLUSTER_DAEMONS)):
+        if is_near and request.of_machine and _ANNOUNCES.search(fields.message) and not program.startswith(_OF_SYSTEM):
             reason = Phrase('{program} logged "{words}"', program=program, words=clause_of(fields.message))
             is_unit = any(f"Starting {program}.service" in each.text for _, each in lines)
             return request._replace(

@@ -53,7 +53,7 @@ def ends_before_monitors(incident: Incident, results: Iterable[Event]) -> Iterat
 
     A unit can end just before its start is reported as a success; it then counts as down from that result on.
     """
-    ends = events_of(incident, "unit-failed")
+    ends = events_of(incident, "unit-failed", "unit-stopped")
     latest: dict[tuple[str | None, str | None], Event] = {}
     for result in results if ends else ():
         before = latest.get((result.resource, result.node))
@@ -62,7 +62,10 @@ def ends_before_monitors(incident: Incident, results: Iterable[Event]) -> Iterat
         if is_gone and before and before.rc == OcfRc.OK and before.operation in ("start", "monitor"):
             unit, good_us = unit_name(agent_of(incident, base_name(result.resource or ""))), before.time_us or 0
             since = between(ends, good_us - _REPORTED_WITHIN * (before.operation == "start"), result.time_us or 0)
-            if end := next((end for end in reversed(since) if (end.value, end.writer) == (unit, result.node)), None):
+            own = (
+                end for end in reversed(since) if (unit_name(f"systemd:{end.value}"), end.writer) == (unit, result.node)
+            )
+            if end := next((end for end in own if end.kind == "unit-failed" or (end.time_us or 0) > good_us), None):
                 yield result, end, max(end.time_us or 0, good_us + 1)
 
 

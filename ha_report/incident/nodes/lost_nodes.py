@@ -51,11 +51,6 @@ class Departure(NamedTuple):
     proof: tuple[Event, ...]  # of the kind
     back_us: int | None  # when it was seen again
 
-    @property
-    def ended(self) -> bool:
-        """Say whether the node stopped running its resources."""
-        return self.kind != "cut off"
-
 
 @per_incident
 def departures(incident: Incident) -> tuple[Departure, ...]:

@@ -14,15 +14,15 @@ from ha_report.incident.nodes.unit_setup import unit_name
 if TYPE_CHECKING:
     from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 
-OF_STORAGE = ("disk-error", "task-blocked", "drbd-suspended")
+_OF_STORAGE = ("disk-error", "task-blocked", "drbd-suspended")
 
 
 def reported_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield the faults that lines of that time show, so also for a trouble that is over."""
-    if inquiry.node == inquiry.trouble.node and events_of(inquiry.incident, *OF_STORAGE):
+    if inquiry.node == inquiry.trouble.node and (reported := events_of(inquiry.incident, *_OF_STORAGE)):
         from ha_report.diagnosis.investigation.faults.storage import storage_faults
 
-        yield from storage_faults(inquiry)
+        yield from storage_faults(inquiry, reported)
     if inquiry.node == inquiry.trouble.node and inquiry.reports(Error.DENIED):
         from ha_report.diagnosis.investigation.faults.denials import denial_faults
 

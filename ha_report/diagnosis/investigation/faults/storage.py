@@ -11,11 +11,10 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import repair_file_system, storage, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.of_the_system import OF_STORAGE
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import agent_type, resource_of
 from ha_report.incident.constraints import tied_to
-from ha_report.incident.event_lookups import END_OF_TIME, between, events_of
+from ha_report.incident.event_lookups import END_OF_TIME, between
 from ha_report.incident.finding import Part
 from ha_report.incident.incident import per_incident
 from ha_report.incident.lines.named_things import Error
@@ -49,13 +48,13 @@ class Layer(NamedTuple):
     source: Source
 
 
-def storage_faults(inquiry: Inquiry) -> Iterator[Fault]:
+def storage_faults(inquiry: Inquiry, reported: list[Event]) -> Iterator[Fault]:
     """Yield the file system of the resource, if the kernel had reported trouble with it or with a device below it."""
     trouble = inquiry.trouble
     if trouble.period is None:
         return
     begin_us = min(inquiry.worked_us or trouble.period.begin_us - _BEFORE, trouble.period.begin_us)
-    events = between(events_of(inquiry.incident, *OF_STORAGE), begin_us, trouble.period.end_us + SECOND)
+    events = between(reported, begin_us, trouble.period.end_us + SECOND)
     own = [event for event in events if event.writer == inquiry.node]
     errors = [event for event in own if event.kind == "disk-error"]
     for resource in _file_systems(inquiry) if own else ():

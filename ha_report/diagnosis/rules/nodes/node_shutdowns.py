@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import is_1_0, journal, start_cluster, watch
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
-from ha_report.diagnosis.impact.booted_nodes import rejoin, what_followed, who_asked
+from ha_report.diagnosis.impact.booted_nodes import rejoin, title_of_shutdown, what_followed, who_asked
 from ha_report.diagnosis.rule import Rule
 from ha_report.incident.event_lookups import END_OF_TIME, between, quotes, written_by
 from ha_report.incident.finding import Aspect, Finding, Part
@@ -79,19 +79,9 @@ def _shut(incident: Incident, departure: Departure) -> Finding:
     node, boot = departure.node, boot_after(incident, departure)
     until_us = min(departure.time_us + _SOON, boot.time_us) if boot else departure.time_us + SECOND
     request = shutdown_between(incident, node, (departure.proof[0].time_us or 0) - _SOON, until_us)
-    asked = request or (
-        with_requester(
-            incident, node, Request(events[0].time_us or 0, is_reboot=False, sources=(events[0],)), of_machine=False
-        )
-        if events
-        else None
-    )
-    words = {"node": node, "time": clock(_time_of_shutdown(incident, departure))}
-    title = Phrase("{node} was shut down cleanly at {time}", **words)
-    if request and request.is_reboot:
-        title = Phrase("{node} was rebooted cleanly at {time}", **words)
-    elif asked and asked.reason and not request:
-        title = Phrase("The cluster was stopped on {name} at {time}", name=node, time=words["time"])
+    if events and not request:
+        stop = Request(events[0].time_us or 0, is_reboot=False, sources=(events[0],), of_machine=False)
+        request = with_requester(incident, node, stop)
     restarts = between(written_by(incident, node, ("stack-started",)), departure.time_us + SECOND, END_OF_TIME)
     is_back = (
         departure.back_us
@@ -106,19 +96,19 @@ def _shut(incident: Incident, departure: Departure) -> Finding:
         rule="node-shutdown",
         severity="notice",
         confidence="certain" if events or request else "likely",
-        title=Phrase("{title}: {why}", title=title, why=asked.reason) if asked and asked.reason else title,
+        title=title_of_shutdown(node, _time_of_shutdown(incident, departure), request),
         cause=""
-        if request or (asked and (asked.reason or asked.job))
+        if request and (request.of_machine or request.reason or request.job)
         else Phrase("An administrator, or a system shutdown, stopped {program} on it.", program=program),
         parts=(
-            *(who_asked(asked) if asked and (request or asked.job) else ()),
+            *(who_asked(request) if request else ()),
             Part(Aspect.IMPACT, went),
             *([what_followed(incident, boot)] if boot else ()),
             Part(Aspect.IMPACT, back),
         ),
         node=node,
         time=utc(departure.proof[0].time_us),
-        evidence=quotes(incident, [*(asked.sources if asked else ()), *departure.proof[:4], departure.reports[0]]),
+        evidence=quotes(incident, [*(request.sources if request else ()), *departure.proof[:4], departure.reports[0]]),
         remedy=() if is_back else tuple(rejoin(incident, node)) or start,
         verify=(watch(incident),),
     )

@@ -12,6 +12,7 @@ from ha_report.diagnosis.impact.booted_nodes import (
     not_enabled,
     rejoin,
     silent_end,
+    title_of_shutdown,
     what_followed,
     who_asked,
 )
@@ -55,16 +56,11 @@ def node_rebooted(incident: Incident) -> Iterator[Finding]:
 
 
 def _requested(incident: Incident, end: BootEnd) -> Finding:
-    words, reason = {"node": end.boot.node, "time": clock(end.time_us)}, end.request and end.request.reason
-    is_reboot = end.request and end.request.is_reboot
-    title = Phrase(
-        "{node} was rebooted cleanly at {time}" if is_reboot else "{node} was shut down cleanly at {time}", **words
-    )
     return Finding(
         rule="node-rebooted",
         severity="notice",
         confidence="certain",
-        title=Phrase("{title}: {why}", title=title, why=reason) if reason else title,
+        title=title_of_shutdown(end.boot.node, end.time_us, end.request),
         cause="",
         parts=(*(who_asked(end.request) if end.request else ()), what_followed(incident, end.boot)),
         node=end.boot.node,
