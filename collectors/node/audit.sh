@@ -5,7 +5,7 @@
 # A line is "KIND<tab>RESOURCE<tab>THING"; `Need` in ha_report/incident/system_facts.py lists the kinds.  A word of a file is
 # printed as a path only if that path exists.
 #
-# Sources: systemd.exec(5), systemd.unit(5), execve(2) on scripts, ldd(1), openssl-x509(1), proc(5).
+# Sources: systemd.exec(5), systemd.unit(5), execve(2) on scripts, ldd(1), openssl-x509(1), openssl-pkey(1), proc(5).
 
 # shellcheck disable=SC2030,SC2031,SC2020  # the callees of a loop run in its subshell; tr maps several characters to one
 
@@ -44,6 +44,8 @@ needs_of_service() {
     )
     printf '%s\n' "$need_all"
     printf '%s\n' "$need_all" | sort -u | certificates_and_processes
+    printf '%s\n' "$need_all" | sed -n 's/^[a-z]* \(\/\(etc\|opt\|srv\|var\)\/[A-Za-z0-9._/-]*\)$/\1/p' | sort -u | head -n $most_read |
+        xargs -r ls -ld | sed -n 's/^[-d][^ ]*+ .* \(\/[^ ]*\)$/acl \1/p'
 }
 
 needs_of_settings() {
@@ -195,14 +197,23 @@ needs_of_text() {
     done
 }
 
+# Prints "$1 CHECKSUM PATH" for the public key that openssl, with the arguments $2..., finds in $last_path.
+public_key() {
+    public_kind=$1
+    shift
+    public_text=$(work='' read_file "$last_path" openssl "$@" </dev/null) || return 0
+    echo "$public_kind $(printf %s "$public_text" | cksum | cut -d ' ' -f 1) $last_path"
+}
+
 # Prints when the certificates among the lines on standard input end, and the processes of the pid files.
 certificates_and_processes() {
     while read -r _ last_path; do
         case $last_path in
         [!/]* | */ca-certificates.crt | */ca-bundle*) ;;
+        *.key | *key.pem) public_key key pkey -pubout -passin pass: ;;
         *.pem | *.crt | *.cer | *.cert)
             last_value=$(read_file "$last_path" openssl x509 -noout -enddate </dev/null) &&
-                echo "certificate $(date -d "${last_value#*=}" +%s) $last_path" ;;
+                echo "certificate $(date -d "${last_value#*=}" +%s) $last_path" && public_key certified x509 -noout -pubkey ;;
         *.pid | */pid)
             last_value=$(work='' read_file "$last_path" head -n 1 </dev/null | tr -cd 0-9)
             [ -z "$last_value" ] || echo "/proc/$last_value/comm" | processes_in ;;

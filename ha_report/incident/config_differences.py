@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.addresses import addresses
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.node_network import network_at
 from ha_report.incident.nodes.node_system import system_of
@@ -52,12 +54,14 @@ def key_of(line: ConfigLine) -> str:
 
 def _neutral(incident: Incident, node: str, file: ConfigFile) -> dict[ConfigLine, str]:
     """Return the text of each line without the node's own name and addresses."""
-    network = network_at(incident, node, None)
+    network, moving = network_at(incident, node, None), {address for _, address in addresses(incident)}
+    own_name = re.compile(rf"(?<![A-Za-z0-9]){re.escape(node.partition('.')[0])}(?![A-Za-z0-9])(?:\..*)?")
 
     def neutral(word: str) -> str:
         is_address = word[0].isdigit() and "." in word and not word.startswith("127.")
-        is_own = word.partition(".")[0] == node.partition(".")[0] or (is_address and network and network.holds(word))
-        return "\0" if is_own else word
+        return (
+            "\0" if is_address and word not in moving and network and network.holds(word) else own_name.sub("\0", word)
+        )
 
     return {line: _TOKEN.sub(lambda word: neutral(word[0]), line.text) for line in file.lines}
 

@@ -192,7 +192,8 @@ class Need(NamedTuple):
 
     The kinds, with their things: "program" and "required" (a path without which it does not start), "file" (a path that it
     names), "made" (a directory that systemd makes), "no-library", "user" and "no-group" (of its unit), "account" (in its
-    configuration), "host" (NAME[:PORT]), "dependency" (UNIT STATE), "process" (PID NAME), "certificate" (END_S PATH).
+    configuration), "host" (NAME[:PORT]), "dependency" (UNIT STATE), "process" (PID NAME), "certificate" (END_S PATH),
+    "key" and "certified" (CHECKSUM PATH, of the public key in a key file or a certificate), "acl" (a path that has one).
     """
 
     kind: str

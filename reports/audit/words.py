@@ -74,7 +74,7 @@ def untried(audit: Audit) -> str:
         return Phrase("Not tried: the start of any service on another node.")
     if not audit.trials:
         return Phrase(
-            "Not tried: the fence devices (--try-fencing asks them), and the start of any service on another node."
+            "Not tried: the fence devices (--try-fencing asks those of known agents), and the start of any service on another node."
         )
     if left := [trial.device for trial in audit.trials if trial.answer is Answer.NOT_ASKED]:
         return Phrase(

@@ -23,7 +23,7 @@ KEY, LOGS = path("/etc/shop.key", owner="shop"), path("/var/log/shop", "drwxr-xr
 CERTIFICATE = path("/etc/shop.crt", checksum="c")
 NEEDS = (
     "program /usr/bin/shop, file /etc/shop.conf, file /etc/shop.key, file /etc/shop.crt, file /var/log/shop, "
-    "file /etc/shop.d/x.conf, user shop, host ledger:5432"
+    "file /etc/shop.d/x.conf, user shop, acl /etc/shop.key, host ledger:5432"
 )
 
 
@@ -68,6 +68,8 @@ STALE = {
     "a sandbox": ([("units.txt", "=no", "=strict")], "at risk.*ProtectSystem is strict on node02"),
     "no carrier": ([("ip_addr.txt", "UP,LOWER_UP", "UP,NO-CARRIER")], "at risk.*eth0 of node02 has no carrier"),
     "a port in use": ([("sockets.txt", SOCKETS, SOCKETS + LISTENER.format("java", 9))], "will fail.*java .pid 9. is using port 8080"),
+    "a socket unit": ([("sockets.txt", SOCKETS, SOCKETS + LISTENER.format("systemd", 1))], "at risk.*systemd .pid 1. is using port 8080"),
+    "no ACL": ([("needs.txt", "acl\tapp\t/etc/shop.key\n", "")], "at risk.*shop.key has an access control list on node01, but not"),
     "a closed port": ([("firewall.txt", "8080", "22")], "at risk.*no rule accepts 8080"),
     "no name": ([("hosts", "ledger", "other")], "at risk.*ledger is in /etc/hosts on node01"),
     "an old address": ([("hosts", "100.9", "100.8")], "at risk.*gives ledger the address 198.51.100.8 on node02"),

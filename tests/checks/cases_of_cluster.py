@@ -78,6 +78,7 @@ FENCING = [
     Case("fence-delay.none", "at risk", "No delay", [edit("cib.xml", "pcmk_delay_max", "pcmk_delay_base")], edit("cib.xml", '"15"', '"node01:5;node02:0"')),
     Case("fence-delay.none", "at risk", "No delay", [NO_DELAY, cib("properties", priority_fencing_delay=30)], meta(WEB, priority=1)),
     Case("fence-delay.none", "at risk", "No delay", [NO_DELAY], cib("resources", primitive("late", "stonith:fence_apc", pcmk_host_list="node01", delay="9"))),
+    Case("fence-timeout.short", "at risk", "stonith-timeout=25 leaves fence", [cib("properties", stonith_timeout=25), edit("cib.xml", 'pcmk_delay_max" value="15', 'power_wait" value="30')], edit("cib.xml", '"30"', '"4"')),
     Case("fence-timeout.short", "at risk", "stonith-timeout=20 leaves fence", [cib("properties", stonith_timeout=20), edit("cib.xml", 'pcmk_delay_max" value="15', 'delay" value="18')], edit("cib.xml", '"18"', '"10"')),
     Case("startup-fencing.off", "at risk", "never seen", [cib("properties", startup_fencing="no")], edit("cib.xml", '"no"', '"yes"')),
     Case("fencing-action.off", "advice", "stonith-action=off", [cib("properties", stonith_action="off")], edit("cib.xml", '"off"', '"reboot"')),

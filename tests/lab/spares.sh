@@ -16,20 +16,23 @@ unit() {  # NAME PROGRAM SETTINGS [MORE OF THE UNIT]
     printf '%b\n' "$3" >"/etc/$1/$1.conf"
     printf '[Service]\nUser=app\nExecStart=/opt/app/bin/%s\n%b\n' "$2" "${4-}" >"/etc/systemd/system/$1.service"
 }
-unit sound idle "name = $node\n# on $node" 'RuntimeDirectory=sound'
+unit sound idle "name = $node\n# on $node" 'RuntimeDirectory=sound\nExecStartPre=+/usr/bin/install -d -o app /run/made'
 unit interpreter script ''
 unit port 'serve 7001' ''
 unit setting idle 'workers = 4\nserver = ledger:5432'
 unit folder idle 'log = /var/log/folder/run.log\nspool = /var/spool/folder'
 unit tls idle 'certificate = /etc/tls/site.crt'
+unit pair idle 'certificate = /etc/pair/site.crt\nkey_file = /etc/pair/site.key'
 unit dropin idle ''
 unit envfile idle '' 'EnvironmentFile=/etc/app/env'
 echo A=1 >/etc/app/env
 install -d -o app /var/log/folder /var/spool/folder
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 5 -subj /CN=site -keyout /dev/null -out /etc/tls/site.crt 2>/dev/null
+openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 500 -subj /CN=site -keyout /etc/pair/site.key -out /etc/pair/site.crt 2>/dev/null
 
 if [ "$node" = node02 ]; then
     rm -r /usr/local/bin/ash /var/log/folder /etc/app/env
+    openssl ecparam -name prime256v1 -genkey -noout -out /etc/pair/site.key
     chown root /var/spool/folder
     sed -i 's/= 4/= 0/' /etc/setting/setting.conf
     grep -v ledger /etc/hosts >/run/hosts && cat /run/hosts >/etc/hosts

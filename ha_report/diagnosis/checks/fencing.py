@@ -282,7 +282,8 @@ def _fence_timeout(incident: Incident) -> Verdicts:
     own = "pcmk_reboot_timeout" if fencing_option(incident, "action")[1] in (None, "reboot") else "pcmk_off_timeout"
     for device in devices(incident) if not fencing_is_off(incident) else ():
         name, value = (own, device.parameters[own]) if own in device.parameters else fencing_option(incident, "timeout")
-        least_ms = milliseconds(device.parameters.get("delay")) + _SHORTEST_FENCING_MS
+        waits = [wait for wait in ("delay", "power_wait") if wait in device.parameters]  # the agent sleeps for both
+        least_ms = sum(milliseconds(device.parameters[wait]) for wait in waits) + _SHORTEST_FENCING_MS
         if (milliseconds(value) or _DEFAULT_FENCING_MS) >= least_ms:
             yield PASSED
             continue
@@ -290,7 +291,7 @@ def _fence_timeout(incident: Incident) -> Verdicts:
         steps = set_parameter(incident, device.id, own, enough) if name == own else set_property(incident, name, enough)
         sources = [
             device.parameter_sources.get(own) or property_source(incident, name),
-            device.parameter_sources.get("delay"),
+            *map(device.parameter_sources.get, waits),
         ]
         yield Fault("short", sources, steps, resource=device.id, setting=f"{name}={value or '60s'}")
 

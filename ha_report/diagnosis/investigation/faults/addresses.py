@@ -18,7 +18,7 @@ from ha_report.incident.nodes.node_system import system_of
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
-    from ha_report.incident.configuration import Route
+    from ha_report.incident.configuration import ListeningPort, Route
     from ha_report.incident.nodes.node_network import NodeNetwork
 
 _DOMAIN_NAME = when_used(r"(?i)(?:[a-z0-9-]+\.)+(?!(?:conf|cfg|cnf|ini|py|sh|log|pid|xml|gaierror|c)$)[a-z]{2,}")
@@ -64,21 +64,31 @@ def _port_taken(inquiry: Inquiry, port: int, bearing: Bearing) -> Fault | None:
     process = f"{holder.process} (pid {holder.pid})" if holder.pid else holder.process
     words = {"process": process, "node": inquiry.node, "port": port}
     fact = Phrase("{process} was still using the port on {node} when these files were collected.", **words)
-    fix = inquiry.here(
-        Phrase("Stop {process} on {node}, or give it another port. To identify it:", **words),
-        system.PROCESS.filled({"pid": str(holder.pid or "")}) or networking.LISTENERS,
+    verify = inquiry.here(
+        Phrase("Only the service itself may be listening on port {port}:", **words), networking.LISTENERS
     )
+    title = Phrase("its port {port} is already in use by {process}", port=port, process=holder.process)
+    return Fault(
+        bearing, str(port), title, (inquiry.fact(fact, holder.source),), free_port(inquiry, holder, process), verify
+    )
+
+
+def free_port(inquiry: Inquiry, holder: ListeningPort, process: str) -> tuple[str, ...]:
+    """Return how to take a port from the process that has it; systemd itself holds those of socket units."""
+    words = {"process": process, "node": inquiry.node, "port": str(holder.port)}
+    if holder.pid == 1:
+        step = Phrase(
+            "A socket unit holds port {port} on {node}. Stop and disable it. This lists those units:", **words
+        )
+        return inquiry.here(step, system.SOCKET_UNITS)
     if holder.pid and has_systemd(inquiry.incident):
         step = Phrase(
             "Stop {process} on {node}, or give it another port. If it has a unit, disable that too. This shows the unit:",
             **words,
         )
-        fix = inquiry.here(step, system.UNIT.given(unit=str(holder.pid)))
-    verify = inquiry.here(
-        Phrase("Only the service itself may be listening on port {port}:", **words), networking.LISTENERS
-    )
-    title = Phrase("its port {port} is already in use by {process}", port=port, process=holder.process)
-    return Fault(bearing, str(port), title, (inquiry.fact(fact, holder.source),), fix, verify)
+        return inquiry.here(step, system.UNIT.given(unit=str(holder.pid)))
+    step = Phrase("Stop {process} on {node}, or give it another port. To identify it:", **words)
+    return inquiry.here(step, system.PROCESS.filled({"pid": str(holder.pid or "")}) or networking.LISTENERS)
 
 
 def unresolved(inquiry: Inquiry, name: str, bearing: Bearing) -> Fault | None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import posixpath
 import shlex
 from collections.abc import Iterator
+from itertools import permutations
 from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import repairs, system
@@ -79,6 +80,8 @@ def stale_files(inquiry: Inquiry) -> Iterator[Fault | None]:
     )
     yield from _libraries(inquiry)
     yield from _expired(inquiry)
+    yield from _odd_pairs(inquiry)
+    yield from _without_acl(inquiry)
 
 
 def _paths_of(inquiry: Inquiry) -> list[str]:
@@ -271,6 +274,50 @@ def _libraries(inquiry: Inquiry) -> Iterator[Fault]:
             )
             step = Phrase("Install {library} on {node}, from the same package as on {peer}.", **words)
             yield Fault(Bearing.NEARBY, need.thing, "", (fact,), (step,), kind="no-library")
+
+
+def _odd_pairs(inquiry: Inquiry) -> Iterator[Fault]:
+    """Yield the certificates that belong to a key file where the service runs, but not on the node."""
+    own, good = (
+        {
+            need.thing.partition(" ")[2]: need
+            for need in needs_of(inquiry.incident, node, inquiry.resource, "key", "certified")
+        }
+        for node in (inquiry.node, inquiry.peers[0])
+    )
+    for certificate, key in permutations([path for path in good if path in own], 2):
+        fits, fitted = (rows[certificate].thing.split()[0] == rows[key].thing.split()[0] for rows in (own, good))
+        if fitted and not fits and (good[certificate].kind, good[key].kind) == ("certified", "key"):
+            words = {"path": certificate, "key": key, "node": inquiry.node}
+            sentence = Phrase("On {node}, the certificate {path} does not belong to the key {key}.", **words)
+            fact = inquiry.fact(sentence, own[certificate].source, own[key].source)
+            step = Phrase("Install a certificate together with its own key on {node}.", **words)
+            yield Fault(Bearing.NEARBY, f"{certificate} pair", "", (fact,), (step,), kind="other-content")
+
+
+def _without_acl(inquiry: Inquiry) -> Iterator[Fault]:
+    incident, node, home = inquiry.incident, inquiry.node, inquiry.peers[0]
+    have = {need.thing for need in needs_of(incident, node, inquiry.resource, "acl")}
+    for need in needs_of(incident, home, inquiry.resource, "acl"):
+        own, good = (status_of(incident, each, need.thing) for each in (node, home))
+        if (
+            own
+            and good
+            and own.exists
+            and need.thing not in have
+            and (own.owner, own.group) == (good.owner, good.group)
+        ):
+            words = {"path": need.thing, "node": node, "peer": home}
+            differs = Phrase("{path} has an access control list on {peer}, but not on {node}.", **words)
+            step = Phrase("Give {path} on {node} the entries that getfacl shows on {peer}.", **words)
+            yield Fault(
+                Bearing.NEARBY,
+                need.thing,
+                "",
+                (inquiry.difference(differs, need.source),),
+                (step,),
+                kind="other-setting",
+            )
 
 
 def _expired(inquiry: Inquiry) -> Iterator[Fault]:

@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import networking, system
-from ha_report.diagnosis.investigation.faults.addresses import address_faults
+from ha_report.diagnosis.advice import networking
+from ha_report.diagnosis.investigation.faults.addresses import address_faults, free_port
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.settings import has_word
 from ha_report.files.safe_regex import when_used
@@ -129,10 +129,7 @@ def _taken(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
     process = f"{holder.process} (pid {holder.pid})" if holder.process and holder.pid else Phrase("another process")
     words = {"process": process, "node": inquiry.node, "port": str(wanted.port), "resource": inquiry.resource}
     fact = Phrase("On {node}, {process} is using port {port}, on which {resource} listens.", **words)
-    fix = inquiry.here(
-        Phrase("Stop {process} on {node}, or give it another port. To identify it:", **words),
-        system.PROCESS.filled({"pid": str(holder.pid or "")}) or networking.LISTENERS,
-    )
+    fix = free_port(inquiry, holder, process)
     # The cluster may stop a resource of its own first, and the same program may be the service itself.
     processes = (
         need.thing.split()[0] for need in system_of(inquiry.incident, inquiry.node).needs if need.kind == "process"

@@ -150,10 +150,13 @@ def _unit_settings(inquiry: Inquiry) -> Iterator[Fault]:
         {row.name: row for row in system_of(inquiry.incident, node).unit_settings if row.name.startswith(f"{unit} ")}
         for node in (inquiry.node, inquiry.peers[0])
     )
-    compared = (name for name in own if name in good and name.partition(" ")[2] not in _SET_BY_PACEMAKER)
+    skipped = (*_SET_BY_PACEMAKER, *["DropInPaths"] * bool(system_of(inquiry.incident, inquiry.node).needs))  # as files
+    compared = (name for name in own if name in good and name.partition(" ")[2] not in skipped)
     different = [name for name in compared if _plain(own[name]) != _plain(good[name])]
     if different:
-        step = Phrase("Compare the unit and its drop-ins on both nodes:")
+        step = Phrase(
+            "Compare the unit and its drop-ins on both nodes. If they are equal, compare /etc/systemd/system.conf*:"
+        )
         parts = [_other_setting(inquiry, own[name], good[name]) for name in different[:3]]
         sources = [row.source for name in different[:3] for row in (own[name], good[name])]
         fix = step, *(system.UNIT_FILE.given(unit=unit).on(node) for node in (inquiry.node, inquiry.peers[0]))
