@@ -36,7 +36,7 @@ def is_named(fault: Fault, problems: str) -> bool:
 
 def missed(plan: Plan, rounds: Sequence[Sequence[Fault]]) -> dict[str, str]:
     """Hide the faults of each round together on the spare; return those that the audit did not name, with what it said."""
-    lab, found = lab_of(plan), {}
+    lab, found = lab_of(plan), dict[str, str]()
     lab.halab("down")
     try:
         set_up.install(lab, plan)

@@ -43,7 +43,7 @@ def without_caches(member):
 class Lab:
     """A cluster, and a workstation in its network."""
 
-    def __init__(self, folder, nodes, script=HALAB):
+    def __init__(self, folder: str, nodes: int, script: Path = HALAB) -> None:
         self.folder = folder
         self.nodes = nodes
         self.script = script
@@ -92,7 +92,7 @@ class Lab:
         self("exec", node, "sh", "-c", INSTALL, data=packed.getvalue())
         self.installed.add(node)
 
-    def run_on(self, node, *arguments, user="root"):
+    def run_on(self, node: str, *arguments: str, user: str = "root") -> subprocess.CompletedProcess[str]:
         """Run ha-report on a node, as a user, and return how it ended."""
         self.install_on(node)
         return subprocess.run(

@@ -104,13 +104,14 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
             nodes=listed(departure.node for departure in partition.departures),
         )
     )
+    is_own = len(fenced) == 1 and [*partition.cut_off] == [fenced[0].node]
     return Finding(
         rule="network-link-lost",
         severity="error",
         confidence="certain" if partition.cut_off else "likely",
         title=Phrase("{what} {when}", what=what, when=when)
         + (Phrase(", and lost quorum") if quorum else "")
-        + and_fenced(fenced)
+        + (Phrase(", and was fenced") if is_own else and_fenced(fenced))
         + (Phrase(": {fault}", fault=card.fault) if card else "")
         + (suspect.clause if suspect else ""),
         cause=Phrase.joined(_cut_off_cause(incident, partition, nodes)),
