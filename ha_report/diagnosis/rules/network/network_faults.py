@@ -104,7 +104,7 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
             nodes=listed(departure.node for departure in partition.departures),
         )
     )
-    is_own = len(fenced) == 1 and [*partition.cut_off] == [fenced[0].node]
+    is_own = len(fenced) == 1 and sides and [*nodes] == [fenced[0].node]
     return Finding(
         rule="network-link-lost",
         severity="error",
