@@ -109,10 +109,7 @@ def covered(claims: Claims) -> Iterator[Edge]:
 
 
 def _covers(error: Finding, message: Finding, causes: tuple[str, ...]) -> bool:
-    if any(
-        line in error.evidence
-        for line in message.evidence[: 2 if error.claim.topic in (Topic.NETWORK, Topic.SPLIT) else 1]
-    ):
+    if message.evidence and message.evidence[0] in error.evidence:
         return True
     if not any(fnmatchcase(error.rule, pattern) for pattern in causes):
         return False

@@ -26,6 +26,7 @@ from ha_report.incident.system_facts import UnitFile
 from ha_report.times import SECOND, microseconds
 
 _NO_COUNT = ("0", "(unset)", "(null)")
+_LEFT = (Membership.LOST, Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED, Membership.CUT_OFF)
 _STARTUP = 300 * SECOND  # from the start of the kernel to that of the cluster
 _LAG = 5 * SECOND  # until a status shows a result, or that a node has left
 
@@ -125,8 +126,9 @@ def rejoined_after_boot(incident: Incident, node: str | None, time_us: int | Non
     """Return when a node that is away at the end was a member again, after the first boot since a time."""
     boot = next_boot(incident, node, time_us) if node and time_us and absence_of(incident, node) else None
     periods = history_of(incident).nodes.get(boot.node, ()) if boot else ()
+    left_us = max((period.begin_us or 0 for period in periods if period.state in _LEFT), default=0)
     begins = (period.begin_us or 0 for period in periods if period.state == Membership.ONLINE)
-    return next((begin_us for begin_us in begins if boot and begin_us > boot.time_us), None)
+    return next((begin_us for begin_us in begins if boot and boot.time_us < begin_us < left_us), None)
 
 
 class Outside(NamedTuple):

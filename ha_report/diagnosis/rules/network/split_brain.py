@@ -20,6 +20,7 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
 from ha_report.diagnosis.impact.frozen_nodes import stood_still
+from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.incident.addresses import ADDRESS_AGENTS
 from ha_report.incident.configuration_lookups import (
@@ -291,11 +292,17 @@ def separate_clusters(incident: Incident, separated: SeparatedNodes, rule: str) 
         ),
         node=separated.nodes[1],
         time=utc(separated.refused[0].time_us if separated.refused else separated.time_us),
-        evidence=(*separated.lines, *quotes(incident, separated.refused)),
+        evidence=(*separated.lines, *quotes(incident, [*separated.refused, *_first_complaints(incident, separated)])),
         remedy=tuple(_end_separation(incident, separated)),
         verify=(Phrase("Check that each node sees all the others:"), watch(incident), LINKS),
         references=("corosync.conf(5): crypto_cipher, crypto_hash, keyfile",),
     )
+
+
+def _first_complaints(incident: Incident, separated: SeparatedNodes) -> list[Event]:
+    """Return the line with which each node began to refuse packets, as it has the reason."""
+    problems = daemon_problems(incident) if separated.refused else ()
+    return [each.events[0] for each in problems if each.symptom.id == "corosync-keys-differ"]
 
 
 def _separation(separated: SeparatedNodes) -> Iterator[str]:

@@ -102,8 +102,8 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
     ]
     lines = [line for failure in remote for line in result_lines(incident, failure)]
     card = None if frozen else card_fault(incident, departure.node, departure.time_us)
-    fault = Phrase("it was frozen {length}", length=frozen.length) if frozen else card.fault if card else None
-    fault = own.clause if own else fault
+    seen = Phrase("it was frozen {length}", length=frozen.length) if frozen else card.fault if card else None
+    fault = own.clause if own else seen
     moved, moves = moves_from(incident, departure)
     steps = _steps(incident, departure, fence, blind, own)
     draft = Finding(

@@ -49,7 +49,7 @@ def out_of_memory(case: UnitInquiry) -> Fault | None:
     if not (group or setting):
         title = Phrase("the kernel killed it for lack of memory")
         step = Phrase("Check whether its unit has a memory limit on {node}. If not, the node ran out:", node=case.node)
-        fix = step, units.PROPERTIES.given(names="MemoryMax,MemoryLimit,Slice", unit=case.unit.name)
+        fix: tuple[str, ...] = step, units.PROPERTIES.given(names="MemoryMax,MemoryLimit,Slice", unit=case.unit.name)
         return case.fault(Bearing.NAMED, title, None, fix)
     owner = group[0][1] if group else case.unit.name
     setting = setting if owner == case.unit.name else None
