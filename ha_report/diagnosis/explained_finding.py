@@ -79,7 +79,7 @@ def explained(
             *(line for part in said for line in part.proof),
             *(() if is_own else quotes(incident, sources)),
         ),
-        remedy=_remedy(incident, explanation, frame, draft.remedy),
+        remedy=_remedy(incident, explanation, frame, draft),
         verify=draft.verify if is_own else _verify(incident, draft, explanation),
         references=(f"{row.id}: {row.versions}", *row.references) if row and not row.event else draft.references,
         symptom=row.id if row and not row.event else draft.symptom,
@@ -244,10 +244,10 @@ def _facts(incident: Incident, explanation: Explanation) -> Iterator[Part]:
         yield Part(Aspect.IMPACT, Phrase("{resource} kept waiting until its {operation} timed out{at}.", **words))
 
 
-def _remedy(incident: Incident, explanation: Explanation, frame: Frame, own: tuple[str, ...]) -> tuple[str, ...]:
+def _remedy(incident: Incident, explanation: Explanation, frame: Frame, draft: Finding) -> tuple[str, ...]:
     """Return the steps: the fix of a fault replaces those that search for the cause, unless a row has them."""
     trouble, known, fault, headline = explanation.trouble, explanation.known, explanation.fault, explanation.headline
-    advice = _advice(explanation)
+    advice, own = _advice(explanation), draft.remedy
     if fault and fault.fix and (fault is explanation.cause or known is None):
         is_cure = any(isinstance(step, Command) and step.effect != "reads" for step in fault.fix)
         return *frame.before, *(() if is_cure else advice), *fault.fix, *frame.after
@@ -266,7 +266,7 @@ def _remedy(incident: Incident, explanation: Explanation, frame: Frame, own: tup
             steps = tuple(step for step in steps if step not in searches)
         elif known.row and known.row.restates and reason.origin is Origin.SERVICE and not known.time_helps:
             steps = *frame.before, *frame.after
-        if known is None or steps == (*frame.before, *frame.after):
+        if (known is None and draft.claim.depth is not Depth.CAUSE) or steps == (*frame.before, *frame.after):
             first = first or _about(incident, trouble, reason)
     # The steps after a failed stop protect the data, and stay first.
     kept = len(frame.before) if steps[: len(frame.before)] == frame.before else 0
