@@ -142,22 +142,22 @@ def deciding_files(report: Report) -> str | None:
     node = finding.node or Phrase("each node")
     if finding.claim.topic is Topic.LOST_NODE and finding.node:
         return Phrase(
-            "To decide the cause, attach the end of the journal of {node} from before the loss (`journalctl -b -1 -e`),"
+            "To determine the cause, attach the end of the journal of {node} from before the loss (`journalctl -b -1 -e`),"
             " and the event log of its BMC or hypervisor.",
             node=node,
         )
     if not _has_log(report, finding):
         return Phrase(
-            "To decide the cause, attach pacemaker.log and the system log of {node} from that time."
+            "To determine the cause, attach pacemaker.log and the system log of {node} from that time."
             " `ha-report collect` gathers them.",
             node=node,
         )
     if finding.resource is None:
-        return Phrase("To decide the cause, attach the journal of {node} with the kernel's messages.", node=node)
+        return Phrase("To determine the cause, attach the journal of {node} with the kernel's messages.", node=node)
     if not report.settings:
-        return Phrase("To decide the cause, attach the cluster's configuration (`cibadmin --query`).")
+        return Phrase("To determine the cause, attach the cluster's configuration (`cibadmin --query`).")
     return Phrase(
-        "To decide the cause, attach the log and the configuration files of the program behind {resource}, from {node}.",
+        "To determine the cause, attach the log and the configuration files of the program behind {resource}, from {node}.",
         resource=finding.resource,
         node=node,
     )

@@ -29,7 +29,7 @@ def with_last_proof(incident: Incident, fate: Fate) -> Fate:
         return fate
     times = [_last_ran(incident, name, fate.nodes[0]) for name in primitives_in(incident, fate.service)]
     if not all(times):
-        return fate._replace(proof=Phrase("It has never run there in these files."))
+        return fate._replace(proof=Phrase("These files do not show it ever running there."))
     time_us = min(filter(None, times))
     return fate._replace(last_ran=utc(time_us), proof=Phrase("It last ran there {when}.", when=_ago(incident, time_us)))
 

@@ -59,7 +59,8 @@ def refusal(incident: Incident, trials: Sequence[Trial], *, is_listed: bool) -> 
     sources = (resource.source if resource else None,)
     if first.answer is Answer.OFF:
         sentence = Phrase(
-            "{device} reports that {target} is off, although it runs: it asks for another machine.", **words
+            "{device} reports that {target} is off, although it is running: it is querying a different machine.",
+            **words,
         )
         fix = tuple(list_fence_plugs(incident, first.device))
         return Cause("device-refused", sentence, sources, fix, is_certain=False, resource=first.device)

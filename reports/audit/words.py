@@ -15,14 +15,14 @@ _ENDINGS = {
     Ending.UNPROMOTED: Phrase("is promoted nowhere"),
     Ending.WAITS: Phrase("waits for fencing"),
     Ending.NOT_RECOVERED: Phrase("is not moved"),
-    Ending.NOT_KNOWN: Phrase("goes where the promotion scores say, which the files lack"),
+    Ending.NOT_KNOWN: Phrase("depends on promotion scores that are not in the files"),
     Ending.NOT_NOTICED: Phrase("has no monitor to notice it"),
 }
 _STARTS = {
     Start.FAILS: Phrase("after a failed start"),
     Start.MAY_FAIL: Phrase("it may fail there"),
     Start.NOT_KNOWN: Phrase("start not checked"),
-    Start.NO_OBSTACLE: Phrase("nothing that was compared stands in the way"),
+    Start.NO_OBSTACLE: Phrase("the comparison found no obstacle"),
 }
 START_NOT_CHECKED = Phrase(
     "“Start not checked”: the files do not show what the new node has installed. A bundle of `ha-report collect` does."

@@ -80,7 +80,10 @@ def test_a_move_has_the_age_of_the_last_run_on_the_spare(tmp_path):
     proofs = [
         rehearsed(tmp_path / str(at), cib(), dict([*logs.items()][at:])).scenarios[0].fates[0].proof for at in (0, 1)
     ]
-    assert proofs == ["It last ran there 5 days before these files end.", "It has never run there in these files."]
+    assert proofs == [
+        "It last ran there 5 days before these files end.",
+        "These files do not show it ever running there.",
+    ]
 
 
 def test_kdump_fences_only_together_with_a_second_level(tmp_path):

@@ -44,7 +44,7 @@ STALE = {  # the units of spares.sh
     "setting": ("at risk", '"workers = 0" on node02', "ledger is in /etc/hosts on node01"),
     "folder": ("at risk", "/var/log/folder", "/var/spool/folder is root:"),
     "dropin": ("at risk", "hard.conf"),
-    "pair": ("at risk", "/etc/pair/site.crt does not belong to the key /etc/pair/site.key"),
+    "pair": ("at risk", "/etc/pair/site.crt does not match the key /etc/pair/site.key"),
     "tls": ("at risk", "/etc/tls/site.crt"),
 }
 

@@ -54,9 +54,11 @@ def _of_watchdog(end: BootEnd) -> Hypothesis:
         clause = Phrase("sbd had lost its disk, and the watchdog reset the machine")
         cause = Phrase("Without most of its disks, sbd keeps a node alive only while the cluster there is healthy.")
         if "quorum" in end.lacked:
-            cause = Phrase.joined([cause, Phrase("{node} had lost its quorum, or the other of two nodes.", node=node)])
+            cause = Phrase.joined(
+                [cause, Phrase("{node} had lost quorum, or its peer in a two-node cluster.", node=node)]
+            )
     else:
-        clause = Phrase("{why}, so the watchdog of sbd reset the machine", why=_OF_CLUSTER[end.lacked[0]])
+        clause = Phrase("{why}, so the sbd watchdog reset the machine", why=_OF_CLUSTER[end.lacked[0]])
         cause = Phrase("Without a readable disk, sbd keeps a node alive only while the cluster there is healthy.")
     sources = tuple(Source(each.file, each.line) for each in end.sources)
     confidence = "certain" if end.is_stated else "likely"
@@ -81,9 +83,9 @@ def silent_end(incident: Incident, end: BootEnd) -> Iterator[Part]:
         yield Part(Aspect.OPEN, Phrase("These files do not have its last lines before the boot."))
         return
     sentence = (
-        Phrase("Its system log ends at {time}, with no shutdown and no word of a reset.", time=clock(end.boot.last_us))
+        Phrase("Its system log ends at {time}, with no record of a shutdown or a reset.", time=clock(end.boot.last_us))
         if end.boot.last_us
-        else Phrase("Its system log ends with no shutdown and no word of a reset.")
+        else Phrase("Its system log ends with no record of a shutdown or a reset.")
     )
     yield Part(Aspect.CAUSE, sentence, quotes(incident, end.sources))
     yield Part(Aspect.OPEN, Phrase("These files have no crash dump. A freeze or a loss of power leaves none."))

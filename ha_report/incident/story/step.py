@@ -54,7 +54,7 @@ SENTENCES = {
     "reboot": "{node} began to reboot",
     "power-off": "{node} began to power off",
     "panic": "The kernel of {node} panicked",
-    "watchdog": "The watchdog of sbd reset {node}",
+    "watchdog": "The sbd watchdog reset {node}",
     "abrupt": "The log of {node} ends without a shutdown",
     "left": "{node} left the cluster",
     "fenced-alive": "{node} was fenced",

@@ -289,7 +289,7 @@ def _odd_pairs(inquiry: Inquiry) -> Iterator[Fault]:
         fits, fitted = (rows[certificate].thing.split()[0] == rows[key].thing.split()[0] for rows in (own, good))
         if fitted and not fits and (good[certificate].kind, good[key].kind) == ("certified", "key"):
             words = {"path": certificate, "key": key, "node": inquiry.node}
-            sentence = Phrase("On {node}, the certificate {path} does not belong to the key {key}.", **words)
+            sentence = Phrase("On {node}, the certificate {path} does not match the key {key}.", **words)
             fact = inquiry.fact(sentence, own[certificate].source, own[key].source)
             step = Phrase("Install a certificate together with its own key on {node}.", **words)
             yield Fault(Bearing.NEARBY, f"{certificate} pair", "", (fact,), (step,), kind="other-content")

@@ -93,7 +93,7 @@ def _other_ids(inquiry: Inquiry, own: Account, good: Account) -> Fault | None:
         sentence = Phrase("{account} has the group ID {own} on {node}, and {other} on {peer}.", **words, **numbers)
     else:
         return None
-    differs = Phrase.joined((sentence, Phrase("Files on shared storage belong to the number, not to the name.")))
+    differs = Phrase.joined((sentence, Phrase("Files on shared storage are owned by numeric ID, not by name.")))
     step = Phrase(
         "Give {account} on {node} the IDs that it has on {peer}. Do not change the owner of the shared files:", **words
     )

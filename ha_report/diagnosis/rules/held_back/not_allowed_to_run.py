@@ -124,7 +124,7 @@ def _with_one_notice(disabled: list[Finding]) -> list[Finding]:
         cause=Phrase("An administrator stopped them; nothing failed."),
         evidence=tuple(line for finding in notices for line in finding.evidence),
         claim=Claim(resources=names),
-        remedy=(Phrase("Start those again that should run:"), *commands),
+        remedy=(Phrase("Start the ones that should be running:"), *commands),
     )
     return [*(finding for finding in disabled if finding not in notices), together]
 

@@ -136,7 +136,7 @@ def _invalid(case: UnitInquiry) -> Fault:
     names = dict.fromkeys(line.name for line in reversed(case.unit.lines))
     setting = case.suspect(*(name for name in names if not said or f"{name}=" in said[0][1]))
     reason = Phrase("its unit is not valid: {reason}", reason=said[0][1]) if said else Phrase("its unit is not valid")
-    check = Phrase("Have systemd name the error on {node}, and correct it:", node=case.node)
+    check = Phrase("Have systemd show the error on {node}, and correct it:", node=case.node)
     fix = case.undo(setting) if said and setting else (check, units.VERIFY.given(unit=case.unit.name))
     return case.fault(Bearing.PROVED, reason, setting, fix, [fact])
 

@@ -214,7 +214,8 @@ def stopped_by_systemd(case: UnitInquiry) -> Fault | None:
                 words = {"unit": unit, "setting": setting.text, "resource": inquiry.resource}
                 title = Phrase("systemd stopped it because of {setting}", **words)
                 step = Phrase(
-                    "Put {resource} into maintenance before you start or stop {unit}, or remove that tie.", **words
+                    "Put {resource} into maintenance before you start or stop {unit}, or remove that dependency.",
+                    **words,
                 )
                 return case.fault(Bearing.PROVED, title, setting, (step,), [_logged(case, other[1], stop)], OF_RUN)
     for change in system_of(inquiry.incident, case.node).package_changes:

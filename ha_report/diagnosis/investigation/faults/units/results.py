@@ -44,7 +44,7 @@ def out_of_memory(case: UnitInquiry) -> Fault | None:
     if whole and not group:
         title = Phrase("the node ran out of memory, and the kernel killed it")
         fact = inquiry.fact(Phrase("No limit of the unit was reached."), whole[1].source, said[1].source)
-        step = Phrase("Find what takes the memory of {node}. Limit that, or add memory:", node=case.node)
+        step = Phrase("Find what is using up the memory of {node}. Limit that, or add memory:", node=case.node)
         return case.fault(Bearing.PROVED, title, None, (step, units.LARGEST_PROCESSES), [fact])
     if not (group or setting):
         title = Phrase("the kernel killed it for lack of memory")
@@ -119,7 +119,7 @@ def start_limit(case: UnitInquiry) -> Fault | None:
         return None
     setting = case.suspect("StartLimitBurst", "StartLimitIntervalSec", "StartLimitInterval")
     title = Phrase("systemd refused the start, as it was started too often in a short time")
-    why = case.inquiry.fact(Phrase("Starts by the cluster and by hand count, too."), said[1].source)
+    why = case.inquiry.fact(Phrase("Manual starts and those by the cluster also count."), said[1].source)
     reset = Phrase("Reset the counter on {node}:", node=case.node), units.RESET_FAILED.given(unit=case.unit.name)
     return case.fault(
         Bearing.PROVED, title, setting, (*(case.undo(setting) if setting else case.read_log()), *reset), [why], OF_RUN
@@ -136,7 +136,7 @@ def not_ready(case: UnitInquiry) -> Fault | None:
         return None
     if refused := case.said(r"Got notification message from PID \d+, but reception"):
         title = Phrase("systemd ignores its report that it is ready, because of NotifyAccess=")
-        why = inquiry.fact(Phrase("The report does not come from the main process."), refused[1].source)
+        why = inquiry.fact(Phrase("The notification does not come from the main process."), refused[1].source)
         return case.fault(
             Bearing.PROVED, title, case.unit.get("NotifyAccess", "Type"), case.override("NotifyAccess=all"), [why]
         )
@@ -158,7 +158,7 @@ def not_ready(case: UnitInquiry) -> Fault | None:
     title = Phrase("it was not ready within {setting}", setting=limit.text)
     is_suspect = case.suspect(limit.name) is not None
     longer = Phrase(
-        "If it was still at work, raise {name}=, and keep the start timeout of {resource} above it.",
+        "If it was still making progress, raise {name}=, and keep the start timeout of {resource} above it.",
         name=limit.name,
         resource=inquiry.resource,
     )
