@@ -51,7 +51,7 @@ def test_only_what_was_checked_gets_a_tick(tmp_path):
     ("answer", "level", "said"),
     [
         (Answer.FAILED, "will fail", 'st failed: "Login denied"'),
-        (Answer.OFF, "at risk", "node01 is off, although it runs"),
+        (Answer.OFF, "at risk", "node01 is off, although it is running"),
     ],
 )
 def test_a_wrong_answer_of_a_device_is_a_problem(answer, level, said, tmp_path):
