@@ -31,7 +31,7 @@ def test_the_configuration_and_the_versions_are_there_and_the_files_are_not(tick
     assert "pacemaker 2.1.5" in ticket
     assert "fence_history.txt" not in ticket
     assert "known bug" not in ticket
-    assert "To decide the cause" not in ticket
+    assert "To determine the cause" not in ticket
     assert len(ticket.encode()) <= 12_000
 
 
@@ -52,7 +52,7 @@ def test_one_cause_in_a_large_cluster_takes_at_most_12_kb(language):
 def test_an_open_cause_asks_for_a_file_that_is_not_there(node, wanted):
     vague = NO_ROUTE._replace(node=node, claim=Claim(depth=Depth.FAILURE))
     text = render(build_report(nic_none(), [vague], version=VERSION))
-    assert wanted in text.partition("To decide the cause")[2].partition("\n")[0]
+    assert wanted in text.partition("To determine the cause")[2].partition("\n")[0]
 
 
 def test_a_found_cause_is_not_folded_below_a_headline_without_one():
