@@ -130,7 +130,7 @@ existing_files() {
         case $existing in
         /etc/ssl* | /etc/pki* | /etc/default | /etc/sysconfig | /etc/init.d | /etc/rc* | /etc/systemd* | */bin | */sbin) ;;
         /etc/*) files_in "$existing" '*' 'deeper deeper' | sed 's/^/file /' ;;
-        /var/log/*) files_in "$existing" '*.log' '' | head -n 10 | sed 's/^/file /' ;;
+        /var/log/*) files_in "$existing" '*log *logfile' '' | head -n 10 | sed 's/^/file /' ;;
         /opt/* | /srv/www/* | /var/www/* | /usr/local/*/*) files_in "$existing" '*' deeper | head -n 30 | sed 's/^/file /' ;;
         esac
     done
@@ -172,7 +172,7 @@ needs_of_program() {
             while read -r program_word; do
                 [ -z "$program_word" ] || for program_folder in "${1%/*}" "${program_head%/bin/*}"/lib*/python3*/*-packages \
                     /usr/local/lib*/python3*/*-packages; do
-                    printf '%s\n' "$program_folder/$program_word/__init__.py" "$program_folder/$program_word.py"
+                    [ -h "${program_folder%/python3*}" ] || printf '%s\n' "$program_folder/$program_word/__init__.py" "$program_folder/$program_word.py"
                 done
             done ;;
     *sh:*)

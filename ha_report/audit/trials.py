@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.audit.cause import Cause
-from ha_report.diagnosis.advice import list_fence_plugs, try_fence_device
+from ha_report.diagnosis.advice import Command, list_fence_plugs, try_fence_device
 from ha_report.diagnosis.checks.cluster import allowed_nodes, instances_of
 from ha_report.diagnosis.checks.fencing import devices_for, plug_of
 from ha_report.incident.audit_result import Answer, Trial
@@ -67,5 +67,6 @@ def refusal(incident: Incident, trials: Sequence[Trial], *, is_listed: bool) -> 
     sentence = Phrase(
         'Asked on {nodes} for the power state of {target}, {device} failed: "{detail}".', detail=first.detail, **words
     )
-    fix = tuple(try_fence_device(incident, first.device, first.target))
+    steps = try_fence_device(incident, first.device, first.target)
+    fix = tuple(step.on(first.node) if isinstance(step, Command) else step for step in steps)
     return Cause("device-refused", sentence, sources, fix, is_listed and len(wrong) == len(trials), first.device)

@@ -188,6 +188,8 @@ def _other_content(inquiry: Inquiry, own: PathStatus, good: PathStatus, paths: l
     differs = inquiry.difference(Phrase.joined(sentences), *sources)
     step = Phrase("Compare {path} on {node} with the one on {peer}:", **words)
     fix = inquiry.here(step, repairs.COMPARE_WITH.given(peer=peer, remote=shlex.quote(path), path=path))
+    if path.endswith(_KEYS):  # a comparison would print both
+        fix = (Phrase("Install a certificate together with its own key on {node}.", **words),)
     return Fault(Bearing.NEARBY, path, "", (differs,), fix, kind="other-content")
 
 
@@ -270,9 +272,13 @@ def _libraries(inquiry: Inquiry) -> Iterator[Fault]:
         if need.thing not in known:
             words = {"library": need.thing, "node": inquiry.node, "peer": home, "resource": inquiry.resource}
             fact = inquiry.fact(
-                Phrase("A program of {resource} needs the library {library}, which {node} lacks.", **words), need.source
+                Phrase(
+                    "A program of {resource} needs the library {library}, which the loader does not find on {node}.",
+                    **words,
+                ),
+                need.source,
             )
-            step = Phrase("Install {library} on {node}, from the same package as on {peer}.", **words)
+            step = Phrase("Install {library} on {node} as on {peer}. If it is there already, run ldconfig.", **words)
             yield Fault(Bearing.NEARBY, need.thing, "", (fact,), (step,), kind="no-library")
 
 
