@@ -1,30 +1,24 @@
 """What came just before a trouble that has no reason of its own: an earlier failure, or a scheduled job."""
 
-from __future__ import annotations
-
 import posixpath
 from collections import defaultdict
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.finding import Aspect, Part
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.quotes import NEARBY_LINES
 from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_at, stamp_of, stamps_of
 from ha_report.incident.model import Evidence
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.run_periods import last_good_stay
 from ha_report.incident.phrases import shortened
+from ha_report.incident.trouble import Trouble
 from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.operations.failure import Failure
-    from ha_report.incident.trouble import Trouble
 
 _REACTION = 30 * SECOND  # from a failed monitor to the begin of the stop that it causes
 _SLACK_S, _LONGEST_S = 2, 30  # from a job to the monitor that finds the service dead, beyond its interval and at all

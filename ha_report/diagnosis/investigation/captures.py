@@ -1,7 +1,5 @@
 """Checks what the expression of a built-in row captured, before a text uses it."""
 
-from __future__ import annotations
-
 import re
 
 from ha_report.files.safe_regex import when_used

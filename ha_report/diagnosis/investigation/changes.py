@@ -7,7 +7,7 @@ from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from enum import IntEnum
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice import is_command
 from ha_report.files.safe_regex import when_used
@@ -34,18 +34,15 @@ from ha_report.incident.changes.revisions import unchanged_configuration
 from ha_report.incident.configuration_lookups import agent_of, members_in, parameters_of, parents_of
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.finding import Aspect, Depth, Finding, Part, Topic
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import base_name
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.run_periods import last_good_start
 from ha_report.incident.phrases import clock, date_and_clock, listed
 from ha_report.incident.service_names import programs_of
 from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.operations.failure import Failure
 
 _MOST_TOLD, _MOST_ASKED, _MOST_RESOURCES = 3, 2000, 20
 _AT_ONCE = 10 * SECOND  # from a change of the configuration to a daemon's complaint

@@ -1,18 +1,15 @@
 """Finds problems in the error messages of cluster daemons, by the rows of `ha_report/knowledge/data/daemons/`."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.investigation.captures import has_usable_values
 from ha_report.diagnosis.investigation.pasted_lines import open_lines
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import END_OF_TIME, LONGEST, between, events_of, file_rank, written_by
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.ended_units import ends_of_units, is_about_other_unit
 from ha_report.incident.nodes.lost_nodes import departures
@@ -21,11 +18,6 @@ from ha_report.incident.phrases import without_loose_end
 from ha_report.knowledge.base import cached_by_site, daemon_symptoms, site
 from ha_report.knowledge.model import DAEMON_DOWN, Symptom
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from ha_report.incident.incident import Incident
 
 _GRAVE = ("crit", "error", "warning", None)  # None: the program logs no level
 _STATEMENTS = ("unexplained", "daemon-warning")

@@ -1,18 +1,13 @@
 """DRBD devices whose nodes gave up the connection, and the failures that follow from it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.incident.configuration import DrbdConnection
 from ha_report.incident.configuration_lookups import machine_facts
+from ha_report.incident.incident import Incident
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 # DRBD User's Guide: dropped for a split brain or a failed authentication, or disconnected by hand.
 GIVEN_UP = "StandAlone"

@@ -1,9 +1,6 @@
 """Tests the hypotheses on a trouble, and chooses its cause.  Nothing else chooses one."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.investigation.before import failure_before, job_before
 from ha_report.diagnosis.investigation.fault_hypotheses import fault_hypotheses
@@ -14,15 +11,13 @@ from ha_report.diagnosis.investigation.row_search import row_for
 from ha_report.diagnosis.investigation.statements import Origin, Statement, statement_with, statements_of
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, symptom_in_messages
 from ha_report.incident.finding import Aspect
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import Level, Weight, clause_of, is_general, is_mentioned
 from ha_report.incident.operations.failure_wording import reported_reason
 from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.knowledge.model import FAULT, OPEN_CAUSE
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _MOST_LEADS = 5  # that are tested, and in which the names of faulty things are looked for
 _MOST_QUOTED = 3  # lines of an agent whose reason no row knows

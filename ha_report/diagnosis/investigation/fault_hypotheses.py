@@ -1,11 +1,8 @@
 """Makes hypotheses of what the facts of a node show to be wrong with the things that a trouble names."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from itertools import chain
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import Command, is_command
 from ha_report.diagnosis.investigation.faults.addresses import address_faults
@@ -25,15 +22,12 @@ from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.finding import Part
 from ha_report.incident.history.last_state import cluster_nodes, whereabouts
 from ha_report.incident.history.stays import stays_of
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.named_things import Message
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
 from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _CONFIDENCES = {Bearing.PROVED: "certain", Bearing.NAMED: "likely", Bearing.NEARBY: "possible"}
 _MOST_LINES = 50  # of the trouble, in which further names are looked for

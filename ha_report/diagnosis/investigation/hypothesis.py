@@ -1,18 +1,13 @@
 """A hypothesis: something that may explain a trouble, and what the files say of it."""
 
-from __future__ import annotations
-
 from enum import Enum, IntEnum
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from ha_report.knowledge.model import OPEN_CAUSE
-
-if TYPE_CHECKING:
-    from ha_report.diagnosis.investigation.statements import Statement
-    from ha_report.incident.finding import Part
-    from ha_report.incident.model import Source
-    from ha_report.incident.trouble import Trouble
-    from ha_report.knowledge.model import Symptom
+from ha_report.diagnosis.investigation.statements import Statement
+from ha_report.incident.finding import Part
+from ha_report.incident.model import Source
+from ha_report.incident.trouble import Trouble
+from ha_report.knowledge.model import OPEN_CAUSE, Symptom
 
 RULED_OUT = "ruled out"  # instead of a confidence
 

@@ -3,10 +3,6 @@
 What programs say later is mostly a consequence.  A lead proves nothing, so reports only quote it.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from ha_report.diagnosis.investigation.statements import (
     Origin,
     Statement,
@@ -15,18 +11,14 @@ from ha_report.diagnosis.investigation.statements import (
     system_statements,
 )
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import Level, Weight, reports_success, shape_of
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.run_periods import before, good_periods
-from ha_report.incident.trouble import Period, TroubleKind
+from ha_report.incident.trouble import Period, Trouble, TroubleKind
 from ha_report.knowledge.base import is_harmless
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.trouble import Trouble
 
 # What a client hears from a service that is only slow.
 _NOT_YET = when_used(

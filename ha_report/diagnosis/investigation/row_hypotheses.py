@@ -1,11 +1,8 @@
 """Makes hypotheses of a row and of the causes that it lists, and tests these: each is confirmed, ruled out, or open."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice.command_type import filled_in, real
 from ha_report.diagnosis.advice.symptom_steps import lines_of
@@ -19,19 +16,17 @@ from ha_report.incident.configuration_lookups import agent_of, agent_type, param
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.history.last_state import cluster_nodes, whereabouts
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.named_things import Message
 from ha_report.incident.lines.system_log import system_lines, words_of
 from ha_report.incident.nodes.path_users import named, path_users
 from ha_report.incident.operations.failures import agent_message
 from ha_report.incident.phrases import clean
+from ha_report.incident.trouble import Trouble
 from ha_report.incident.troubles import UNKNOWN_FENCE_AGENT
 from ha_report.knowledge.base import needs_service
 from ha_report.knowledge.model import OPEN_CAUSE, Advice, Candidate, Run, Step, Symptom
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.trouble import Trouble
 
 _MOST_LINES = 30  # of an agent, its last ones: one that waits repeats its messages
 _MOST_PROOF = 3  # lines of the system log, and of lsof or fuser

@@ -1,9 +1,6 @@
 """Finds the row that knows a message of a trouble.  The rows are in `ha_report/knowledge/data/`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.investigation.captures import is_of_other_unit
 from ha_report.diagnosis.investigation.leads import unrelated_shapes
@@ -12,18 +9,15 @@ from ha_report.diagnosis.investigation.statements import Origin, Statement, stat
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, searched, symptom_in_messages
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import shape_of
 from ha_report.incident.lines.stamps import stamp_of
 from ha_report.incident.nodes.fence_devices import words_of_agent
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import reported_reason
 from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.knowledge.model import CLUSTER_DAEMONS, OF_ALL, OF_ONE_AGENT, Symptom
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.operations.failure import Failure
 
 _LONG_MATCH = 30  # characters
 _ANY_AGENT = "ocf:any:any"  # of which no row is

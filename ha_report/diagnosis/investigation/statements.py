@@ -1,12 +1,10 @@
 """Everything that was said in the period of a trouble, from all sources, and how closely each speaker belongs to it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from enum import IntEnum
 from itertools import groupby
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.investigation.pasted_lines import (
     PastedLine,
@@ -18,7 +16,7 @@ from ha_report.diagnosis.investigation.pasted_lines import (
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.event_lookups import between, events_of
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import (
     Level,
@@ -45,9 +43,6 @@ from ha_report.incident.service_names import is_one_of, service_names
 from ha_report.incident.trouble import Period, Trouble, TroubleKind
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 # They log errors on any busy machine, and seldom about a resource.
 _BACKGROUND = when_used(

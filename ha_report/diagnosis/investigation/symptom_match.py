@@ -1,7 +1,5 @@
 """Finds the symptom that explains an agent's messages, also if the agent is not known."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from fnmatch import fnmatchcase

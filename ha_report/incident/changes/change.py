@@ -1,15 +1,11 @@
 """A change to the cluster or to a node, and the sentence that tells it."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.model import Source
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.model import Source
 
 SETTING, RESOURCE, CONSTRAINT, OBJECT = "setting", "resource", "constraint", "object"  # object: a node, a tag, an alert
 TICKET, RULE, PACKAGE, FILE, COMMAND, BOOT, KERNEL = "ticket", "rule", "package", "file", "command", "boot", "kernel"

@@ -1,10 +1,8 @@
 """Follows the configuration from epoch to epoch, by the diffs in the logs and by the CIBs among the files."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.change import ADDED, RESOURCE, SETTING, Change
@@ -12,10 +10,8 @@ from ha_report.incident.changes.limits import MOST_CIBS
 from ha_report.incident.changes.patches import DAEMONS, Patch, patches_of
 from ha_report.incident.changes.revisions import Saved, saved_configurations
 from ha_report.incident.changes.tree import Tree
+from ha_report.incident.incident import Incident
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _LATE = 60 * SECOND  # an input of the scheduler can be older than a diff that was logged so long before it
 # What the cluster and the agents of SAP HANA, PostgreSQL, MySQL, Redis and Galera keep in the configuration.

@@ -1,16 +1,11 @@
 """How much of a long history of the configuration is read, and the notes that say so."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.incident.changes.revisions import saved_configurations
 from ha_report.incident.event_lookups import events_of
+from ha_report.incident.incident import Incident
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 MOST_CIBS = 200  # that are read again; of more, the latest half, and the older ones at even distances
 MOST_DIFFS = 5000  # agents that keep their state in the CIB make one a minute

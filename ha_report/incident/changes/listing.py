@@ -1,11 +1,8 @@
 """The one list of changes.  An action that several files show is in it once."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import islice
-from typing import TYPE_CHECKING
 
 from ha_report.incident.changes.change import (
     BOOT,
@@ -26,11 +23,8 @@ from ha_report.incident.configuration_lookups import serves
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.history.overtaken import end_of_set_up
 from ha_report.incident.history.stays import placement
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _CIB_TOOLS = frozenset("crm pcs cibadmin crm_resource crm_attribute crm_standby crm_ticket crm_shadow booth".split())
 _PACKAGE_TOOLS = frozenset("apt apt-get aptitude dpkg dnf yum rpm zypper".split())

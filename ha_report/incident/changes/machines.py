@@ -1,19 +1,14 @@
 """What changed on the nodes themselves: packages, files, commands by sudo, reboots and kernels."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.change import BOOT, CHANGED, COMMAND, FILE, KERNEL, PACKAGE, Change
+from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.boots import boots_by_node
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.system_facts import PathStatus, SystemFacts
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _INSTALLING = 5 * SECOND  # from writing a file to its rename and its mode
 # What running programs write themselves.

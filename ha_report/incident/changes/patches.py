@@ -5,22 +5,18 @@ Sources: `xml_show_patchset()` in lib/common/patchset_display.c for Pacemaker 1.
 their parents.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from html import unescape
 from itertools import pairwise
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 from xml.etree.ElementTree import Element
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.limits import MOST_DIFFS
 from ha_report.incident.event_lookups import events_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Evidence, Source
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 CREATE, SET, DELETE = "create", "set", "delete"
 Path = tuple[tuple[str, str | None], ...]  # tags and ids below <configuration>

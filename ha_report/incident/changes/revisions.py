@@ -1,17 +1,12 @@
 """Which epochs of the configuration the files have, and when each was in force."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from datetime import datetime
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Revision, Source
 from ha_report.times import SECOND, microseconds
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Revision, Source
 
 _ANY_ZONE = 26 * 3600 * SECOND  # the most that two zones differ
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")

@@ -1,21 +1,16 @@
 """What changes where resources may run although nobody edits the configuration: tickets, and the dates in rules."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.change import RULE, TICKET, Change
+from ha_report.incident.configuration import Constraint
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.event_lookups import events_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
 from ha_report.times import SECOND, microseconds
-
-if TYPE_CHECKING:
-    from ha_report.incident.configuration import Constraint
-    from ha_report.incident.incident import Incident
 
 _EFFECTS = {("granted", True): "granted", ("granted", False): "revoked", ("standby", True): "standby", ("standby", False): "activated"}  # fmt: skip
 _FLAG = when_used(r"\b(?<!-)(granted|standby)=\"?(true|false)")

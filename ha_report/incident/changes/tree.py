@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 from xml.etree.ElementTree import Element
 
 from ha_report.files.safe_regex import when_used
@@ -20,12 +20,10 @@ from ha_report.incident.changes.change import (
     quoted,
 )
 from ha_report.incident.changes.patches import CREATE, DELETE, Edit, Path
+from ha_report.incident.cib_tree import Element as CibElement
 from ha_report.incident.crm_shell.syntax import SECTIONS, SETTINGS, in_one_line
 from ha_report.incident.crm_shell.words import RESOURCES
 from ha_report.incident.model import Source
-
-if TYPE_CHECKING:
-    from ha_report.incident.cib_tree import Element as CibElement
 
 _Key = tuple[str, str | None]  # tag and id
 _RESOURCES = frozenset({*RESOURCES, "template"})

@@ -3,8 +3,6 @@
 Parsers count the lines of the restored text.  Reports show the line numbers of the original file, which people open.
 """
 
-from __future__ import annotations
-
 from array import array
 from bisect import bisect_right
 from collections.abc import Mapping

@@ -3,8 +3,6 @@
 ha-report knows many messages, but not all.  Of those that it does not know, the clearest one is quoted.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from enum import IntEnum
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """What the form of a message shows, whichever program wrote it: its level, its clause, and whether it is specific."""
 
-from __future__ import annotations
-
 from enum import IntEnum
 from functools import lru_cache
 
@@ -58,9 +56,8 @@ _HEAD = when_used(
     r"|\d{4}-\d\d-\d\d [\d:,.]+ (?:[A-Z]{3,4} \[\d+\] )?|\d{4}/\d\d/\d\d[_ ][\d:]+ (?:\[(?:emerg|alert|crit|error)\] )?|[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d +|(?:[\w.-]+ )?kernel: |\[ *\d+\.\d+\] )+"
 )
 _OUTPUT = when_used(r"^\S* ?(?:error output|stderr:?) \[ (.*) \]\s*$")  # as Pacemaker logs what an agent prints
-_POINTERS = when_used(
-    r" *(?:#01[12])+ *|(?<!\S)[~^]*\^[~^]*(?!\S)"
-)  # syslog's tab and line break, and carets below a place
+# syslog's tab and line break, and carets below a place
+_POINTERS = when_used(r" *(?:#01[12])+ *|(?<!\S)[~^]*\^[~^]*(?!\S)")
 _WORD = when_used(r"[^\W\d_]{3,}")
 _FOR_DEVELOPERS = " | "  # what follows is left out of syslog, too (CRM_XS in Pacemaker's logging.h)
 

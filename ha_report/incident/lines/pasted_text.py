@@ -1,14 +1,7 @@
 """The lines of any program in files that somebody chose, such as a paste or a single log; not in a collector's bundle."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Evidence, InputFile, Source
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _REACH = 1000  # lines before the end of a file; further back, only the lines around a trouble are read again
 _UNPACKED = 10_000  # lines: so far a compressed file is unpacked a second time

@@ -4,25 +4,20 @@ A bundle has such a log as a file, or several in one text, each below its path (
 Other files of a node may have such headings, too.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.config_differences import config_files
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_at, stamp_of, stamps_of
 from ha_report.incident.model import Evidence, Source
 from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.service_names import is_one_of
 from ha_report.incident.trouble import Trouble
 from ha_report.times import SECOND, instant
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 COLLECTED = "service_logs.txt"
 _MOST_LINES = 5000  # of a file, its last ones

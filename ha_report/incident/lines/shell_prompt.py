@@ -3,8 +3,6 @@
 Such lines are "[root@node01 ~]# lsof /srv", "node01:~ # crm_node -p" and "$ ps aux".
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used

@@ -4,14 +4,12 @@ from __future__ import annotations
 
 from datetime import timezone
 from functools import lru_cache
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.incident import Incident
+from ha_report.incident.trouble import Trouble
 from ha_report.times import SECOND, instant
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.trouble import Trouble
 
 DAY_S = 86400
 _HEAD = 80  # characters

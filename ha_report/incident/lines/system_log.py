@@ -9,9 +9,8 @@ import re
 from bisect import bisect_left
 from collections.abc import Iterator
 from itertools import groupby
-from typing import TYPE_CHECKING
 
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.quotes import NEARBY_LINES
 from ha_report.incident.lines.stamps import DAY_S, clock_of
 from ha_report.incident.model import Event, Evidence, InputFile, Source
@@ -21,9 +20,6 @@ from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.run_periods import good_periods, period_of
 from ha_report.incident.trouble import Period
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _MOST_AHEAD = 2000  # places around which lines are read ahead
 _SHOWN = 160  # characters of a line that a sentence quotes

@@ -1,7 +1,5 @@
 """Reads a message of several lines by its shape: stack traces, DETAIL and HINT, indented lines, and the program's advice."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

@@ -4,22 +4,17 @@ The kernel logs its version first.  A container has no kernel log: there the jou
 journal starts again after a shutdown.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, written_by
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.stamps import DAY_S, clock_of
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.system_facts import ListedBoot, SystemFacts
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _SAME_BOOT = 120 * SECOND  # dmesg, wtmp, the journal and a syslog date the start of the kernel differently
 _REPLAYED = 20 * SECOND  # a log can get the kernel's first messages twice

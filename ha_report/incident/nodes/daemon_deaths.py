@@ -6,20 +6,14 @@ Sources: `pcmk_child_exit()` and `pcmk_process_exit()` of pacemakerd; `crm_updat
 without daemons is lost to the others, though the machine and corosync keep running.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, distinct_events, events_of, written_by
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _AFTER_SPLIT = 120 * SECOND
 _NOTICED = 15 * SECOND  # the other nodes notice within this time; fencing takes longer

@@ -1,22 +1,16 @@
 """Units of systemd: which of them the cluster uses, and when they ended."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import MachineFacts
 from ha_report.incident.configuration_lookups import agent_of, configurations
 from ha_report.incident.event_lookups import LONGEST, between, events_of
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, OcfRc, base_name
 from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _REPORTED_WITHIN = SECOND  # from the executor's look at a unit to the line with the result
 _UNIT = when_used(r"(?<![\w@.:\\-])([\w.:\\-]+)(?:@[\w.:\\-]*)?\.(?:service|socket|mount|target)\b")

@@ -4,23 +4,17 @@ A fence agent writes to stderr, which the fencer logs under the agent's or the d
 (lib/fencing.py of fence-agents).
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import configurations, parameters_of, properties_of
 from ha_report.incident.event_lookups import events_of, file_rank, results_of
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, OcfRc, base_name
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message
 from ha_report.incident.phrases import clean
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _OFF = ("false", "no", "off", "n", "0")
 _STATEMENTS = ("fence-agent-output", "agent-error", "fencing-plugin-failed")

@@ -1,22 +1,17 @@
 """Attempts to fence a node: which node, with which device, and with what result."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, distinct_events, events_of
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.boots import next_boot
 from ha_report.incident.nodes.fence_devices import agent_statements
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _GOOD = {"ok", "success", "succeeded", "passed", "reset", "assumed complete"}
 _APART = 600 * SECOND

@@ -3,21 +3,16 @@
 Source: `pe_create_node()` of Pacemaker's scheduler.  corosync makes an id of the node's address if corosync.conf has no nodeid.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.canonical_names import aliases_among
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import node_list
 from ha_report.incident.event_lookups import quote
-from ha_report.incident.model import MEMBER, Evidence, NodeState, Source, has_name
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Snapshot
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import MEMBER, Evidence, NodeState, Snapshot, Source, has_name
 
 _LONGEST_STATUS = 400  # lines of a status in which the entry is searched
 

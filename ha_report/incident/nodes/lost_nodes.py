@@ -4,24 +4,19 @@ Before a shutdown there is a request, and the node logs that it stops.  A node t
 the other nodes.  A node that crashed logs nothing more.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, written_by
-from ha_report.incident.incident import per_incident
+from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.boots import is_without_pacemaker, next_boot
 from ha_report.incident.nodes.fencing import Fencing, fencings, fencings_while_away
 from ha_report.incident.nodes.members_left import changes_of_members, label_of, node_names
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.incident import Incident
 
 _GONE = ("lost", "dead")
 _THERE = ("member", "active", "up")

@@ -3,21 +3,15 @@
 Sources: `memb_state_operational_enter()` of exec/totemsrp.c in corosync, which names members by their ids only.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.event_lookups import between, events_of, written_by
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Event
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Event
 
 _LEFT = when_used(r"\bleft: ([\d ]+)")
 _JOINED = when_used(r"\bjoined: ([\d ]+)")

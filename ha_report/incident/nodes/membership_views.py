@@ -3,15 +3,11 @@
 from __future__ import annotations
 
 from itertools import combinations
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from ha_report.incident.configuration import StackFacts
+from ha_report.incident.configuration import MembersSeen, StackFacts
 from ha_report.incident.configuration_lookups import known_nodes
-from ha_report.incident.incident import per_incident
-
-if TYPE_CHECKING:
-    from ha_report.incident.configuration import MembersSeen
-    from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 
 
 class MembershipView(NamedTuple):

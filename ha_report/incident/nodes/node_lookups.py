@@ -3,18 +3,11 @@
 Each answer is a row with its line.  None means that the files do not tell.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from ha_report.incident.configuration import FileSystem, ListeningPort, MachineFacts
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.node_paths import from_the_top, is_below, status_of
 from ha_report.incident.nodes.node_system import system_of
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.system_facts import Account, Agent, HostEntry, Mount, PathStatus, Setting, UnitFile
+from ha_report.incident.system_facts import Account, Agent, HostEntry, Mount, PathStatus, Setting, UnitFile
 
 READ, WRITE, ENTER = 4, 2, 1  # permission bits; the last also runs a program
 _FULL_PERCENT = 100

@@ -1,18 +1,12 @@
 """What the status of a path on a node tells: nothing where it depends on which node runs a resource."""
 
-from __future__ import annotations
-
 from pathlib import PurePosixPath
-from typing import TYPE_CHECKING
 
+from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import agent_type, configurations, resource_of
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.node_system import system_of
-
-if TYPE_CHECKING:
-    from ha_report.incident.configuration import ConfiguredResource
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.system_facts import PathStatus
+from ha_report.incident.system_facts import PathStatus
 
 _VOLATILE_SUFFIXES = (".pid", ".sock", ".socket", ".lock", ".state")
 _VOLATILE_FOLDERS = ("/run", "/var/run", "/var/lock", "/tmp", "/dev", "/proc", "/sys")  # noqa: S108 - not opened

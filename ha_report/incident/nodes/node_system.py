@@ -1,19 +1,13 @@
 """Joins what the files of one node have on its paths, accounts, packages and the like."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
-from typing import TYPE_CHECKING
 
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Evidence
 from ha_report.incident.system_facts import PackageChange, PathStatus, SudoCommand, SystemFacts
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _NEAR_US = 30 * SECOND
 _LONGEST_RUN_US = 3 * 3600 * SECOND  # of apt, which logs only when it began

@@ -6,15 +6,11 @@ During a partition each view is that of one side.  A node's view of itself count
 from __future__ import annotations
 
 from collections import Counter
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from ha_report.incident.incident import per_incident
-from ha_report.incident.model import MEMBER
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import MEMBER, Snapshot
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Snapshot
 
 _TOGETHER = 3600 * SECOND  # people save the status of one node after the other
 

@@ -1,22 +1,17 @@
 """Partitions: times when the cluster was in parts that did not see each other."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from operator import attrgetter
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import properties_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fencing import fencings_while_away
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.numerals import natural
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _TOGETHER = 60 * SECOND
 _LINKS_FIRST = 20 * SECOND

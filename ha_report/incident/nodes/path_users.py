@@ -1,20 +1,15 @@
 """Finds the processes that use a directory or device, in the outputs of lsof and fuser, for failures because it is in use."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import MachineFacts, OpenFile
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.history.last_state import whereabouts
+from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.membership_views import is_of_node
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _MOST_NAMED = 3
 # LVM's name for /dev/VOLUME_GROUP/VOLUME; a hyphen in either of them is doubled (build_dm_name() of LVM's libdm).

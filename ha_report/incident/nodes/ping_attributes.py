@@ -1,14 +1,9 @@
 """The node attributes that ocf:pacemaker:ping sets, and the nodes that do not reach their targets."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.incident.configuration_lookups import agent_type, configurations
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident
 
 _AGENTS = ("ping", "pingd")
 

@@ -1,16 +1,10 @@
 """Says whether a missing quorum keeps the cluster from starting resources at the end of the files."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import properties_of
 from ha_report.incident.event_lookups import events_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.partitions import partitions
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 
 def needs_quorum(incident: Incident) -> bool:

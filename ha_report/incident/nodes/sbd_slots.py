@@ -3,16 +3,10 @@
 Sources: sbd(8), SBD_STARTMODE; servant_md() in src/sbd-md.c.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.configuration import SbdSlot
 from ha_report.incident.configuration_lookups import machine_facts, sbd_settings
-
-if TYPE_CHECKING:
-    from ha_report.incident.configuration import SbdSlot
-    from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident
 
 _HARMLESS = ("clear", "test", "exit")
 _START_MODE = when_used(r"(?:^|\s)-S\s*(\d)")  # in SBD_OPTS

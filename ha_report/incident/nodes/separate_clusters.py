@@ -1,7 +1,5 @@
 """Tells the clusters in the same files apart, as in a central syslog: nodes of a cluster log the names of each other."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from copy import copy

@@ -3,15 +3,13 @@
 Sources: crm_mon; libknet/threads_rx.c of kronosnet and exec/totemcrypto.c of corosync for refused packets.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import permutations
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.history.stays import doubles_during
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, Evidence, Source, has_name
 from ha_report.incident.nodes.fencing import fencings_while_away
 from ha_report.incident.nodes.membership_views import separate_memberships
@@ -20,9 +18,6 @@ from ha_report.incident.nodes.node_views import View, last_views
 from ha_report.incident.nodes.partitions import Partition, partitions, stops_without_quorum
 from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _AT_ONCE = 10 * SECOND  # a node that was still joining would be seen after this time
 

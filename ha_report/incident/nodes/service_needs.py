@@ -1,25 +1,19 @@
 """What a service uses on a node: files, accounts, ports, other hosts and certificates."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.config_differences import config_files, differing_lines
+from ha_report.incident.configuration import ListeningPort
 from ha_report.incident.configuration_lookups import agent_type, machine_facts, resource_of
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.system_facts import Need
+from ha_report.incident.trouble import Trouble
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.configuration import ListeningPort
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Source
-    from ha_report.incident.system_facts import Need
-    from ha_report.incident.trouble import Trouble
 
 _OF_ACCOUNT = when_used(r"(?!(?:test|monitor|replication|check|db)_)(?:\w+_)?(?:user|pgdba|owner|run_?as)")
 _OF_SECRET = when_used(r"(?i)pass|pwd|secret|token|key")

@@ -4,19 +4,15 @@ Sources: exec/main.c and totemsrp.c of corosync, which report a pause of a good 
 kernel/watchdog.c and kernel/rcu/tree_stall.h of Linux.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.event_lookups import between, events_of
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Event
+from ha_report.incident.nodes.lost_nodes import Departure
 from ha_report.incident.nodes.partitions import Partition
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Event
-    from ha_report.incident.nodes.lost_nodes import Departure
 
 PAUSE_MS = 1000  # the cluster does not notice shorter pauses
 SECOND_MS = 1000

@@ -3,17 +3,13 @@
 Sources: corosync.conf(5), and exec/totemconfig.c of corosync 2.3 and 3.1 for the defaults.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import node_list
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Source
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Source
 
 LOWEST_DEFAULT_MS, DEFAULT_MS = 1000, 3000  # of token: before corosync 3.1, and since
 _PAIR = 2

@@ -3,20 +3,15 @@
 Sources: systemd.unit(5) on the order of drop-ins; systemd.syntax(7) on assignments that reset a list.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.system_facts import Setting, UnitSetting
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 OF_PACEMAKER = "/50-pacemaker.conf"  # the drop-in that a unit has while the cluster runs it
 OWN_FOLDERS = {

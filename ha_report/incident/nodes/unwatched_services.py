@@ -3,20 +3,15 @@
 Sources: heartbeat/* of resource-agents for the programs that agents start; ps(1).
 """
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import agent_of, agent_type
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import RUNNING, Evidence, Source, base_name
 from ha_report.incident.nodes.unit_setup import unit_name, unit_on
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from ha_report.incident.incident import Incident
 
 _APACHE, _MYSQL, _POSTGRESQL = r"httpd|apache2", r"mysqld|mariadbd", r"postgres|postmaster"
 # By the last part of the agent's name, which for a systemd unit is that of the unit.

@@ -1,25 +1,19 @@
 """Faults of the network that a service needs: a port that is taken, a missing route, address or host name."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import constraints_of, networking, repairs, system
 from ha_report.diagnosis.advice.tools_and_versions import has_systemd
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.configuration import ListeningPort, Route
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.nodes.node_lookups import host_entry, listener_on, sysctl_of
-from ha_report.incident.nodes.node_network import Ip, ip_of, network_at, route_to, routes_to_others
+from ha_report.incident.nodes.node_network import Ip, NodeNetwork, ip_of, network_at, route_to, routes_to_others
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.configuration import ListeningPort, Route
-    from ha_report.incident.nodes.node_network import NodeNetwork
 
 _DOMAIN_NAME = when_used(r"(?i)(?:[a-z0-9-]+\.)+(?!(?:conf|cfg|cnf|ini|py|sh|log|pid|xml|gaierror|c)$)[a-z]{2,}")
 _OF_CLIENT = when_used(r"(?i)connect|reach|answer|respond|repl[yi]|peer|remote|upstream")

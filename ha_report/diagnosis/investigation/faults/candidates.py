@@ -1,11 +1,9 @@
 """The tests that a symptom's candidates name: each asks the configuration and the facts of the nodes one question."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from pathlib import PurePosixPath
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.investigation.faults import claims
 from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
@@ -13,6 +11,7 @@ from ha_report.incident.configuration_lookups import configurations, sbd_setting
 from ha_report.incident.constraints import is_tied, outermost
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.stays import stays_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import system_lines, words_of
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_paths import provider_of
@@ -21,9 +20,6 @@ from ha_report.incident.nodes.token_timeout import DEFAULT_MS, LOWEST_DEFAULT_MS
 from ha_report.incident.phrases import listed
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _AT_ONCE = 2 * SECOND  # starts that end this close together may have run side by side
 _DENIAL = r'(?:avc: +denied(?!.*permissive=1)|apparmor="DENIED").*[/"]{name}"'

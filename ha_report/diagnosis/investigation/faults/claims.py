@@ -4,10 +4,7 @@ The facts are of the time of the gathering.  One rules a claim out only if it sh
 trouble; else the fault may have been repaired in between, and its result is not sure.
 """
 
-from __future__ import annotations
-
 import posixpath
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
 from ha_report.diagnosis.investigation.faults.settings import service_lines
@@ -25,11 +22,9 @@ from ha_report.incident.nodes.node_lookups import (
     unit_of,
 )
 from ha_report.incident.nodes.node_paths import from_the_top, is_program, provider_of, status_of, statuses_of
+from ha_report.incident.system_facts import PathStatus
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.system_facts import PathStatus
 
 _UNKNOWN = TestResult(None)
 _NEARLY_FULL = 90  # percent; ext4 keeps the last 5 for root

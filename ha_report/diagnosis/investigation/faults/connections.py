@@ -1,15 +1,13 @@
 """Follows a refused connection to its other end: who listens on that port, on which address, and since when."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.advice.constraints import add_order
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.settings import has_word, number_of, where_set
 from ha_report.incident.config_differences import config_files
+from ha_report.incident.configuration import ListeningPort
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.constraints import is_tied, outermost
 from ha_report.incident.history.last_state import cluster_nodes
@@ -20,9 +18,6 @@ from ha_report.incident.phrases import clock
 from ha_report.incident.service_names import is_one_of, service_names
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.configuration import ListeningPort
 
 _ANY_ADDRESS = ("0.0.0.0", "::", "*", "")  # noqa: S104 - not bound
 _SIDE_BY_SIDE = 120 * SECOND  # a start that ends later is not of the same transition

@@ -4,12 +4,10 @@ Sources: security/selinux/avc.c, security/lsm_audit.c and security/apparmor/audi
 restorecon(8), semanage-port(8), audit2why(1); the ports and booleans of Fedora's selinux-policy.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
-from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice import system, units
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
@@ -20,9 +18,6 @@ from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_paths import from_the_top, is_below
 from ha_report.incident.service_names import is_one_of
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
 
 _DENIED = when_used(r'avc: +denied +\{ (?P<access>[^}]{1,200}) \}(?!.*permissive=1)|apparmor="DENIED"')
 _FIELD = when_used(r'\b(\w+)=(?:"([^"]*)"|(\S+))')

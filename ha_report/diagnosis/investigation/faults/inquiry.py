@@ -1,26 +1,22 @@
 """The question, what is wrong for a resource on a node, and the form of an answer."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from enum import IntEnum
 from types import MappingProxyType
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.advice.command_type import real
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.incident import Incident
+from ha_report.incident.lines.named_things import Error, Message
+from ha_report.incident.model import Source
 from ha_report.incident.operations.run_periods import last_good_start
 from ha_report.incident.system_facts import PathStatus
+from ha_report.incident.trouble import Trouble
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.lines.named_things import Error, Message
-    from ha_report.incident.model import Source
-    from ha_report.incident.trouble import Trouble
 
 
 class Bearing(IntEnum):

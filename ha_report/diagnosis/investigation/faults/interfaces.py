@@ -3,22 +3,17 @@
 Source: `findif_check_params()` and `findif()` in heartbeat/findif.sh of resource-agents.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import Command, delete_parameter, networking
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.incident.addresses import addresses, interfaces_in_segment, needs_route, segment_of
+from ha_report.incident.finding import Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, ip_of, last_networks, network_at, network_of
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.finding import Part
-    from ha_report.incident.incident import Incident
 
 _MOST_LINES = 3
 

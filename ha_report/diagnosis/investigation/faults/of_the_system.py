@@ -2,17 +2,12 @@
 
 # ruff: noqa: PLC0415
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.lines.named_things import Error
 from ha_report.incident.nodes.unit_setup import unit_name
-
-if TYPE_CHECKING:
-    from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 
 _OF_STORAGE = ("disk-error", "task-blocked", "drbd-suspended")
 

@@ -1,9 +1,6 @@
 """Faults of parameters: one is a letter off a real one, or the resource has not started since one was changed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import delete_parameter, set_parameter
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
@@ -11,18 +8,16 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.change import ADDED, Change
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.configuration_lookups import resource_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_paths import is_below
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.operations.run_periods import last_good_stay
 from ha_report.incident.phrases import clock
+from ha_report.incident.trouble import Trouble
 from ha_report.incident.typing_errors import similar_names
 from ha_report.knowledge.stock_agents import stock_parameters
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.trouble import Trouble
 
 _OF_PARAMETERS = (OcfRc.INVALID_PARAM, OcfRc.NOT_CONFIGURED)
 _SECRET = when_used(r"(?i)pass|pwd|secret|token|key$")  # its values stay out of sentences and commands

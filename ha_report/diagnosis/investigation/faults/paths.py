@@ -1,11 +1,8 @@
 """Faults of files and directories: one is missing, closed to the service, of other content, or on a full file system."""
 
-from __future__ import annotations
-
 import posixpath
 import shlex
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import repairs, set_parameter, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
@@ -32,11 +29,9 @@ from ha_report.incident.nodes.node_paths import (
     statuses_of,
 )
 from ha_report.incident.operations.run_periods import last_good_start
+from ha_report.incident.system_facts import PathStatus
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.system_facts import PathStatus
 
 _OF_KERNEL = ("/dev", "/proc", "/sys")  # agents create these by activating storage; their symptoms know more
 _OF_ONE_NODE = (".key", ".crt", ".pem", ".csr", ".keytab", "/debian.cnf")  # such files often differ on purpose

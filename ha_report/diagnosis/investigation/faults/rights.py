@@ -1,15 +1,13 @@
 """Finds the owner or mode that keeps a service from a path: one that differs from the other node, or denies its account."""
 
-from __future__ import annotations
-
 import posixpath
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
 from ha_report.diagnosis.investigation.faults.settings import service_lines
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.finding import Part
 from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.lines.named_things import Error
 from ha_report.incident.model import OcfRc
@@ -27,12 +25,8 @@ from ha_report.incident.nodes.node_paths import (
 )
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.unit_setup import unit_name, unit_on
-from ha_report.incident.system_facts import Account
+from ha_report.incident.system_facts import Account, PathStatus
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.finding import Part
-    from ha_report.incident.system_facts import PathStatus
 
 # Not test_user and its like, with which an agent logs in to a database.
 OF_ACCOUNT = when_used(

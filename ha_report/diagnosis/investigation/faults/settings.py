@@ -1,11 +1,8 @@
 """Faults in the text of a service's configuration, in any syntax: a line that is rejected, differs, or has an old value."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import repairs
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
@@ -13,6 +10,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.config_differences import LineDifference, config_files, differing_lines, key_of
 from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.finding import Part
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.named_things import Error, Message
@@ -21,11 +19,8 @@ from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.run_periods import last_good_start, last_good_stay
 from ha_report.incident.phrases import clock, shortened
 from ha_report.incident.service_names import is_one_of
+from ha_report.incident.system_facts import ConfigLine
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.finding import Part
-    from ha_report.incident.system_facts import ConfigLine
 
 # An error in one of these is most often about what the program was given.
 _OF_PROGRAMS = ("/usr/lib", "/usr/lib64", "/usr/share", "/etc/init.d")

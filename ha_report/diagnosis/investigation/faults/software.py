@@ -1,24 +1,19 @@
 """Faults of what is installed: a missing agent or account, a masked unit, and a package that was removed or that only the other node has."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import install_package, look_again, repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.rights import OF_ACCOUNT
+from ha_report.incident.finding import Part
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_lookups import account_of, agent_on, packages_of, unit_of
 from ha_report.incident.nodes.node_paths import is_program
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.finding import Part
 
 _SHORTEST = 4  # letters of a word that can point to a package
 _IN_MANY_NAMES = frozenset(

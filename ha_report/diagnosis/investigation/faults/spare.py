@@ -1,9 +1,5 @@
 """All that may be in the way of a service on a spare node: the faults of a start, and what differs from where it runs."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from ha_report.diagnosis.investigation.faults.inquiry import Fault
 from ha_report.diagnosis.investigation.faults.spare_files import stale_files
 from ha_report.diagnosis.investigation.faults.spare_network import stale_network
@@ -15,11 +11,8 @@ from ha_report.diagnosis.investigation.faults.start import (
     start_faults,
     with_doubts,
 )
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.node_paths import is_below
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 
 @per_incident

@@ -1,12 +1,9 @@
 """What has gone stale among the files of a spare node, by comparison with the node on which the service runs."""
 
-from __future__ import annotations
-
 import posixpath
 import shlex
 from collections.abc import Iterator
 from itertools import permutations
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
@@ -30,11 +27,9 @@ from ha_report.incident.nodes.node_paths import (
 )
 from ha_report.incident.nodes.service_needs import account_names, certificates_of, has_same_settings, needs_of
 from ha_report.incident.phrases import date_and_clock, shortened
+from ha_report.incident.system_facts import PathStatus
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.system_facts import PathStatus
 
 _CERTAIN = ("program", "required")
 _KEYS, _CERTIFICATES = (".key", "key.pem"), (".crt", ".pem", ".cer", ".cert")

@@ -1,10 +1,7 @@
 """What has gone stale in the network of a spare node: links, ports, the firewall, names and routes."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.investigation.faults.addresses import address_faults, free_port
@@ -13,6 +10,7 @@ from ha_report.diagnosis.investigation.faults.settings import has_word
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.addresses import ADDRESS_AGENTS, addresses
 from ha_report.incident.config_differences import config_files
+from ha_report.incident.configuration import Interface, ListeningPort
 from ha_report.incident.configuration_lookups import agent_type, configurations, machine_facts
 from ha_report.incident.lines.named_things import Message
 from ha_report.incident.model import OcfRc
@@ -20,11 +18,8 @@ from ha_report.incident.nodes.node_lookups import host_entry
 from ha_report.incident.nodes.node_network import bare_name, ip_of, network_at, network_of
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.service_needs import hosts_named, listeners, needs_of, ports_of
+from ha_report.incident.system_facts import Setting
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.configuration import Interface, ListeningPort
-    from ha_report.incident.system_facts import Setting
 
 _ANY_ADDRESS = ("0.0.0.0", "[::]", "*", "::")  # noqa: S104 - as ss prints them
 _LISTENS = when_used(r"(?i)listen|bind|interface")

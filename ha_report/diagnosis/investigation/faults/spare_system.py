@@ -1,9 +1,6 @@
 """What has gone stale in the system of a spare node: accounts, units, packages and settings of the kernel."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
@@ -17,10 +14,8 @@ from ha_report.incident.nodes.node_lookups import account_of, packages_of, sysct
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.service_needs import account_names, needs_of, ports_of
 from ha_report.incident.phrases import listed
+from ha_report.incident.system_facts import Account, Setting
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.system_facts import Account, Setting
 
 _SHARED_DATA = {"Filesystem", "drbd", "ZFS", "LVM", "LVM-activate"}
 # Settings of the kernel on which a start or the clients depend, each with whether a lower value is the harmful one.

@@ -1,9 +1,6 @@
 """Can a resource start on a node?  The one answer, by the facts of that node and of those where the resource runs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.investigation.faults.addresses import unresolved
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
@@ -15,19 +12,16 @@ from ha_report.diagnosis.investigation.faults.rights import OF_ACCOUNT, closed_o
 from ha_report.diagnosis.investigation.faults.software import agent_fault, missing_account, missing_package
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.addresses import ADDRESS_AGENTS
+from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parents_of, resource_of, serves
 from ha_report.incident.constraints import tied_to
 from ha_report.incident.history.last_state import cluster_nodes, whereabouts
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import OcfRc, Source
 from ha_report.incident.nodes.node_paths import cluster_links, cluster_mounts, is_below, is_log, is_volatile, status_of
 from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.placement.cib.resources import parameters_on
 from ha_report.placement.moments import scheduled
-
-if TYPE_CHECKING:
-    from ha_report.incident.configuration import ConfiguredResource
-    from ha_report.incident.incident import Incident
 
 # Parameters that name what a service reads or runs.  What others name, it may create; for a missing httpd, agents find another.
 _READ = when_used(r"(?i)conf|cfg|^(?:pgdata|datadir|device)$")

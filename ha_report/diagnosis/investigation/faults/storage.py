@@ -3,30 +3,25 @@
 Sources: block/blk-core.c, fs/ext4/super.c, fs/xfs/xfs_fsops.c and drivers/block/drbd of Linux; lsblk(8), pvs(8).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice import repair_file_system, storage, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import agent_type, resource_of
 from ha_report.incident.constraints import tied_to
 from ha_report.incident.event_lookups import END_OF_TIME, between
 from ha_report.incident.finding import Part
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.named_things import Error
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.node_paths import provider_of
 from ha_report.incident.phrases import clock
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.configuration import ConfiguredResource
-    from ha_report.incident.incident import Incident
 
 _BEFORE = 600 * SECOND  # how long a service may take to notice, if no line shows its start
 _OF_FILE_SYSTEM = when_used(r"(?:EXT[234]-fs|XFS) \(([^)]+)\)")

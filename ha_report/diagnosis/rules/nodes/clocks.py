@@ -1,11 +1,8 @@
 """Clocks of nodes that differ: measured while a bundle was collected, or derived from the order of log lines."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
 from statistics import median, median_low
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.rule import Rule
@@ -13,14 +10,12 @@ from ha_report.incident.configuration import CollectedNode
 from ha_report.incident.configuration_lookups import collected_nodes
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.members_left import joint_memberships
 from ha_report.incident.phrases import plural
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _LIMIT_S = 5.0  # with a larger difference, events in the logs of two nodes are in the wrong order
 _ERROR_S = 60.0

@@ -1,10 +1,7 @@
 """Full file systems to which the cluster writes, by the output of df(1) in a bundle."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import PurePosixPath
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import system, watch
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
@@ -13,10 +10,8 @@ from ha_report.incident.configuration import FileSystem
 from ha_report.incident.configuration_lookups import machine_facts
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _FULL_PERCENT = 100
 _OUT_OF_SPACE = "No space left on device"

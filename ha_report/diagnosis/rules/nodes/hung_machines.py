@@ -4,11 +4,9 @@ Sources in Linux: kernel/hung_task.c, `die()` of each architecture, lib/bug.c, n
 Pacemaker, for processes that survive SIGKILL.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice import cluster_daemons, node_command, reset_hung_node, system, watch
 from ha_report.diagnosis.build_finding import joined
@@ -17,6 +15,7 @@ from ha_report.diagnosis.rule import Rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.finding import Aspect, Claim, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.operations.failure import Failure
@@ -24,9 +23,6 @@ from ha_report.incident.operations.failures import failures, result_lines
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _TOGETHER = 120 * SECOND  # between timeouts that have one reason
 _SIGNS = ("disk-error", "server-silent", "process-unkillable", "task-blocked", "oom-kill", "cpu-stuck")

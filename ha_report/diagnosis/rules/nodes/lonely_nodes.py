@@ -1,23 +1,19 @@
 """Finds nodes that lost all others at once and the quorum with them: most likely the node itself was cut off."""
 
-from __future__ import annotations
-
 from collections import defaultdict
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.finding import Aspect, Claim, Finding, Part
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Event
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.nodes.members_left import name_of
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Event
 
 _SOON = 20 * SECOND
 _MEMBERS = when_used(r"\bmembers=(\d+)|Members\[(\d+)\]")

@@ -1,10 +1,7 @@
 """Nodes on which the cluster was shut down: cleanly, or corosync before Pacemaker."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import is_1_0, journal, start_cluster, watch
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
@@ -17,15 +14,13 @@ from ha_report.incident.history.downtime import downtime_after_leaving
 from ha_report.incident.history.model import Membership
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.present import has_returned
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Event
 from ha_report.incident.nodes.daemon_deaths import stops_under_pacemaker
 from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model import Event
 
 _SOON = 120 * SECOND
 

@@ -4,11 +4,8 @@ Sources: `crm_update_peer_state()` and `peer_update_callback()` of the controlle
 heartbeat.c of Heartbeat.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import look_for_node, watch
 from ha_report.diagnosis.build_finding import joined
@@ -37,7 +34,7 @@ from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part, Topi
 from ha_report.incident.history.boot_ends import BootEnd, Ending, end_of, panic_of
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.present import rejoined_after_boot, starts_under_way
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, Source, base_name
 from ha_report.incident.nodes.daemon_deaths import causing_death
 from ha_report.incident.nodes.fence_devices import fencing_is_off
@@ -52,9 +49,6 @@ from ha_report.incident.operations.failures import failures, failures_between, r
 from ha_report.incident.phrases import clock
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _SOON = 120 * SECOND
 _CLOCKS = 2 * SECOND  # difference between the clocks of nodes, and because of whole seconds

@@ -1,9 +1,6 @@
 """Findings on nodes that are offline at the end without a known departure, with the reason if the files show it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import (
     LINKS,
@@ -21,6 +18,7 @@ from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.present import outside_cluster
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence, NodeState, Snapshot
 from ha_report.incident.nodes.fence_devices import failed_devices, waiting_resources
 from ha_report.incident.nodes.fencing import fencings
@@ -30,9 +28,6 @@ from ha_report.incident.phrases import clock, listed
 from ha_report.incident.status_lines import line_of, lines_marking, unclean_nodes, warning_of_pcs
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _GONE = ("lost", "dead")
 

@@ -1,9 +1,6 @@
 """Machines that rebooted without the other nodes telling why, and those that are up but outside the cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import system, watch
 from ha_report.diagnosis.impact.booted_nodes import (
@@ -26,15 +23,13 @@ from ha_report.incident.history.last_state import cluster_nodes, state_before
 from ha_report.incident.history.model import AWAY, Membership
 from ha_report.incident.history.present import Outside, outside_cluster, rejoined_after_boot
 from ha_report.incident.history.service_state import down_resources
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import system_lines, words_of
 from ha_report.incident.nodes.boots import Boot
 from ha_report.incident.nodes.daemon_deaths import causing_death
 from ha_report.incident.phrases import clock
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _SWITCHED_OFF = when_used(r"(?:Created symlink|Removed) .*/(?:pacemaker|corosync)\.service\W*(?:/dev/null\W*)?$")
 

@@ -3,25 +3,19 @@
 Sources: daemons/controld/controld_remote_ra.c of Pacemaker; Pacemaker Remote: the connection is a resource with the node's name.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import cluster_daemons
 from ha_report.diagnosis.build_finding import Conclusion, clean_up, finding_from, related_failures
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
-from ha_report.incident.finding import Aspect, Claim, Part
+from ha_report.incident.finding import Aspect, Claim, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_form import bare_message
 from ha_report.incident.nodes.lost_nodes import departures
+from ha_report.incident.operations.failure import Failure
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.operations.failure import Failure
 
 
 def remote_connection_failed(incident: Incident) -> Iterator[Finding]:

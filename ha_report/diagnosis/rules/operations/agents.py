@@ -3,32 +3,18 @@
 Sources: OCF resource agent API; agents of resource-agents; `unpack_rsc_op()` of the scheduler for the consequences.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 
-from ha_report.diagnosis.advice import (
-    check,
-    look_closer,
-    show_resource,
-    system,
-    validate,
-    watch,
-)
-from ha_report.diagnosis.build_finding import (
-    Conclusion,
-    clean_up,
-    findings_on,
-    related_failures,
-)
+from ha_report.diagnosis.advice import check, look_closer, show_resource, system, validate, watch
+from ha_report.diagnosis.build_finding import Conclusion, clean_up, findings_on, related_failures
 from ha_report.diagnosis.investigation.drbd_devices import failures_by_split
 from ha_report.diagnosis.rule import Rule
 from ha_report.diagnosis.rules.operations.silent_answers import what_may_be_missing
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.addresses import is_address, is_link_down
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import failure_title, reported_reason
@@ -37,9 +23,6 @@ from ha_report.incident.phrases import listed
 from ha_report.incident.service_names import SERVICE_CLASSES
 from ha_report.knowledge.stock_agents import is_unknown_agent, nearest_agent, programs_of
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _ABSENT = when_used(
     r"(?P<program>[\w./+-]+(?: httpd)? program not found|couldn't find command: \S+|Cannot execute '[^']+'|\S+ not installed|"

@@ -3,12 +3,9 @@
 Sources: OCF resource agent API; agents of resource-agents; `unpack_rsc_op()` of the scheduler for the consequences.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from functools import partial
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import (
     CHECK_CONFIGURATION,
@@ -20,17 +17,14 @@ from ha_report.diagnosis.advice import (
     show_resource,
     validate,
 )
-from ha_report.diagnosis.build_finding import (
-    Conclusion,
-    findings_on,
-    related_failures,
-)
+from ha_report.diagnosis.build_finding import Conclusion, findings_on, related_failures
 from ha_report.diagnosis.investigation.address_attempts import attempt_of
 from ha_report.diagnosis.rule import Rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.addresses import is_address
 from ha_report.incident.configuration_lookups import agent_of, parameters_of, resource_of
 from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc
 from ha_report.incident.nodes.node_network import ip_of
 from ha_report.incident.operations.failure import Failure
@@ -38,9 +32,6 @@ from ha_report.incident.operations.failure_wording import failure_title, reporte
 from ha_report.incident.operations.failures import agent_message, lines_of_agent
 from ha_report.incident.service_names import SERVICE_CLASSES
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _OF_PARAMETER = when_used(r"(?i)param|option|argument|OCF_RESKEY|valid|not set|must|required|mandatory")
 _COMMON = 4  # shorter names and values can be in a sentence by chance

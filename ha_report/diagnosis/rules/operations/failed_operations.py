@@ -3,11 +3,8 @@
 Sources: OCF resource agent API; `unpack_rsc_op_failure()` of the scheduler for the cluster's reaction.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import look_again, look_closer, watch
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
@@ -30,15 +27,13 @@ from ha_report.diagnosis.subjects import explained_failures
 from ha_report.incident import troubles
 from ha_report.incident.addresses import is_link_down
 from ha_report.incident.finding import Claim, Depth, Finding
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import answer_text, failure_title, reported_reason, where
 from ha_report.incident.operations.failures import failures, is_complete
 from ha_report.incident.operations.stale_failures import stale_failures
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _OF_CONFIGURATION = (OcfRc.INVALID_PARAM, OcfRc.NOT_INSTALLED, OcfRc.NOT_CONFIGURED)
 _OTHER_ROLE = (OcfRc.OK, OcfRc.RUNNING_PROMOTED)

@@ -1,10 +1,8 @@
 """Failed resource scripts of Heartbeat without Pacemaker (haresources)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import takewhile
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
@@ -14,6 +12,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clarity, clearest_message
 from ha_report.incident.model import Source
 from ha_report.incident.operations.haresources import FailedScript, failed_scripts
@@ -21,9 +20,6 @@ from ha_report.incident.phrases import clock
 from ha_report.incident.trouble import TroubleKind
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _QUOTED = 4
 # Messages of `check_binary()` in ocf-shellfuncs, and of shells.

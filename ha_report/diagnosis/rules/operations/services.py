@@ -3,13 +3,10 @@
 Sources: OCF resource agent API (7, not running); messages of the kernel's OOM killer, systemd and NetworkManager.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import journal, look_closer, networking
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
@@ -27,6 +24,7 @@ from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import between, results_of
 from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.system_log import system_lines, words_of
 from ha_report.incident.model import Event, Evidence, OcfRc, Source
@@ -37,9 +35,6 @@ from ha_report.incident.phrases import clock, listed
 from ha_report.incident.trouble import Trouble
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _KILLED = when_used(
     r"Out of memory: Kill|oom-kill|Killed process \d+|Main process exited|segfault at|systemd\[1\]: Stopp(?:ed|ing) (?!.*(?:[Ss]ession|[Ss]lice|User))"

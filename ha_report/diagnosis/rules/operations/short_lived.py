@@ -1,12 +1,10 @@
 """Services that end soon after each start, so that the cluster starts them again and again."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice import agent_log, watch
 from ha_report.diagnosis.build_finding import clean_up, joined
@@ -21,6 +19,7 @@ from ha_report.incident.addresses import is_address
 from ha_report.incident.configuration_lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes, results_of
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, OcfRc
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import failure_title, reported_reason
@@ -28,9 +27,6 @@ from ha_report.incident.operations.failures import failures, result_lines
 from ha_report.incident.phrases import clock, listed
 from ha_report.times import SECOND, microseconds, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _SOON = 120 * SECOND  # after a start; a service that ran longer was really up
 _LEAST = 2  # short runs on one node

@@ -3,10 +3,7 @@
 Sources: Pacemaker Explained, failure-timeout and "Cleaning up" of crm_resource(8).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, forget_failures, look_closer, watch
 from ha_report.diagnosis.impact.consequences import blocked_nodes, held_up, until_clean_up
@@ -15,6 +12,7 @@ from ha_report.incident.configuration_lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.history.present import starts_under_way
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source, base_name
 from ha_report.incident.operations.agent_log import words_in
 from ha_report.incident.operations.failure import Failure
@@ -24,9 +22,6 @@ from ha_report.incident.phrases import clock, date_and_clock, listed
 from ha_report.incident.status_lines import lines_marking
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _LINES_OF_START = 400
 _USUAL_START = 20 * SECOND  # Pacemaker's default timeout of an operation

@@ -5,11 +5,8 @@ in Pacemaker 2.1, `operation_finished()` and `log_finished()` of 1.1; `on_ra_pro
 where only debug names the signal: otherwise lrmd logs the start of such a run, but not its end.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import kernel_log, look_closer
 from ha_report.diagnosis.build_finding import Conclusion, clean_up, finding_from, findings_on, related_failures
@@ -18,6 +15,7 @@ from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
 from ha_report.incident.addresses import is_address
 from ha_report.incident.event_lookups import between, events_of, file_rank
 from ha_report.incident.finding import Finding
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, OcfRc, base_name
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import answer_text, failure_title, reported_reason, where
@@ -25,9 +23,6 @@ from ha_report.incident.operations.failures import is_complete
 from ha_report.numerals import whole_number
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _OPERATIONS = ("start", "monitor", "reload", "reload-agent")  # other rules are for a stop or a promote
 _NEAR = 3 * SECOND  # between the executor's line and the result of the same run

@@ -4,21 +4,16 @@ Sources: `apache_monitor_basic()` of heartbeat/apache, `monitor_tomcat()` of hea
 resource-agents 4.x.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from ha_report.diagnosis.advice import services, storage, system
+from ha_report.diagnosis.advice import Command, services, storage, system
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.finding import Aspect, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc
+from ha_report.incident.operations.failure import Failure
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.diagnosis.advice import Command
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.operations.failure import Failure
 
 
 class Answer(NamedTuple):

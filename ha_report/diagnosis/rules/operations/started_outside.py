@@ -1,9 +1,6 @@
 """Resources that ran before the cluster started them, because another program starts them, too."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import check, look_again, system, watch
 from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
@@ -11,15 +8,13 @@ from ha_report.incident.addresses import ADDRESS_AGENTS
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of, states_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.operations.found_running import FoundRunning, found_running
 from ha_report.incident.phrases import listed
 from ha_report.incident.status_lines import line_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 
 def started_outside(incident: Incident) -> Iterator[Finding]:

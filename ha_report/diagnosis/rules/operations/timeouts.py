@@ -3,12 +3,9 @@
 Sources: lrmd of cluster-glue, daemons/execd and lib/services of Pacemaker: a timed out agent gets SIGTERM, then SIGKILL.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.advice import look_closer, set_timeout, watch_operations
 from ha_report.diagnosis.build_finding import Conclusion, clean_up, findings_on, related_failures
@@ -21,7 +18,7 @@ from ha_report.incident import troubles
 from ha_report.incident.configuration_lookups import resource_of
 from ha_report.incident.event_lookups import between, events_of, quotes, results_of
 from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.operations.agent_log import last_lines, words_in
@@ -32,9 +29,6 @@ from ha_report.incident.operations.run_periods import timeout_ms_in
 from ha_report.incident.operations.stale_failures import stale_failures
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _LONGEST = 3_600_000_000  # microseconds in which the executor's own line on the timeout is searched
 _LOAD = when_used(r"throttle_\w+: .*(?:High|Extreme)|blocked for more than \d+ seconds|soft lockup|rcu.*stall|OP_STAYED_TOO_LONG", re.IGNORECASE)  # fmt: skip

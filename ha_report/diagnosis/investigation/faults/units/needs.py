@@ -4,8 +4,6 @@ Sources: src/shared/exit-status.h, src/core/execute.c, exec-invoke.c, job.c and 
 "Process Exit Codes" in systemd.exec(5).
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator
 

@@ -3,8 +3,6 @@
 Sources: src/core/job.c and unit.c of systemd 219 to 256; systemd.unit(5); lib/services/systemd.c of Pacemaker.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -3,8 +3,6 @@
 Sources: src/core/service.c, unit.c and job.c of systemd 219 to 256; mm/oom_kill.c and mm/memcontrol.c of Linux.
 """
 
-from __future__ import annotations
-
 import re
 
 from ha_report.diagnosis.advice import system, units

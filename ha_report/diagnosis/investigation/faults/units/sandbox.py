@@ -3,12 +3,9 @@
 Sources: systemd.exec(5), systemd.resource-control(5), src/core/namespace.c of systemd; getrlimit(2), capabilities(7).
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
-from collections.abc import Iterator
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Mapping
 
 from ha_report.diagnosis.advice import units
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault
@@ -20,9 +17,6 @@ from ha_report.incident.nodes.node_paths import from_the_top, is_below, status_o
 from ha_report.incident.nodes.unit_setup import paths_in
 from ha_report.incident.system_facts import UnitSetting
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
 
 _SYSTEM, _HOMES, _OF_KERNEL = ("/usr", "/boot", "/efi"), ("/home", "/root", "/run/user"), ("/dev", "/proc", "/sys")
 _YES = ("yes", "true", "on", "1")

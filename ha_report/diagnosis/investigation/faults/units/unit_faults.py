@@ -1,20 +1,15 @@
 """Finds the faults of a resource that is a unit, from its journal and its settings."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
+from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.units import needs, others, results
 from ha_report.diagnosis.investigation.faults.units.sandbox import sandbox_faults
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import OF_RUN, UnitInquiry, journal_of
 from ha_report.incident.nodes.unit_setup import OF_PACEMAKER, unit_name, unit_on
 from ha_report.incident.trouble import Period
 from ha_report.times import SECOND
-
-if TYPE_CHECKING:
-    from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 
 # These look at the node as it is now, so they say nothing of a trouble that is over.
 _OF_THE_NODE = (needs.environment_file, needs.failed_step, needs.skipped)

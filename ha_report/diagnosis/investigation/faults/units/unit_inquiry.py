@@ -1,31 +1,26 @@
 """The question of what is wrong with a unit: its journal, its settings, how they differ, and how to change them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.diagnosis.advice import system, units
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.investigation.statements import Origin
+from ha_report.incident.finding import Part
 from ha_report.incident.history.stays import stays_of
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.named_things import Message
 from ha_report.incident.lines.system_log import hosts_near, lines_between
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_paths import status_of
 from ha_report.incident.nodes.unit_setup import Unit, unit_on
+from ha_report.incident.system_facts import UnitSetting
 from ha_report.incident.trouble import Period
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.finding import Part
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.system_facts import UnitSetting
 
 OF_SETTING, OF_RUN = "unit-setting", "unit-run"  # kinds of faults: one that follows the setting to any node, or not
 _RAN = 10 * SECOND  # a unit that stayed up so long worked with its settings
