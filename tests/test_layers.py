@@ -15,7 +15,6 @@ LAYERS = (
         "ha_report.times",
         "ha_report.translation",
         "ha_report.processes",
-        "ha_report.row_tables",
         "ha_report.interpolation",
     ),
     ("ha_report.files",),

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from typing import NamedTuple
 
 from ha_report.diagnosis.advice import cleanup, watch
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
@@ -14,13 +13,13 @@ from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Status
 from ha_report.incident import troubles
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Claim, Finding, Part
+from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.present import end_of_failures, is_forgotten, may_still_run
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.model import Evidence
 from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import NO_RESULT, failure_title, where
@@ -32,23 +31,6 @@ from ha_report.translation import Phrase
 _MOST_EVIDENCE = 12
 _AGENT_LINES = 3  # quoted for each failure
 LONGEST_PAUSE_US = 3600_000_000  # after a longer pause, a failure is explained by itself
-
-
-class Conclusion(NamedTuple):
-    """What a rule sees in one or more failures of a resource."""
-
-    rule: str
-    confidence: str
-    title: str
-    cause: str
-    sources: tuple[Source | Event, ...] = ()  # proof besides the lines of the failures
-    remedy: tuple[str, ...] = ()
-    verify: tuple[str, ...] = ()
-    references: tuple[str, ...] = ()
-    severity: str = "error"
-    claim: Claim = Claim()
-    parts: tuple[Part, ...] = ()  # besides `cause`; all but the open ones stay if another cause is found
-    also_on: tuple[str, ...] = ()  # other nodes on which the same cause waits
 
 
 def related_failures(
@@ -80,7 +62,7 @@ def _is_long_after(before: Failure, after: Failure) -> bool:
 def findings_on(
     incident: Incident,
     failures: list[Failure],
-    conclude: Callable[[list[Failure]], Conclusion],
+    conclude: Callable[[list[Failure]], Finding],
     following: Callable[[list[Failure]], Iterable[Failure]] = lambda _failures: (),
 ) -> Iterator[Finding]:
     """Yield a finding for each explanation among the failures.
@@ -101,9 +83,9 @@ def findings_on(
         yield _with_aftermath(incident, same, finding, tuple(waiting))
 
 
-def finding_from(incident: Incident, failures: list[Failure], why: Conclusion) -> Finding:
+def finding_from(incident: Incident, failures: list[Failure], why: Finding) -> Finding:
     """Return the finding on failures that a state of the cluster explains, whatever their agents said."""
-    return _with_aftermath(incident, failures, _draft(incident, failures, why), why.also_on)
+    return _with_aftermath(incident, failures, _draft(incident, failures, why), ())
 
 
 def _grouped(explanations: Iterable[Explanation]) -> list[list[Explanation]]:
@@ -158,24 +140,16 @@ def possibly_running(incident: Incident, failures: list[Failure]) -> tuple[str, 
     return (Phrase("{resource} may still be running{where}. Do not start it anywhere by hand.", **words),)
 
 
-def _draft(incident: Incident, failures: list[Failure], why: Conclusion, also: Iterable[Failure] = ()) -> Finding:
+def _draft(incident: Incident, failures: list[Failure], why: Finding, also: Iterable[Failure] = ()) -> Finding:
+    """Return what a rule sees in failures, with their subject, time and lines."""
     lines = [line for failure in failures for line in _proof(incident, failure)]
     lines += [line for failure in also for line in result_lines(incident, failure)]
-    return Finding(
-        rule=why.rule,
-        severity=why.severity,
-        confidence=why.confidence,
-        title=why.title,
-        cause=why.cause,
+    return why._replace(
         resource=failures[0].first.resource,
         node=failures[0].node,
         time=utc(failures[0].time_us),
-        evidence=(*lines, *quotes(incident, why.sources)),
-        remedy=why.remedy,
+        evidence=(*lines, *why.evidence),
         verify=why.verify or (watch(incident),),
-        references=why.references,
-        claim=why.claim,
-        parts=why.parts,
     )
 
 

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import pkgutil
 from collections.abc import Iterable
+from importlib import import_module
 from typing import NamedTuple
 
 import ha_report.diagnosis.rules
@@ -17,9 +19,6 @@ from ha_report.diagnosis.wording import findings_in_words
 from ha_report.incident.finding import Depth, Finding, Topic
 from ha_report.incident.history.last_state import has_outage
 from ha_report.incident.incident import Incident
-from ha_report.row_tables import rows_of
-
-_RULES: tuple[Rule, ...] = tuple(sorted(rows_of(ha_report.diagnosis.rules, "RULES"), key=lambda rule: rule.general))
 
 
 class Diagnosis(NamedTuple):
@@ -29,6 +28,18 @@ class Diagnosis(NamedTuple):
     claims: list[Finding]  # as the rules made them, or as recurrences extend them; their number is their index
     edges: list[Edge]
     ranks: dict[int, Rank]  # of the claims that stay, in order
+
+
+def _all_rules() -> tuple[Rule, ...]:
+    """Return the rules of all modules below `rules/`, in the order of the modules' own names; the general ones last."""
+    package = ha_report.diagnosis.rules
+    modules = (found.name for found in pkgutil.walk_packages(package.__path__, f"{package.__name__}."))
+    names = sorted(modules, key=lambda name: name.rpartition(".")[2])
+    found = (value for name in names for value in vars(import_module(name)).values() if isinstance(value, Rule))
+    return tuple(sorted(dict.fromkeys(found), key=lambda rule: rule.general))
+
+
+_RULES = _all_rules()
 
 
 def rules() -> tuple[Rule, ...]:

@@ -2,12 +2,13 @@
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
+from typing import Any
 
 from ha_report.incident.finding import Depth, Finding, Topic
 from ha_report.incident.incident import Incident
 from ha_report.knowledge.model import OPEN_CAUSE
 
-__all__ = ["CONFIDENCES", "OPEN_CAUSE", "Rule", "rank_of", "with_shown_confidence"]
+__all__ = ["CONFIDENCES", "OPEN_CAUSE", "Rule", "rank_of", "rule", "with_shown_confidence"]
 
 CONFIDENCES = ("certain", "likely", "possible")
 
@@ -16,7 +17,7 @@ CONFIDENCES = ("certain", "likely", "possible")
 class Rule:
     """A rule with everything that belongs to it.
 
-    `docs/reference/rules.md` and `ha-report rules` show these rows and the docstring of `find`.
+    `docs/reference/rules.md` and `ha-report rules` show these fields and the docstring of `find`.
     """
 
     id: str  # stable: it is in report.json
@@ -36,7 +37,12 @@ class Rule:
         """Yield the findings of the rule; `findings` are those of the other rules."""
         for finding in self.find(incident, findings) if self.after_others or self.last_resort else self.find(incident):
             claim = finding.claim._replace(topic=self.topic, depth=max(finding.claim.depth, self.depth))
-            yield finding._replace(claim=claim)
+            yield finding._replace(rule=self.id, claim=claim)
+
+
+def rule(name: str, **description: Any) -> Callable[[Callable[..., Iterator[Finding]]], Rule]:
+    """Return the decorator that makes a rule of a function; `description` has the other fields of `Rule`."""
+    return lambda find: Rule(name, find, **description)
 
 
 def rank_of(confidence: str) -> int:

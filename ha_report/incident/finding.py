@@ -90,11 +90,11 @@ class Part(NamedTuple):
 class Finding(NamedTuple):
     """What a rule concluded: what failed, where, why, and what to do about it."""
 
-    rule: str
-    severity: str  # "error", "warning", "notice"
-    confidence: str  # in the cause: "certain" (the evidence proves it), "likely", "possible"
-    title: str  # a sentence with subject, place and cause
-    cause: str
+    rule: str = ""  # the `Rule` that yields a finding sets its own id
+    severity: str = "error"  # "error", "warning", "notice"
+    confidence: str = "possible"  # in the cause: "certain" (the evidence proves it), "likely", "possible"
+    title: str = ""  # a sentence with subject, place and cause
+    cause: str = ""
     resource: str | None = None
     node: str | None = None
     time: datetime | None = None

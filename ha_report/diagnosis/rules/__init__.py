@@ -1,1 +1,1 @@
-"""What can be concluded from an incident, a folder for each subject; a file that has rules ends in RULES = (...)."""
+"""What can be concluded from an incident, a folder for each subject; a rule is a function that is marked `@rule`."""

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from functools import partial
 
 from ha_report.diagnosis.advice import agent_log, journal, networking, set_parameter, show_configuration
-from ha_report.diagnosis.build_finding import Conclusion, clean_up, finding_from, findings_on, related_failures
+from ha_report.diagnosis.build_finding import clean_up, finding_from, findings_on, related_failures
 from ha_report.diagnosis.investigation.address_attempts import (
     FINDIF,
     NO_ROUTE,
@@ -22,7 +22,7 @@ from ha_report.diagnosis.investigation.address_attempts import (
 from ha_report.diagnosis.investigation.faults.inquiry import Fault
 from ha_report.diagnosis.investigation.faults.interfaces import connected_route, give_interface, same_name_or_none
 from ha_report.diagnosis.investigation.faults.start import start_faults
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.incident.addresses import addresses, interfaces_in_segment, is_gone, needs_route, segment_of
 from ha_report.incident.configuration_lookups import known_nodes, resource_of
 from ha_report.incident.event_lookups import quotes
@@ -53,57 +53,19 @@ def _fixes(faults: list[Fault]) -> tuple[str, ...]:
     return tuple(step for fix in unique.values() for step in fix)
 
 
-def no_nic(incident: Incident) -> Iterator[Finding]:
-    """Say that the parameter nic names an interface that the node does not have.
-
-    The agent returns 6 (not configured), which is fatal for the whole cluster: nodes with the interface are not tried,
-    either.
-    """
-    for failures in related_failures(incident, may_be_findif):
-        if attempts := [attempt for failure in failures if lacks_nic(attempt := attempt_of(incident, failure))]:
-            yield _no_nic_finding(incident, attempts)
-
-
-def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
-    first, failures = attempts[0], [attempt.failure for attempt in attempts]
-    lost = [
-        other for other in all_failures(incident) if is_gone(other) and start_without_nic(incident, other) in failures
-    ]
-    nic = first.missing_nic or first.nic or "nic"
-    shown = [attempt for attempt in attempts if attempt.kind == "no-interface"]
-    parts, sources = _evidence(incident, shown or [first._replace(fault=None)], "nic")
-    fix = _fixes([attempt.fault for attempt in shown if attempt.fault]) or same_name_or_none(
-        incident, first.failure.resource, nic
-    )
-    if lost:
-        sentence = Phrase(
-            "The interface existed earlier. The address was lost with it at {time}.", time=clock(lost[0].time_us)
-        )
-        parts += (Part(Aspect.CHANGED, sentence),)
-        restore = Phrase("Restore {nic} on {node}, and check the log for what removed it:", nic=nic, node=first.node)
-        fix = restore, networking.INTERFACES, journal(incident, lost[0].time_us, words=(nic,))
-    lack = Phrase.counted(
-        "{nodes} has no interface {nic}, which the parameter nic names",
-        "{nodes} have no interface {nic}, which is set as nic",
-        len(failures),
-        nodes=listed(attempt.node for attempt in attempts),
-        nic=nic,
-    )
-    is_sure = any(attempt.missing_nic for attempt in attempts) or FINDIF.search(first.messages)
-    why = Conclusion(
-        rule="ipaddr2-nic-missing",
-        confidence="certain" if is_sure else "likely",
-        title=failure_title(failures, lack),
-        cause="",
-        parts=parts,
-        sources=sources,
-        remedy=(*fix, *clean_up(incident, failures)),
-        verify=(Phrase("Check on each node that the interface is UP:"), networking.INTERFACE.given(nic=nic)),
-        references=("findif.sh of resource-agents: an interface that does not exist is OCF_ERR_CONFIGURED (6)",),
-    )
-    return finding_from(incident, [*lost, *failures], why)
-
-
+@rule(
+    "ipaddr2-no-route",
+    looks_at=(
+        "a failed start of IPaddr2 or IPaddr with rc 1 or 5",
+        (
+            'the agent\'s messages "Unable to find nic or netmask", "Unable to find cidr_netmask", "[findif] failed" (from'
+            ' resource-agents 3.9.4 on), "findif -C] failed", "Cannot use default route w/o netmask", "No interface found" before'
+        ),
+        "the parameters nic and cidr_netmask",
+        "addresses and routes of all nodes, and whether the interface in the segment is down",
+    ),
+    example="Nov 23 02:01:35  IPaddr2(r_ip)[158]:    ERROR: Unable to find nic or netmask.",
+)
 def no_route(incident: Incident) -> Iterator[Finding]:
     """Say that an address could not start because no interface of the node is in its network segment.
 
@@ -144,7 +106,7 @@ def _has_only_result(attempt: Attempt) -> bool:
     return is_possible and not attempt.messages and attempt.failure.rc == OcfRc.UNKNOWN_ERROR
 
 
-def _without_route(incident: Incident, failures: list[Failure]) -> Conclusion:
+def _without_route(incident: Incident, failures: list[Failure]) -> Finding:
     attempts = [attempt_of(incident, failure) for failure in failures]
     first = attempts[0]
     resource, nodes = first.failure.resource, listed(attempt.node for attempt in attempts)
@@ -172,13 +134,12 @@ def _without_route(incident: Incident, failures: list[Failure]) -> Conclusion:
             step = Phrase("Alternatively, if the interface has the same name on every node, set nic:")
             remedy += (step, *set_parameter(incident, resource, "nic", name))
     parts, sources = _evidence(incident, attempts, "ip")
-    return Conclusion(
-        rule="ipaddr2-no-route",
+    return Finding(
         confidence="certain" if any(_no_route_proof(attempt) == "certain" for attempt in attempts) else "likely",
         title=failure_title(failures, lack),
         cause=Phrase.joined(_no_route_cause(attempts)),
         parts=parts,
-        sources=sources,
+        evidence=quotes(incident, sources),
         remedy=remedy,
         verify=_no_route_verify(first.node, first.address),
         references=(
@@ -226,8 +187,7 @@ def _possible(incident: Incident, attempts: list[Attempt]) -> Finding:
     failures = [attempt.failure for attempt in attempts]
     first = attempts[0]
     on = first.node
-    why = Conclusion(
-        rule="ipaddr2-no-route",
+    why = Finding(
         confidence="possible",
         title=Phrase(
             "{resource} could not start{where}, perhaps because {on} has no interface in the address's segment",
@@ -271,7 +231,6 @@ def _before_it_fails(incident: Incident) -> Iterator[Finding]:
             nodes, faults = listed(by_node), list(by_node.values())
             proof = (line for fault in faults for line in fault.parts[0].proof)
             yield Finding(
-                rule="ipaddr2-no-route",
                 severity="warning",
                 confidence="certain" if faults[0].rc else "likely",
                 title=Phrase(
@@ -293,29 +252,59 @@ def _before_it_fails(incident: Incident) -> Iterator[Finding]:
             )
 
 
-RULES = (
-    Rule(
-        id="ipaddr2-no-route",
-        find=no_route,
-        looks_at=(
-            "a failed start of IPaddr2 or IPaddr with rc 1 or 5",
-            (
-                'the agent\'s messages "Unable to find nic or netmask", "Unable to find cidr_netmask", "[findif] failed" (from'
-                ' resource-agents 3.9.4 on), "findif -C] failed", "Cannot use default route w/o netmask", "No interface found" before'
-            ),
-            "the parameters nic and cidr_netmask",
-            "addresses and routes of all nodes, and whether the interface in the segment is down",
-        ),
-        example="Nov 23 02:01:35  IPaddr2(r_ip)[158]:    ERROR: Unable to find nic or netmask.",
+@rule(
+    "ipaddr2-nic-missing",
+    looks_at=(
+        "a failed start of IPaddr2 with rc 6 (2 of IPaddr)",
+        'the agent\'s messages "Invalid interface name [NIC]", "Device NIC does not exist", "NIC: unknown interface"',
+        "the parameter nic, and the interfaces of all nodes",
     ),
-    Rule(
-        id="ipaddr2-nic-missing",
-        find=no_nic,
-        looks_at=(
-            "a failed start of IPaddr2 with rc 6 (2 of IPaddr)",
-            'the agent\'s messages "Invalid interface name [NIC]", "Device NIC does not exist", "NIC: unknown interface"',
-            "the parameter nic, and the interfaces of all nodes",
-        ),
-        example='Nov 23 02:01:53  IPaddr2(r_ip)[169]:    ERROR: Invalid interface name [eth1]: Device "eth1" does not exist.',
-    ),
+    example='Nov 23 02:01:53  IPaddr2(r_ip)[169]:    ERROR: Invalid interface name [eth1]: Device "eth1" does not exist.',
 )
+def no_nic(incident: Incident) -> Iterator[Finding]:
+    """Say that the parameter nic names an interface that the node does not have.
+
+    The agent returns 6 (not configured), which is fatal for the whole cluster: nodes with the interface are not tried,
+    either.
+    """
+    for failures in related_failures(incident, may_be_findif):
+        if attempts := [attempt for failure in failures if lacks_nic(attempt := attempt_of(incident, failure))]:
+            yield _no_nic_finding(incident, attempts)
+
+
+def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
+    first, failures = attempts[0], [attempt.failure for attempt in attempts]
+    lost = [
+        other for other in all_failures(incident) if is_gone(other) and start_without_nic(incident, other) in failures
+    ]
+    nic = first.missing_nic or first.nic or "nic"
+    shown = [attempt for attempt in attempts if attempt.kind == "no-interface"]
+    parts, sources = _evidence(incident, shown or [first._replace(fault=None)], "nic")
+    fix = _fixes([attempt.fault for attempt in shown if attempt.fault]) or same_name_or_none(
+        incident, first.failure.resource, nic
+    )
+    if lost:
+        sentence = Phrase(
+            "The interface existed earlier. The address was lost with it at {time}.", time=clock(lost[0].time_us)
+        )
+        parts += (Part(Aspect.CHANGED, sentence),)
+        restore = Phrase("Restore {nic} on {node}, and check the log for what removed it:", nic=nic, node=first.node)
+        fix = restore, networking.INTERFACES, journal(incident, lost[0].time_us, words=(nic,))
+    lack = Phrase.counted(
+        "{nodes} has no interface {nic}, which the parameter nic names",
+        "{nodes} have no interface {nic}, which is set as nic",
+        len(failures),
+        nodes=listed(attempt.node for attempt in attempts),
+        nic=nic,
+    )
+    is_sure = any(attempt.missing_nic for attempt in attempts) or FINDIF.search(first.messages)
+    why = Finding(
+        confidence="certain" if is_sure else "likely",
+        title=failure_title(failures, lack),
+        parts=parts,
+        evidence=quotes(incident, sources),
+        remedy=(*fix, *clean_up(incident, failures)),
+        verify=(Phrase("Check on each node that the interface is UP:"), networking.INTERFACE.given(nic=nic)),
+        references=("findif.sh of resource-agents: an interface that does not exist is OCF_ERR_CONFIGURED (6)",),
+    )
+    return finding_from(incident, [*lost, *failures], why)

@@ -6,7 +6,7 @@ Sources: heartbeat/IPaddr2 of resource-agents; sysctl net.ipv4.conf.*.promote_se
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import look_again, networking, watch
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.incident.addresses import addresses, segment_of
 from ha_report.incident.configuration import Address, ConfiguredResource, Interface
 from ha_report.incident.event_lookups import quotes
@@ -22,6 +22,11 @@ from ha_report.translation import Phrase
 _SAME_TIME = 30 * SECOND
 
 
+@rule(
+    "ipaddr2-no-static-address",
+    looks_at=("the other addresses on the interface that holds a cluster address",),
+    example="    inet 192.168.200.200/24 brd 192.168.200.255 scope global eth1",
+)
 def no_static_address(incident: Incident) -> Iterator[Finding]:
     """Say that an address of the cluster is the only one on its interface.
 
@@ -62,7 +67,6 @@ def _only(
     places = listed(Phrase("{device} of {node}", device=device, node=node) for node, device, _ in alone)
     segment = segment_of(incident, address, resource.parameters)
     return Finding(
-        rule="ipaddr2-no-static-address",
         severity="warning",
         confidence="certain",
         title=Phrase(
@@ -97,6 +101,14 @@ def _only(
     )
 
 
+@rule(
+    "status-disagrees",
+    looks_at=(
+        "the node on which crm_mon shows an address started",
+        "the addresses of that node, collected together with crm_mon, and whether their interface is up",
+    ),
+    example=" p_ip\t(ocf::heartbeat:IPaddr2):\tStarted node01",
+)
 def status_disagrees(incident: Incident) -> Iterator[Finding]:
     """Say that crm_mon shows an address started on a node that does not have it, or has it on an interface without a link.
 
@@ -142,8 +154,6 @@ def _unreachable(
     held, interface = dead
     name, node = bare_name(interface.name), state.node or ""
     return Finding(
-        rule="status-disagrees",
-        severity="error",
         confidence="certain",
         title=Phrase(
             "crm_mon shows {resource} started on {node}, but its interface {name} there {state}: {address} cannot be"
@@ -198,8 +208,6 @@ def _disagreement(
     # A single file may lack a line, but two files that agree are a proof.
     files = {held.source.file for held in network.addresses}
     return Finding(
-        rule="status-disagrees",
-        severity="error",
         confidence="certain" if shown and len(files) > 1 else "likely",
         title=Phrase(
             "crm_mon shows {resource} started on {node}, but {node} does not have {address}",
@@ -221,22 +229,3 @@ def _disagreement(
         remedy=(Phrase("Let the cluster check the resource again:"), look_again(incident, resource.id)),
         verify=(Phrase("On {node}:", node=node), networking.ADDRESS_HELD.given(ip=address), watch(incident)),
     )
-
-
-RULES = (
-    Rule(
-        id="ipaddr2-no-static-address",
-        find=no_static_address,
-        looks_at=("the other addresses on the interface that holds a cluster address",),
-        example="    inet 192.168.200.200/24 brd 192.168.200.255 scope global eth1",
-    ),
-    Rule(
-        id="status-disagrees",
-        find=status_disagrees,
-        looks_at=(
-            "the node on which crm_mon shows an address started",
-            "the addresses of that node, collected together with crm_mon, and whether their interface is up",
-        ),
-        example=" p_ip\t(ocf::heartbeat:IPaddr2):\tStarted node01",
-    ),
-)

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import networking, set_parameter
 from ha_report.diagnosis.advice.symptom_steps import lines_of
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
@@ -22,6 +22,14 @@ _NOT_ANNOUNCED = when_used(
 )
 
 
+@rule(
+    "ipaddr2-not-announced",
+    looks_at=(
+        'the agent\'s messages "Could not send gratuitous arps", "Could not send ICMPv6 Unsolicited Neighbor Advertisements"',
+        "the parameters nic and ip",
+    ),
+    example="Nov 23 02:01:37  IPaddr2(r_ip)[2240]:    ERROR: Could not send gratuitous arps: rc=1",
+)
 def not_announced(incident: Incident) -> Iterator[Finding]:
     """Say that an address was started but not announced to the network, so that connections can still fail.
 
@@ -40,7 +48,6 @@ def _finding(incident: Incident, event: Event) -> Finding:
     found = _NOT_ANNOUNCED.search(event.text)
     rc = found["rc"] if found else "1"
     return Finding(
-        rule="ipaddr2-not-announced",
         severity="warning",
         confidence=OPEN_CAUSE,
         title=Phrase(
@@ -80,16 +87,3 @@ def _finding(incident: Incident, event: Event) -> Finding:
         ),
         references=("IPaddr2: arp_sender",),
     )
-
-
-RULES = (
-    Rule(
-        id="ipaddr2-not-announced",
-        find=not_announced,
-        looks_at=(
-            'the agent\'s messages "Could not send gratuitous arps", "Could not send ICMPv6 Unsolicited Neighbor Advertisements"',
-            "the parameters nic and ip",
-        ),
-        example="Nov 23 02:01:37  IPaddr2(r_ip)[2240]:    ERROR: Could not send gratuitous arps: rc=1",
-    ),
-)

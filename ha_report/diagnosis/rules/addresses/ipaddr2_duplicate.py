@@ -6,8 +6,8 @@ Sources: heartbeat/IPaddr2 of resource-agents (`run_arping`, `ip_stop`).
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import locate, networking, set_parameter, watch
-from ha_report.diagnosis.build_finding import Conclusion, clean_up, finding_from, related_failures
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.build_finding import clean_up, finding_from, related_failures
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.addresses import addresses, is_address, is_gone, other_stopped, sharing
 from ha_report.incident.configuration import ConfiguredResource
@@ -32,6 +32,16 @@ _SAME_TIME = 120 * SECOND
 _REFERENCE = "IPaddr2: an address that is up already is taken for its own, and ip_stop removes it whoever set it"
 
 
+@rule(
+    "ipaddr2-duplicate-address",
+    looks_at=(
+        "resources with the same address, and the stop of one that removed it from the other",
+        'the agent\'s messages "IPv4 address collision", "IPv6 address collision" (run_arping, DAD)',
+        "addresses of all nodes that were collected within two minutes",
+        "that no partition of the cluster explains it",
+    ),
+    example="IPaddr2(r_ip)[169]:    ERROR: IPv4 address collision 192.168.200.50 [DAD]",
+)
 def duplicate_address(incident: Incident) -> Iterator[Finding]:
     """Say that an address is up on two nodes, that another host has it, or that two resources share it.
 
@@ -74,19 +84,20 @@ def _by_sharing(incident: Incident, failure: Failure) -> bool:
 
 def _why_shared(
     incident: Incident, address: str, several: list[ConfiguredResource], failures: list[Failure]
-) -> Conclusion:
+) -> Finding:
     """Return the conclusion; it is certain if the log has the stop of the other resource just before."""
     names = {resource.id for resource in several}
     stops = [stop for failure in failures if (stop := other_stopped(incident, failure)) and stop.resource in names]
     others = listed(resource.id for resource in several if resource.id != failures[0].resource)
-    return Conclusion(
-        rule="ipaddr2-duplicate-address",
+    return Finding(
         confidence="certain" if stops else "likely",
         title=failure_title(
             failures, Phrase("{others} is configured with the same address {address}", others=others, address=address)
         ),
         cause=Phrase.joined([*(_removed(stop, address) for stop in stops[:1]), _SHARED_ADDRESS]),
-        sources=(*stops, *_configured(several), *(source for _, source in _holders(incident, address))),
+        evidence=quotes(
+            incident, (*stops, *_configured(several), *(source for _, source in _holders(incident, address)))
+        ),
         remedy=(*_give_another(incident, several), *clean_up(incident, failures)),
         verify=(*_verify(address), watch(incident)),
         references=(_REFERENCE,),
@@ -140,7 +151,6 @@ def _will_fail(incident: Incident, address: str, several: list[ConfiguredResourc
     twice = len(holders) > 1 and not partitions(incident) and separated_nodes(incident) is None
     held = Phrase("{address} is up on {nodes} at once.", address=address, nodes=listed(node for node, _ in holders))
     return Finding(
-        rule="ipaddr2-duplicate-address",
         severity="error" if twice else "warning",
         confidence="certain",
         title=Phrase(
@@ -170,8 +180,7 @@ def _collided(incident: Incident, failures: list[Failure]) -> Finding:
     in_segment = names.pop() if len(names) == 1 else "INTERFACE"
     nic = bare_name((parameters_of(incident, first.resource) or {}).get("nic", "")) or in_segment
     ask_for_holder = networking.OTHER_HOLDER.given(nic=nic, ip=address)
-    why = Conclusion(
-        rule="ipaddr2-duplicate-address",
+    why = Finding(
         confidence="certain",
         title=Phrase(
             "{resource} could not start{where}: another host answers for {address}",
@@ -219,8 +228,6 @@ def _on_two(
 ) -> Finding:
     nodes = listed(network.node for network, _ in places)
     return Finding(
-        rule="ipaddr2-duplicate-address",
-        severity="error",
         confidence=OPEN_CAUSE,
         title=Phrase(
             "{address} of {resource} is up on {nodes} at once", address=address, resource=resource.id, nodes=nodes
@@ -244,18 +251,3 @@ def _on_two(
         ),
         verify=_verify(address),
     )
-
-
-RULES = (
-    Rule(
-        id="ipaddr2-duplicate-address",
-        find=duplicate_address,
-        looks_at=(
-            "resources with the same address, and the stop of one that removed it from the other",
-            'the agent\'s messages "IPv4 address collision", "IPv6 address collision" (run_arping, DAD)',
-            "addresses of all nodes that were collected within two minutes",
-            "that no partition of the cluster explains it",
-        ),
-        example="IPaddr2(r_ip)[169]:    ERROR: IPv4 address collision 192.168.200.50 [DAD]",
-    ),
-)

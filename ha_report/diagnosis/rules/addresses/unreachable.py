@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import networking, set_parameter
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.addresses import addresses
 from ha_report.incident.configuration import Address, NetworkFacts, Ping
 from ha_report.incident.event_lookups import quotes
@@ -18,6 +18,14 @@ _SINGLE_HOST = {4: 32, 6: 128}  # the prefix of an address that is routed to the
 _USUAL_INTERVAL_S = 1.0  # of ping, if it is not known
 
 
+@rule(
+    "ping-outage",
+    looks_at=(
+        "the output of ping: missing sequence numbers, and late answers",
+        "the interval between two pings",
+    ),
+    example="64 bytes from 192.168.200.200: icmp_seq=17 ttl=64 time=0.163 ms",
+)
 def ping_outage(incident: Incident) -> Iterator[Finding]:
     """Say how long pings went unanswered, judging by the missing sequence numbers.
 
@@ -41,7 +49,6 @@ def _outage(incident: Incident, node: str | None, ping: Ping) -> Finding:
         if reply.time_ms is not None
     ]
     return Finding(
-        rule="ping-outage",
         severity="notice",
         confidence=OPEN_CAUSE,
         title=Phrase(
@@ -89,6 +96,14 @@ def _lines(incident: Incident, ping: Ping) -> tuple[Evidence, ...]:
     return quotes(incident, [*sources, *(reply.source for reply in ping.late), ping.source])
 
 
+@rule(
+    "address-outside-network",
+    looks_at=(
+        "cluster addresses that are up, and the other addresses on the same interface",
+        "whether a missing, added or changed digit would put the address into their network",
+    ),
+    example="    inet 192.168.20.50/24 scope global eth1",
+)
 def address_outside_network(incident: Incident) -> Iterator[Finding]:
     """Say that a cluster address is up on an interface whose other addresses are in another network.
 
@@ -124,7 +139,6 @@ def _outside(incident: Incident, resource: str, node: str, held: Address, others
     networks = listed(str(network_of(address.address, address.prefix)) for address in others)
     meant = [text for text in _slips(held.address) if any(_is_in(text, address) for address in others)]
     return Finding(
-        rule="address-outside-network",
         severity="error" if meant else "warning",
         confidence="likely" if meant else "possible",
         title=Phrase(
@@ -169,25 +183,3 @@ def _slips(address: str) -> list[str]:
         for digit in ("", *"0123456789")
     ]
     return [text for text in dict.fromkeys(found) if ip_of(text) is not None]
-
-
-RULES = (
-    Rule(
-        id="ping-outage",
-        find=ping_outage,
-        looks_at=(
-            "the output of ping: missing sequence numbers, and late answers",
-            "the interval between two pings",
-        ),
-        example="64 bytes from 192.168.200.200: icmp_seq=17 ttl=64 time=0.163 ms",
-    ),
-    Rule(
-        id="address-outside-network",
-        find=address_outside_network,
-        looks_at=(
-            "cluster addresses that are up, and the other addresses on the same interface",
-            "whether a missing, added or changed digit would put the address into their network",
-        ),
-        example="    inet 192.168.20.50/24 scope global eth1",
-    ),
-)

@@ -14,7 +14,7 @@ from ha_report.diagnosis.investigation.leads import companion_of
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.investigation.pasted_lines import named_resources
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.incident import troubles
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.finding import Aspect, Claim, Finding, Part, Topic
@@ -38,6 +38,15 @@ _TIMEOUT = re.compile(r"^Timeout \(watchdog\) *: *(\d{1,6})\s*$")
 _REACH = 400  # lines from the beginning of a file in which the output of sbd is looked for
 
 
+@rule(
+    "daemon-error",
+    topic=Topic.MESSAGE,
+    looks_at=(
+        "messages of corosync, Pacemaker's daemons, sbd, the quorum device, booth and Heartbeat that name the reason",
+        "whether the cluster started again on that node afterwards",
+    ),
+    example="Nov 23 02:05:03 node01 corosync[840]:   [MAIN  ] parse error in config: No interfaces defined",
+)
 def daemon_error(incident: Incident) -> Iterator[Finding]:
     """Say that a cluster daemon failed to start, exited or has a fault, why, and what is down as a result.
 
@@ -103,11 +112,8 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
     card = card_fault(incident, problem.node, problem.first_us) if row.needs_network else None
     companions = [] if found.proof == "certain" else [*_companion(incident, problem)]
     draft = Finding(
-        rule="daemon-error",
         severity=problem.severity,
         confidence=found.proof,
-        title="",
-        cause="",
         parts=(
             *([Part(Aspect.CAUSE, Phrase("Most likely cause: {why}.", why=card.fault), card.lines)] if card else ()),
             *companions,
@@ -155,20 +161,6 @@ def _course(problem: DaemonProblem) -> Iterator[Phrase]:
         )
     if problem.restarted is not None and problem.symptom.down != FAULT:
         yield Phrase("The cluster started there again at {time}.", time=clock(problem.restarted.time_us))
-
-
-RULES = (
-    Rule(
-        id="daemon-error",
-        find=daemon_error,
-        topic=Topic.MESSAGE,
-        looks_at=(
-            "messages of corosync, Pacemaker's daemons, sbd, the quorum device, booth and Heartbeat that name the reason",
-            "whether the cluster started again on that node afterwards",
-        ),
-        example="Nov 23 02:05:03 node01 corosync[840]:   [MAIN  ] parse error in config: No interfaces defined",
-    ),
-)
 
 
 def _watchdog_verdict(incident: Incident, problem: DaemonProblem) -> tuple[Phrase, Evidence] | None:

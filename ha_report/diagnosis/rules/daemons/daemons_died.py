@@ -12,7 +12,7 @@ from ha_report.diagnosis.advice import kernel_log, set_parameter, start_cluster,
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.impact.fenced_nodes import was_fenced
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
@@ -44,6 +44,18 @@ _COMMAND = when_used(
 _SOON = 30 * SECOND  # a daemon logs the signal at once, and may log its last line later
 
 
+@rule(
+    "daemon-died",
+    until_node_returns=True,
+    looks_at=(
+        "a daemon that was terminated by a signal, other than those for a normal stop",
+        "whether it was started again",
+        "that no partition of the cluster had just ended",
+    ),
+    example="Nov 23 02:09:40 node01 pacemakerd          [905] (pcmk_child_exit) \twarning: pacemaker-controld[912] terminated"
+    " with signal 9 (core=0)",
+    repeats=True,
+)
 def daemon_died(incident: Incident) -> Iterator[Finding]:
     """Say that a cluster daemon crashed or was killed, and which failures and lost nodes followed from it.
 
@@ -78,8 +90,6 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
              if event.writer == node and daemon in (event.value or event.text)]  # fmt: skip
     hung, impact = _hung(incident, node, daemon, first), tuple(_impact(incident, node, daemon, events, again))
     return Finding(
-        rule="daemon-died",
-        severity="error",
         confidence="certain" if any(event.kind == "oom-kill" for event in again) else OPEN_CAUSE,
         title=Phrase.counted(
             "{daemon} on {node} died{signal} at {time}",
@@ -195,6 +205,15 @@ def _lost(departure: Departure) -> Phrase:
     )
 
 
+@rule(
+    "daemon-killed-by-agent",
+    looks_at=(
+        "processes to which the agent Filesystem sent a signal",
+        "whether they are daemons of the cluster, by the command in the line or by the process ID in what they logged",
+    ),
+    example="Nov 23 02:01:20 node02 Filesystem(r_home)[812]: INFO: sending signal TERM to: root      2107     1  0 Nov22 ?  00:00:12"
+    " /usr/sbin/pacemakerd",
+)
 def killed_by_agent(incident: Incident) -> Iterator[Finding]:
     """Say that an agent sent a signal to daemons of the cluster, which terminated the cluster software on its node."""
     signals = [event for event in distinct_events(events_of(incident, "process-signalled")) if event.resource]
@@ -227,8 +246,6 @@ def _killed(incident: Incident, resource: str, hits: list[tuple[Event, str, Even
     daemons = listed(dict.fromkeys(daemon for _, daemon, _ in hits))
     parameters = parameters_of(incident, name) or {}
     return Finding(
-        rule="daemon-killed-by-agent",
-        severity="error",
         confidence="certain",
         title=Phrase(
             "The cluster software on {node} was terminated at {time} by the agent of {resource}, which killed {daemons}",
@@ -259,30 +276,3 @@ def _killed(incident: Incident, resource: str, hits: list[tuple[Event, str, Even
         verify=(watch(incident),),
         references=("ocf:heartbeat:Filesystem, parameter force_unmount: safe is there from resource-agents 3.9.6 on",),
     )
-
-
-RULES = (
-    Rule(
-        id="daemon-died",
-        until_node_returns=True,
-        find=daemon_died,
-        looks_at=(
-            "a daemon that was terminated by a signal, other than those for a normal stop",
-            "whether it was started again",
-            "that no partition of the cluster had just ended",
-        ),
-        example="Nov 23 02:09:40 node01 pacemakerd          [905] (pcmk_child_exit) \twarning: pacemaker-controld[912] terminated"
-        " with signal 9 (core=0)",
-        repeats=True,
-    ),
-    Rule(
-        id="daemon-killed-by-agent",
-        find=killed_by_agent,
-        looks_at=(
-            "processes to which the agent Filesystem sent a signal",
-            "whether they are daemons of the cluster, by the command in the line or by the process ID in what they logged",
-        ),
-        example="Nov 23 02:01:20 node02 Filesystem(r_home)[812]: INFO: sending signal TERM to: root      2107     1  0 Nov22 ?  00:00:12"
-        " /usr/sbin/pacemakerd",
-    ),
-)

@@ -6,7 +6,7 @@ Source: docs/bundle.md for the manifest.
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import cluster_daemons, system, watch
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.configuration import CollectedNode, RunningProcess
 from ha_report.incident.configuration_lookups import collected_nodes, machine_facts
 from ha_report.incident.event_lookups import events_of, quotes
@@ -25,6 +25,14 @@ _ITEMS = {
 }
 
 
+@rule(
+    "daemon-unanswering",
+    looks_at=(
+        "commands that timed out while the bundle was being collected",
+        "the state of the daemons in a list of processes",
+    ),
+    example='"name": "crm_mon.txt", "status": "timed-out"',
+)
 def daemon_unanswering(incident: Incident) -> Iterator[Finding]:
     """Say that a cluster daemon is frozen, or did not respond on a node while the logs were being collected."""
     frozen = list(_frozen_daemons(incident))
@@ -54,8 +62,6 @@ def _frozen_daemons(incident: Incident) -> Iterator[Finding]:
 def _frozen_finding(incident: Incident, node: str | None, process: RunningProcess) -> Finding:
     where = node or Phrase("the node")
     return Finding(
-        rule="daemon-unanswering",
-        severity="error",
         confidence="certain",
         title=Phrase("{daemon} is not responding on {node}: its process is frozen", daemon=process.name, node=where),
         cause=Phrase("A signal (SIGSTOP) or a debugger has stopped the process."),
@@ -78,8 +84,6 @@ def _unanswering_finding(incident: Incident, node: CollectedNode, daemons: list[
     ]
     waits = Part(Aspect.IMPACT, Phrase("The node is still a member, so the cluster may wait for it."))
     return Finding(
-        rule="daemon-unanswering",
-        severity="error",
         confidence=OPEN_CAUSE if lines else "likely",
         title=Phrase.counted(
             "{daemon} is not responding on {node}: commands that need it hang",
@@ -102,16 +106,3 @@ def _unanswering_finding(incident: Incident, node: CollectedNode, daemons: list[
         ),
         verify=(Phrase("This must respond immediately on {node}:", node=node.name), watch(incident)),
     )
-
-
-RULES = (
-    Rule(
-        id="daemon-unanswering",
-        find=daemon_unanswering,
-        looks_at=(
-            "commands that timed out while the bundle was being collected",
-            "the state of the daemons in a list of processes",
-        ),
-        example='"name": "crm_mon.txt", "status": "timed-out"',
-    ),
-)

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice import list_fence_plugs, set_parameter
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.incident.configuration_lookups import parameters_of, resource_of
 from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.finding import Aspect, Claim, Finding, Part, Topic
@@ -30,6 +30,15 @@ class _Hit(NamedTuple):
     victim: Departure
 
 
+@rule(
+    "wrong-node-fenced",
+    topic=Topic.FENCING,
+    looks_at=(
+        "an entry of pcmk_host_map whose plug is the name or the plug of another node",
+        "that this other node left without a shutdown within half a minute of a successful fencing",
+    ),
+    example='params pcmk_host_map="node01:node02;node02:node01"',
+)
 def wrong_node_fenced(incident: Incident) -> Iterator[Finding]:
     """Say that a fence device fenced a healthy node because pcmk_host_map maps the target to that node's plug."""
     for device in fence_devices(incident):
@@ -57,8 +66,6 @@ def _finding(incident: Incident, hit: _Hit) -> Finding:
     target, victim, device = hit.result.node or "", hit.victim.node, resource_of(incident, hit.device)
     words = {"target": target, "victim": victim, "device": hit.device, "plug": hit.plugs[target]}
     return Finding(
-        rule="wrong-node-fenced",
-        severity="error",
         confidence="certain" if hit.plugs[target] == victim else "likely",
         title=Phrase("Fencing {target} hit {victim}: pcmk_host_map of {device} has the wrong plug", **words),
         cause=Phrase(
@@ -96,17 +103,3 @@ def _correction(incident: Incident, hit: _Hit) -> Iterator[str]:
     else:
         yield Phrase("Correct pcmk_host_map of {device}. These are its plugs:", device=hit.device)
         yield from list_fence_plugs(incident, hit.device)
-
-
-RULES = (
-    Rule(
-        id="wrong-node-fenced",
-        find=wrong_node_fenced,
-        topic=Topic.FENCING,
-        looks_at=(
-            "an entry of pcmk_host_map whose plug is the name or the plug of another node",
-            "that this other node left without a shutdown within half a minute of a successful fencing",
-        ),
-        example='params pcmk_host_map="node01:node02;node02:node01"',
-    ),
-)

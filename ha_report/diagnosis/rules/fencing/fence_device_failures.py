@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator
 from functools import partial
 
 from ha_report.diagnosis.advice import confirm_off, fence_devices, fence_devices_now, system, watch
-from ha_report.diagnosis.build_finding import Conclusion, clean_up, findings_on, related_failures
+from ha_report.diagnosis.build_finding import clean_up, findings_on, related_failures
 from ha_report.diagnosis.investigation.row_search import row_for
 from ha_report.diagnosis.rule import OPEN_CAUSE
 from ha_report.diagnosis.rules.fencing.device_answers import answer_of, repair, with_explanation
@@ -42,7 +42,7 @@ def broken_devices(incident: Incident, covered: Collection[int]) -> Iterator[Fin
         yield from findings_on(incident, related, partial(_broken, incident))
 
 
-def _broken(incident: Incident, failures: list[Failure]) -> Conclusion:
+def _broken(incident: Incident, failures: list[Failure]) -> Finding:
     first, trouble = failures[0], troubles.of_failure(incident, failures[0])
     result = (
         Phrase("it did not answer in time")
@@ -52,13 +52,12 @@ def _broken(incident: Incident, failures: list[Failure]) -> Conclusion:
     words = first.reason or answer_of(trouble)
     slow_disk = first.timed_out and "sbd" in (first.agent or first.resource).lower()
     risk = Phrase("The cluster probably cannot fence with this device until it is repaired.")
-    return Conclusion(
-        rule="fencing-failed",
+    return Finding(
         confidence=OPEN_CAUSE if words else "likely",
         title=Phrase("The fence device {title}", title=failure_title(failures, words or result)),
         cause=_DISK_AWAY if slow_disk else "",
         parts=(Part(Aspect.IMPACT, risk),),
-        sources=trouble.reports[:3],
+        evidence=quotes(incident, trouble.reports[:3]),
         remedy=(
             *(_look_at_disks(incident, first) if slow_disk else repair(incident, first.resource)),
             *clean_up(incident, failures),
@@ -141,11 +140,9 @@ def _statement(incident: Incident, program: str | None, node: str | None, lines:
     complete = any(event.writer == node for event in events_of(incident, "operation-result"))
     confirm = tuple(confirm_off(incident, target)) if target else ()
     draft = Finding(
-        rule="fencing-failed",
         severity="warning" if complete else "error",
         confidence="likely",
         title=title_for(answer_of(trouble)),
-        cause="",
         parts=(Part(Aspect.IMPACT, _without_result(request)),),
         resource=device,
         node=target or node,
@@ -216,11 +213,8 @@ def _without_access(incident: Incident, event: Event, trouble: Trouble) -> Findi
     )
     impact = Phrase("The cluster will not start any resource there that needs this access.")
     draft = Finding(
-        rule="fencing-failed",
-        severity="error",
         confidence=OPEN_CAUSE,
         title=title_for(answer_of(trouble) or event.reason),
-        cause="",
         parts=(Part(Aspect.CAUSE, what), Part(Aspect.IMPACT, impact)),
         node=event.node,
         time=utc(event.time_us),

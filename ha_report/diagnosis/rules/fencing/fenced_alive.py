@@ -15,7 +15,7 @@ from ha_report.diagnosis.advice import (
     try_fence_device,
     watch,
 )
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.configuration_lookups import agent_of, agent_type
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
@@ -32,6 +32,17 @@ _NEAR = 600 * SECOND  # until the notification reaches a node that was restarted
 _RESET = 30 * SECOND  # a machine can boot this long before the first result of its fencing
 
 
+@rule(
+    "fenced-alive",
+    until_node_returns=True,
+    looks_at=(
+        "the controller's message that its own node was fenced",
+        "the fencing in the logs of the other nodes",
+        "whether the node's own log continues during the fencing",
+    ),
+    example="Nov 23 02:53:09 node02 pacemaker-controld[1323]:  crit: We were allegedly just fenced by node01 for node01!",
+    repeats=True,
+)
 def fenced_alive(incident: Incident) -> Iterator[Finding]:
     """Say that a node was notified of its own fencing while it was running, and that its cluster has been stopped since.
 
@@ -49,8 +60,6 @@ def fenced_alive(incident: Incident) -> Iterator[Finding]:
 def _back_too_early(incident: Incident, event: Event, boot: Boot) -> Finding:
     words = {"node": boot.node, "time": clock(event.time_us), "by": event.value or Phrase("another node")}
     return Finding(
-        rule="fenced-alive",
-        severity="error",
         confidence="certain",
         title=Phrase("{node} was back before its fencing was confirmed, and stopped its cluster services", **words),
         cause=Phrase.joined(
@@ -115,8 +124,6 @@ def _finding(incident: Incident, event: Event, fencing: Fencing | None) -> Findi
     start = Phrase("Start the cluster again on {node}:", node=node), start_cluster(incident).on(event.writer)
     uptime = Phrase("The uptime shows whether the device powered it off:"), system.UPTIME
     return Finding(
-        rule="fenced-alive",
-        severity="error",
         confidence="certain" if storage else OPEN_CAUSE,
         title=Phrase(
             "{node} was fenced but not powered off: it kept running, and stopped its cluster services when it was"
@@ -195,19 +202,3 @@ def _not_again() -> Iterator[str]:
         " token and consensus). Add a delay before corosync starts:"
     )
     yield EDIT_COROSYNC_UNIT
-
-
-RULES = (
-    Rule(
-        id="fenced-alive",
-        until_node_returns=True,
-        find=fenced_alive,
-        looks_at=(
-            "the controller's message that its own node was fenced",
-            "the fencing in the logs of the other nodes",
-            "whether the node's own log continues during the fencing",
-        ),
-        example="Nov 23 02:53:09 node02 pacemaker-controld[1323]:  crit: We were allegedly just fenced by node01 for node01!",
-        repeats=True,
-    ),
-)

@@ -66,8 +66,6 @@ def handlers_alone(incident: Incident) -> Iterator[Finding]:
     impact = Phrase("Until the peer is fenced or outdated, DRBD may stop all writes, or refuse to become primary.")
     for event in broken_handlers(incident):
         yield Finding(
-            rule="fencing-failed",
-            severity="error",
             confidence="certain",
             title=Phrase(
                 "DRBD on {node} could not fence its peer at {time}: its fence-peer handler cannot be run",
@@ -93,7 +91,6 @@ def is_stranger(incident: Incident, fencing: Fencing) -> bool:
 def no_such_node(incident: Incident, fencing: Fencing) -> Finding:
     """Return the finding that a name was to be fenced that no node has."""
     return Finding(
-        rule="fencing-failed",
         severity="warning",
         confidence="certain",
         title=Phrase(

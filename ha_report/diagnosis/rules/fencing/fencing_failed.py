@@ -19,7 +19,7 @@ from ha_report.diagnosis.advice import (
 from ha_report.diagnosis.advice.fencing import is_online
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.investigation.row_search import row_for
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.diagnosis.rules.fencing.device_answers import (
     answer_of,
     lost_power,
@@ -76,6 +76,21 @@ class _Attempt(NamedTuple):
         )
 
 
+@rule(
+    "fencing-failed",
+    topic=Topic.FENCING,
+    until_node_returns=True,
+    looks_at=(
+        "failed results of fencing, and whether a later attempt worked",
+        "which device was used, its result, and the output of its agent",
+        "failed starts and monitors of fence devices, also from before the node was lost",
+        "a fence agent's own lines, if nothing else was pasted",
+        "whether the node was lost before, or an administrator requested the fencing",
+    ),
+    example="Nov 23 02:07:18.379 node01 pacemaker-fenced    [90] (log_op_output) \tinfo: fence_halab_reboot_1of2[266] error"
+    " output [ Failed: Unable to connect/login to fencing device ]",
+    repeats=True,
+)
 def fencing_failed(incident: Incident) -> Iterator[Finding]:
     """Say that a node could not be fenced, or a fence device does not work, and why.
 
@@ -115,7 +130,6 @@ def _still_off(incident: Incident) -> Iterator[Finding]:
         lines = [event for event in fencing.agent_lines if "waiting to power ON" in event.text]
         if fencing.done and lines and not is_online(incident, fencing.node):
             yield Finding(
-                rule="fencing-failed",
                 severity="warning",
                 confidence="likely",
                 title=Phrase("{node} was fenced but not powered back on: it may still be off", node=fencing.node),
@@ -220,11 +234,9 @@ def _not_fenced(incident: Incident, attempt: _Attempt) -> Finding:
     is_for_tests = not _has_answer(incident, trouble) and type_for_tests(incident, device)
     after = tuple(_after_repair(incident, attempt))
     draft = Finding(
-        rule="fencing-failed",
         severity=_severity(incident, fencing),
         confidence="likely" if why is None or device is None else "certain" if is_for_tests else OPEN_CAUSE,
         title=_title(attempt, why),
-        cause="",
         parts=(
             *(Part(Aspect.CAUSE, sentence) for sentence in _circumstances(incident, attempt)),
             *(Part(Aspect.IMPACT, sentence) for sentence in _course(incident, attempt)),
@@ -343,23 +355,3 @@ def _after_repair(incident: Incident, attempt: _Attempt) -> Iterator[str]:
     if not fencing.done and not has_returned(incident, fencing.node, fencing.end_us):
         yield from fence_again(incident, fencing.node)
         yield from confirm_off(incident, fencing.node)
-
-
-RULES = (
-    Rule(
-        id="fencing-failed",
-        topic=Topic.FENCING,
-        until_node_returns=True,
-        find=fencing_failed,
-        looks_at=(
-            "failed results of fencing, and whether a later attempt worked",
-            "which device was used, its result, and the output of its agent",
-            "failed starts and monitors of fence devices, also from before the node was lost",
-            "a fence agent's own lines, if nothing else was pasted",
-            "whether the node was lost before, or an administrator requested the fencing",
-        ),
-        example="Nov 23 02:07:18.379 node01 pacemaker-fenced    [90] (log_op_output) \tinfo: fence_halab_reboot_1of2[266] error"
-        " output [ Failed: Unable to connect/login to fencing device ]",
-        repeats=True,
-    ),
-)

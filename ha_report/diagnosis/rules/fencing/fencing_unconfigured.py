@@ -21,7 +21,7 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.impact.fenced_nodes import until_fenced
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.diagnosis.rules.fencing.locks_without_fencing import locks_without_fencing
 from ha_report.incident.configuration_lookups import (
     configurations,
@@ -65,6 +65,17 @@ class UnusableDevice(NamedTuple):
     remedy: tuple[str, ...]  # none: it is rightly for another node
 
 
+@rule(
+    "fencing-unconfigured",
+    looks_at=(
+        "stonith-enabled (fencing-enabled from 3.0.2 on), and the configured fence devices",
+        "nodes that are UNCLEAN, or for whose fencing no device was found",
+        "devices that are disabled, or whose pcmk_host_list or pcmk_host_map lacks the node",
+        "nodes that were lost meanwhile, or a cluster in which no resource is started",
+        "failures of the lock manager (DLM), which needs fencing",
+    ),
+    example='        <nvpair id="cib-bootstrap-options-stonith-enabled" name="stonith-enabled" value="false"/>',
+)
 def fencing_unconfigured(incident: Incident) -> Iterator[Finding]:
     """Say that a node cannot be fenced because no fence device is configured for it, and which resources wait for that.
 
@@ -120,8 +131,6 @@ def _cannot_fence(
     unusable = _unusable_devices(incident, node)[:_MOST_DEVICES]
     corrections = [step for device in unusable for step in device.remedy]
     return Finding(
-        rule="fencing-unconfigured",
-        severity="error",
         confidence="certain" if none_at_all else OPEN_CAUSE if refused else "likely",
         title=_title(node, blocked, none_at_all=none_at_all),
         claim=Claim(resources=tuple(blocked)),
@@ -203,7 +212,6 @@ def _remedy(incident: Incident, *, none_at_all: bool) -> Iterator[str]:
 def _nothing_fenced(incident: Incident, lost: list[Departure]) -> Finding:
     nodes = listed(departure.node for departure in lost)
     return Finding(
-        rule="fencing-unconfigured",
         severity="warning",
         confidence="certain",
         title=Phrase.counted(
@@ -230,8 +238,6 @@ def _nothing_fenced(incident: Incident, lost: list[Departure]) -> Finding:
 def _nothing_starts(incident: Incident, stopped: list[str], proof: tuple[Evidence, ...]) -> Finding:
     source = property_source(incident, "fencing-enabled", "stonith-enabled")
     return Finding(
-        rule="fencing-unconfigured",
-        severity="error",
         confidence="likely",
         title=Phrase.counted(
             "{resources} is not started: fencing is on, and no fence device is configured",
@@ -296,19 +302,3 @@ def _for_others(incident: Incident, name: str, node: str) -> UnusableDevice | No
         quotes(incident, [device.parameter_sources.get(parameter) for parameter in lists]),
         () if set(hosts) <= set(known_nodes(incident)) else correction,
     )
-
-
-RULES = (
-    Rule(
-        id="fencing-unconfigured",
-        find=fencing_unconfigured,
-        looks_at=(
-            "stonith-enabled (fencing-enabled from 3.0.2 on), and the configured fence devices",
-            "nodes that are UNCLEAN, or for whose fencing no device was found",
-            "devices that are disabled, or whose pcmk_host_list or pcmk_host_map lacks the node",
-            "nodes that were lost meanwhile, or a cluster in which no resource is started",
-            "failures of the lock manager (DLM), which needs fencing",
-        ),
-        example='        <nvpair id="cib-bootstrap-options-stonith-enabled" name="stonith-enabled" value="false"/>',
-    ),
-)

@@ -55,8 +55,6 @@ def locks_without_fencing(incident: Incident, no_devices: tuple[Evidence, ...] |
         else Phrase("GFS2, OCFS2 and shared volume groups hang: {why}", why=why)
     )
     yield Finding(
-        rule="fencing-unconfigured",
-        severity="error",
         confidence=OPEN_CAUSE if is_implied else "certain" if refused and is_off else "likely",
         title=title,
         cause=Phrase(

@@ -6,7 +6,7 @@ Sources: crm_mon(8), --fence-history; sbd(8), SBD_STARTMODE; servant_md() in src
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import boot_history, cluster_daemons, fence_devices, look_for_node, watch
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.configuration import SbdSlot
 from ha_report.incident.configuration_lookups import sbd_settings
 from ha_report.incident.event_lookups import quotes
@@ -21,6 +21,16 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 
+@rule(
+    "sbd-slot-not-clear",
+    looks_at=(
+        "the slots that `sbd list` shows, and the last message in each",
+        "that the node is not online",
+        "SBD_STARTMODE in the settings of sbd",
+    ),
+    example="1\tnode02\treset\tnode01",
+    until_node_returns=True,
+)
 def slot_not_clear(incident: Incident) -> Iterator[Finding]:
     """Say that a node's slot on the sbd disk still holds the message that fenced it.
 
@@ -55,8 +65,6 @@ def _finding(incident: Incident, node: str, held: list[SbdSlot]) -> Finding:
     )
     modes = [settings[name].source for name in ("SBD_STARTMODE", "SBD_OPTS") if name in settings]
     return Finding(
-        rule="sbd-slot-not-clear",
-        severity="error",
         confidence="likely",
         title=title,
         cause=Phrase.joined([Phrase("{sender} fenced it.", sender=held[0].sender or Phrase("Another node")), mode]),
@@ -82,6 +90,14 @@ def _remedy(incident: Incident, node: str, sender: str | None, *, refuses: bool 
     yield from fence_devices.CLEAR_SBD_SLOT.for_each_disk({"target": node, "devices": disks.value if disks else ""})
 
 
+@rule(
+    "fenced-without-log",
+    looks_at=(
+        "a successful fencing in the history of a status, between the first and the last time in the files",
+        "that no log of the cluster covers that time; with one, the finding is node-lost",
+    ),
+    example="* reboot of node02 successful: delegate=node01, client=pacemaker-controld.96, origin=node01",
+)
 def fenced_without_log(incident: Incident) -> Iterator[Finding]:
     """Say that a node that is back up was fenced in the period that the files cover, and no log shows why.
 
@@ -97,11 +113,9 @@ def fenced_without_log(incident: Incident) -> Iterator[Finding]:
 
 def _only_listed(incident: Incident, fencing: Fencing) -> Finding:
     return Finding(
-        rule="fenced-without-log",
         severity="notice" if fencing.client else "warning",
         confidence=OPEN_CAUSE,
         title=Phrase("{node} was fenced at {time}", node=fencing.node, time=clock(fencing.end_us)),
-        cause="",
         parts=(
             Part(
                 Aspect.OPEN,
@@ -117,27 +131,3 @@ def _only_listed(incident: Incident, fencing: Fencing) -> Finding:
             boot_history(incident),
         ),
     )
-
-
-RULES = (
-    Rule(
-        id="sbd-slot-not-clear",
-        find=slot_not_clear,
-        looks_at=(
-            "the slots that `sbd list` shows, and the last message in each",
-            "that the node is not online",
-            "SBD_STARTMODE in the settings of sbd",
-        ),
-        example="1\tnode02\treset\tnode01",
-        until_node_returns=True,
-    ),
-    Rule(
-        id="fenced-without-log",
-        find=fenced_without_log,
-        looks_at=(
-            "a successful fencing in the history of a status, between the first and the last time in the files",
-            "that no log of the cluster covers that time; with one, the finding is node-lost",
-        ),
-        example="* reboot of node02 successful: delegate=node01, client=pacemaker-controld.96, origin=node01",
-    ),
-)

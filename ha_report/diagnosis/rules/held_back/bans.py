@@ -29,7 +29,7 @@ from ha_report.diagnosis.impact.scheduler_reasons import (
 )
 from ha_report.diagnosis.placement_remedies import is_after_failure
 from ha_report.diagnosis.rule import OPEN_CAUSE
-from ha_report.diagnosis.rules.held_back.start_refused import RULE, not_started
+from ha_report.diagnosis.rules.held_back.start_refused import not_started
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Constraint
 from ha_report.incident.configuration_lookups import parents_of, properties_of, property_source, serves, states_of
@@ -142,7 +142,6 @@ def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Fi
             *([Phrase("is pinned to {nodes}", nodes=tied)] if tied else []),
         ]
         yield Finding(
-            rule=RULE,
             severity="warning" if any(_bans_where_it_runs(incident, name, row) for row in rows) else "notice",
             confidence="certain",
             title=Phrase(
@@ -193,7 +192,6 @@ def banned_by_failures(incident: Incident) -> Iterator[Finding]:
             continue
         seen.add((name, event.node))
         yield Finding(
-            rule=RULE,
             severity="warning",
             confidence=OPEN_CAUSE,
             title=Phrase("{name} is banned from {node} because it failed there too often", name=name, node=event.node),
@@ -218,7 +216,6 @@ def drbd_fence_constraints(incident: Incident, found: Sequence[Finding]) -> Iter
             continue
         for clone in constraint.resources[:1]:
             yield Finding(
-                rule=RULE,
                 severity="warning",
                 confidence="certain",
                 title=Phrase(

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.diagnosis.advice import LINKS, QUORUM, node_command, set_property, start_cluster, watch
 from ha_report.diagnosis.impact.booted_nodes import rejoin
 from ha_report.diagnosis.rule import OPEN_CAUSE
-from ha_report.diagnosis.rules.held_back.start_refused import RULE, not_started, stop_of_all
+from ha_report.diagnosis.rules.held_back.start_refused import not_started, stop_of_all
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import known_nodes, property_source, serves
 from ha_report.incident.event_lookups import events_of, quotes
@@ -51,8 +51,6 @@ def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:
     ]
     down = [name for name in stopped_everywhere(incident) if serves(incident, name)]
     yield Finding(
-        rule=RULE,
-        severity="error",
         confidence="certain",
         title=Phrase("Nothing is running: the cluster is stopped on all nodes ({nodes})", nodes=listed(where)),
         cause=Phrase("It was shut down cleanly on each of them. Nothing failed.")
@@ -81,8 +79,6 @@ def not_running(incident: Incident) -> Iterator[Finding]:
     nodes = [file.node for file in answers if file.node]
     where = listed(nodes) if nodes else Phrase("the node that was queried")
     yield Finding(
-        rule=RULE,
-        severity="error",
         confidence=OPEN_CAUSE,
         title=Phrase("The cluster is not running on {nodes}", nodes=where),
         cause=Phrase("A status command got no answer there. The state of the cluster on other nodes is unknown."),
@@ -183,7 +179,6 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
     else:
         severity = "error" if any(facts.quorate is False for facts in _votes(incident)) else "warning"
         yield Finding(
-            rule=RULE,
             severity=severity,
             confidence="certain" if lines else "likely",
             title=Phrase("No resource is started: {why}", why=why),
@@ -295,8 +290,6 @@ def _nodes_that_wait(incident: Incident) -> Iterator[Finding]:
     last = {event.writer: event for event in _waiting_events(incident) if event.writer}
     for node, event in last.items():
         yield Finding(
-            rule=RULE,
-            severity="error",
             confidence=OPEN_CAUSE,
             title=Phrase("{node} has no quorum: it is waiting until it has seen all nodes of the cluster", node=node),
             cause=Phrase(

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import look_closer, watch
 from ha_report.diagnosis.impact.scheduler_reasons import Obstacles, bans_on
-from ha_report.diagnosis.rules.held_back.start_refused import RULE, not_started
+from ha_report.diagnosis.rules.held_back.start_refused import not_started
 from ha_report.incident.configuration_lookups import states_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
@@ -27,7 +27,6 @@ def left_out_resources(incident: Incident) -> Iterator[Finding]:
     if hidden is None:
         return
     yield Finding(
-        rule=RULE,
         severity="warning" if hidden.missing > hidden.disabled else "notice",
         confidence="likely",
         title=Phrase.counted(
@@ -80,7 +79,6 @@ def missing_replicas(incident: Incident) -> Iterator[Finding]:
         if name in failed or not stopped or any(state.runs for state in others):
             continue
         finding = Finding(
-            rule=RULE,
             severity="warning",
             confidence="likely",
             title=Phrase(

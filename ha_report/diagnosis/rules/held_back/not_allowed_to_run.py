@@ -14,7 +14,7 @@ from ha_report.diagnosis.advice import (
     watch,
 )
 from ha_report.diagnosis.impact.scheduler_reasons import is_held_by_setting, not_listed
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.diagnosis.rules.held_back.bans import (
     banned_by_failures,
     drbd_fence_constraints,
@@ -35,7 +35,7 @@ from ha_report.diagnosis.rules.held_back.left_out_resources import (
     missing_replicas,
 )
 from ha_report.diagnosis.rules.held_back.standby_and_maintenance import maintenance, nodes_in_standby
-from ha_report.diagnosis.rules.held_back.start_refused import RULE, not_started
+from ha_report.diagnosis.rules.held_back.start_refused import not_started
 from ha_report.diagnosis.rules.held_back.stopped_by_hand import (
     ByHand,
     stopped_by_hand,
@@ -61,6 +61,26 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 
+@rule(
+    "start-refused",
+    topic=Topic.HELD_BACK,
+    looks_at=(
+        "nodes in standby or maintenance, and maintenance-mode and stop-all-resources of the cluster",
+        "resources that are missing from a configuration whose version has gone back",
+        "stopped resources without a failure: target-role and is-managed, also of their groups and clones",
+        "location constraints with -INFINITY and fail counts at the migration threshold, on every node",
+        "constraints that an earlier move or ban left behind: cli-ban, cli-prefer",
+        "constraints with which DRBD forbids a promotion: drbd-fence-by-handler",
+        "stopped resources on which it depends by an order or colocation constraint",
+        "node attributes in location rules, such as those of lost ping targets",
+        "a partition without quorum; a cluster that waits for all members after a start, or is stopped on all nodes",
+        "ticket constraints; clones without a promoted instance; nodes with red health",
+        "without a CIB: red health attributes, a locked resource, a revoked ticket, an opt-in cluster without locations",
+        "the newest CIB, evaluated as the scheduler does: capacity, symmetric-cluster, shutdown-lock, loops of orders",
+        "if none of these is found, the scheduler's message that a stopped resource cannot run anywhere",
+    ),
+    example="Node node02 (c260b6a9-d4fd-46d9-8aaf-5a6a073ddcdc): standby",
+)
 def start_refused(incident: Incident) -> Iterator[Finding]:
     """Say that resources do not run although nothing failed, and why: standby, maintenance, target-role, a ban, no quorum, a ticket.
 
@@ -161,7 +181,6 @@ def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[Tie]) ->
         cause = Phrase("Somebody set this. No operation failed.")
         return not_started(incident, names, setting.why, cause, evidence, setting.remedy)
     return Finding(
-        rule=RULE,
         severity="notice",
         confidence="certain",
         title=Phrase.counted(
@@ -199,7 +218,6 @@ def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]
     )
     cause, lines = _hint(incident, stopped[0])
     yield Finding(
-        rule=RULE,
         severity="error" if is_everything else "warning",
         confidence="likely",
         title=Phrase("{what}, though no operation is listed as failed", what=what),
@@ -258,7 +276,6 @@ def _nowhere(incident: Incident, name: str) -> Iterator[Finding]:
         return
     naming = constraints_on(incident, name)
     yield Finding(
-        rule="start-refused",
         severity="warning",
         confidence="likely" if naming else "possible",
         title=Phrase("{name} is not started: no node is eligible to run it", name=name),
@@ -281,28 +298,3 @@ def _nowhere(incident: Incident, name: str) -> Iterator[Finding]:
         verify=(watch(incident),),
         references=("Pacemaker Explained: location constraints, rules, utilization",),
     )
-
-
-RULES = (
-    Rule(
-        id="start-refused",
-        find=start_refused,
-        topic=Topic.HELD_BACK,
-        looks_at=(
-            "nodes in standby or maintenance, and maintenance-mode and stop-all-resources of the cluster",
-            "resources that are missing from a configuration whose version has gone back",
-            "stopped resources without a failure: target-role and is-managed, also of their groups and clones",
-            "location constraints with -INFINITY and fail counts at the migration threshold, on every node",
-            "constraints that an earlier move or ban left behind: cli-ban, cli-prefer",
-            "constraints with which DRBD forbids a promotion: drbd-fence-by-handler",
-            "stopped resources on which it depends by an order or colocation constraint",
-            "node attributes in location rules, such as those of lost ping targets",
-            "a partition without quorum; a cluster that waits for all members after a start, or is stopped on all nodes",
-            "ticket constraints; clones without a promoted instance; nodes with red health",
-            "without a CIB: red health attributes, a locked resource, a revoked ticket, an opt-in cluster without locations",
-            "the newest CIB, evaluated as the scheduler does: capacity, symmetric-cluster, shutdown-lock, loops of orders",
-            "if none of these is found, the scheduler's message that a stopped resource cannot run anywhere",
-        ),
-        example="Node node02 (c260b6a9-d4fd-46d9-8aaf-5a6a073ddcdc): standby",
-    ),
-)

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import cleanup, node_command, set_property, watch
 from ha_report.diagnosis.impact.spare_nodes import active_nodes
-from ha_report.diagnosis.rules.held_back.start_refused import RULE, in_maintenance
+from ha_report.diagnosis.rules.held_back.start_refused import in_maintenance
 from ha_report.incident.configuration import Configuration
 from ha_report.incident.configuration_lookups import FALSE, TRUE, properties_of, property_source
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
@@ -44,7 +44,6 @@ def nodes_in_standby(incident: Incident) -> Iterator[Finding]:
         by_failure = "on-fail" in (node.state or "")
         went = Phrase(" {resources} moved away.", resources=listed(gap.resource for gap in moved)) if moved else ""
         yield Finding(
-            rule=RULE,
             severity="notice",
             confidence="certain",
             title=_standby_title(node.name, since),
@@ -116,7 +115,6 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     source = property_source(incident, "maintenance-mode", "is-managed-default")
     down = stopped if whole or managed_off else []
     yield Finding(
-        rule=RULE,
         severity="error" if down else "notice",
         claim=Claim(resources=tuple(down)),
         confidence="certain",
@@ -163,8 +161,6 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
 def _died_unwatched(incident: Incident, dead: list[DeadService], end: tuple[str, ...]) -> Finding:
     """Return the finding that services died unnoticed, as the cluster monitors nothing in maintenance mode."""
     return Finding(
-        rule=RULE,
-        severity="error",
         confidence="likely",
         title=Phrase(
             "{resources} is not running, though the status shows it as started: the cluster is in maintenance and"

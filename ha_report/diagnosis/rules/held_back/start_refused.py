@@ -14,8 +14,6 @@ from ha_report.incident.status_lines import line_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-RULE = "start-refused"
-
 
 def down_since(incident: Incident, names: Sequence[str]) -> int | None:
     """Return when the first of the resources stopped; None if no log shows it."""
@@ -38,8 +36,6 @@ def not_started(
 ) -> Finding:
     """Return the finding "vip and app are not started: ..."."""
     return Finding(
-        rule=RULE,
-        severity="error",
         confidence=confidence,
         title=Phrase.counted(
             "{resources} is not started: {why}",

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice import manage, start, watch
-from ha_report.diagnosis.rules.held_back.start_refused import RULE, in_maintenance
+from ha_report.diagnosis.rules.held_back.start_refused import in_maintenance
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import FALSE, configurations, parents_of, resource_of, states_of
@@ -59,7 +59,6 @@ def unmanaged_by_configuration(incident: Incident) -> Iterator[Finding]:
         if resource.meta.get("is-managed", "true").lower() in FALSE:
             setting = _unmanaged(incident, resource.id, _line_of_meta(incident, resource))
             yield Finding(
-                rule=RULE,
                 severity="warning",
                 confidence="certain",
                 title=Phrase(
@@ -121,7 +120,6 @@ def unmanaged_running(incident: Incident) -> Iterator[Finding]:
     nodes = listed(dict.fromkeys(state.node or "" for state in shown))
     with_them = _earlier_in_groups(incident, names)
     yield Finding(
-        rule=RULE,
         severity="error" if stopping else "warning",
         confidence="likely",
         title=Phrase(

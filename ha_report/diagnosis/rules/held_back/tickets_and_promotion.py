@@ -8,7 +8,6 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, watch_attributes
 from ha_report.diagnosis.impact.scheduler_reasons import not_listed, promotion_obstacles
-from ha_report.diagnosis.rules.held_back.start_refused import RULE
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Constraint
 from ha_report.incident.configuration_lookups import configurations, is_promotable, parents_of, primitives_in
@@ -51,12 +50,10 @@ def _forbidden_promotions(incident: Incident, stopped: list[str]) -> Iterator[Fi
         following = [other for other in stopped if _follows(incident, other, shown[0].parent or name)]
         is_meant = found.roots[0].kind == "not-to-be-promoted" and not following
         yield Finding(
-            rule=RULE,
             severity="notice" if is_meant else "error",
             confidence="likely",
             title=Phrase("No instance of {clone} is promoted: {why}", clone=name, why=found.roots[0].text)
             + _waiting_for_one(following),
-            cause="",
             parts=found.parts(incident, found.roots[0].text),
             resource=name,
             claim=Claim(resources=(name, *following)),
@@ -115,8 +112,6 @@ def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
             resource=name,
         )
         yield Finding(
-            rule=RULE,
-            severity="error",
             confidence="likely",
             title=title + _waiting_for_one(following) + (also if unrelated else ""),
             cause=cause + _forbidden(bars) + _may_have_newer_data(offline),
@@ -201,7 +196,6 @@ def _without_ticket(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         found = _TICKET.search(constraint.text)
         ticket = next((name for name in found.groups() if name), "") if found else ""
         yield Finding(
-            rule=RULE,
             severity="warning",  # the other site of a geo cluster has no ticket, either
             confidence="likely",
             title=Phrase.counted(

@@ -11,7 +11,7 @@ from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_o
 from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.pasted_lines import is_at_the_end
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.diagnosis.subjects import is_unanswered
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
@@ -42,6 +42,15 @@ _QUOTED = 4
 _LEFTOVER = when_used(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `crm_resource --move` and `--ban` give
 
 
+@rule(
+    "lone-report",
+    looks_at=(
+        "messages of the cluster, the kernel and systemd that report a problem by themselves",
+        "later starts, promotions and transitions, nodes that came back, and a later status in which nothing is down",
+    ),
+    example="Nov 23 02:01:35 node01 pacemaker-controld[95]:  warning: Too many failures (10) to fence node02, giving up",
+    after_others=True,
+)
 def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Say what the most serious message in a log means, if no other rule concludes anything and no recovery follows it."""
     if not is_unanswered(incident, findings):
@@ -108,11 +117,8 @@ def _finding(incident: Incident, row: Symptom, events: list[Event]) -> Finding:
         if value
     }
     draft = Finding(
-        rule="lone-report",
         severity=row.severity,
         confidence="likely",
-        title="",
-        cause="",
         node=event.node,
         resource=event.resource,
         time=utc(event.time_us),
@@ -155,17 +161,3 @@ def _with_leftovers(incident: Incident, finding: Finding) -> Finding:
 def _is_for(constraint: str, resource: str) -> bool:
     """Say whether an id such as "cli-ban-db-clone-on-red" is of a resource, or of its clone or group."""
     return re.search(rf"[-_]{re.escape(resource)}(?:-|$)", constraint) is not None
-
-
-RULES = (
-    Rule(
-        id="lone-report",
-        find=lone_report,
-        looks_at=(
-            "messages of the cluster, the kernel and systemd that report a problem by themselves",
-            "later starts, promotions and transitions, nodes that came back, and a later status in which nothing is down",
-        ),
-        example="Nov 23 02:01:35 node01 pacemaker-controld[95]:  warning: Too many failures (10) to fence node02, giving up",
-        after_others=True,
-    ),
-)

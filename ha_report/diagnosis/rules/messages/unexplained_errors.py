@@ -11,7 +11,7 @@ from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.pasted_lines import PastedLine, open_lines
 from ha_report.diagnosis.investigation.row_search import row_without_context
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.diagnosis.rules.messages.lone_reports import meaning_of
 from ha_report.diagnosis.subjects import is_unanswered
 from ha_report.files.safe_regex import when_used
@@ -57,6 +57,15 @@ class _Complaint(NamedTuple):
     times: int
 
 
+@rule(
+    "unexplained-errors",
+    looks_at=(
+        "lines of level error or worse from cluster daemons and agents",
+        "whether another finding quotes the line, or healthy clusters have it, too",
+    ),
+    example="Nov 23 02:01:35 node01 pacemaker-based[123]:  error: Could not write the configuration: No space left on device",
+    after_others=True,
+)
 def unexplained_errors(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Quote the errors of cluster daemons and agents that no other finding explains, the clearest first.
 
@@ -81,7 +90,7 @@ def _with_meaning(incident: Incident, finding: Finding, complaints: Sequence[_Co
     known = meaning_of(incident, event) if event and len(complaints) == 1 else None
     if known is None:
         return finding
-    return known._replace(rule=finding.rule, symptom=None, claim=finding.claim)
+    return known._replace(symptom=None, claim=finding.claim)
 
 
 def _of_cluster(incident: Incident, covered: set[str]) -> list[_Complaint]:
@@ -153,7 +162,6 @@ def _only_errors(incident: Incident) -> list[Event]:
 def _finding_of_harmless(incident: Incident, events: list[Event]) -> Finding:
     """Return the answer for somebody who pasted only errors that name no cause."""
     return Finding(
-        rule="unexplained-errors",
         severity="notice",
         confidence="likely",
         title=Phrase("This error does not explain an outage: {words}", words=bare_message(events[0].text)),
@@ -242,7 +250,6 @@ def _finding(incident: Incident, complaints: list[_Complaint]) -> Finding:
         )
     others = (each.first for each in complaints[1:_QUOTED] if each.first.message != first.message)
     return Finding(
-        rule="unexplained-errors",
         severity="warning",
         confidence="possible",
         claim=Claim(depth=Depth.QUOTATION),
@@ -285,26 +292,10 @@ def _how_often(complaints: list[_Complaint]) -> Iterator[Part]:
 
 def _finding_of_row(incident: Incident, found: FoundSymptom, line: PastedLine) -> Finding:
     """Return the finding on an error that a row of an agent knows, though no failed operation is known."""
-    draft = Finding(
-        "unexplained-errors", "error", "likely", "", "", node=line.node, evidence=quotes(incident, [line.source])
-    )
+    draft = Finding(confidence="likely", node=line.node, evidence=quotes(incident, [line.source]))
     writer = _writer(line, Phrase("A service"))
     frame = Frame(lambda fault: Phrase("{writer} reports a problem: {fault}", writer=writer, fault=fault))
     trouble = Trouble(TroubleKind.MESSAGE, None, line.node)
     return explained(
         incident, draft, explain(incident, trouble, hypothesis_of(draft), found._replace(agent_known=False)), frame
     )
-
-
-RULES = (
-    Rule(
-        id="unexplained-errors",
-        find=unexplained_errors,
-        looks_at=(
-            "lines of level error or worse from cluster daemons and agents",
-            "whether another finding quotes the line, or healthy clusters have it, too",
-        ),
-        example="Nov 23 02:01:35 node01 pacemaker-based[123]:  error: Could not write the configuration: No space left on device",
-        after_others=True,
-    ),
-)

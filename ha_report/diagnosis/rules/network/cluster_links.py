@@ -85,15 +85,12 @@ def _without_rings(incident: Incident) -> Iterator[Finding]:
         if len(faulty) < 2:  # noqa: PLR2004 - corosync has two rings at most
             continue
         yield Finding(
-            rule="network-link-lost",
-            severity="error",
             confidence=OPEN_CAUSE,
             title=Phrase(
                 "corosync on {node} cannot form a cluster: both rings are FAULTY, {interfaces}",
                 node=problem.node or Phrase("this node"),
                 interfaces=listed(event.node for event in faulty if event.node),
             ),
-            cause="",
             parts=(Part(Aspect.OPEN, Phrase("The other nodes are down, or both ring networks are.")),),
             node=problem.node,
             time=utc(faulty[0].time_us),
@@ -148,8 +145,6 @@ def _lost_token(incident: Incident, event: Event) -> Finding:
     title = Phrase("{title}, and was fenced", title=title) if is_own else title + and_fenced(fenced)
     unknown = Part(Aspect.OPEN, Phrase("These files do not show which node it was, or whether it came back."))
     return Finding(
-        rule="network-link-lost",
-        severity="error",
         confidence="likely",
         title=Phrase("{title}: {why}", title=title, why=card.fault) if card else title,
         cause=Phrase("corosync stopped receiving anything from it."),
@@ -169,8 +164,6 @@ def _no_link(incident: Incident, event: Event) -> Finding:
     """Return the finding that the last link to a node is down."""
     peer = _peer(incident, event.value or "")
     return Finding(
-        rule="network-link-lost",
-        severity="error",
         confidence=OPEN_CAUSE,
         title=Phrase(
             "{node|This node} has had no link to {peer} since {time}",
@@ -178,7 +171,6 @@ def _no_link(incident: Incident, event: Event) -> Finding:
             peer=peer,
             time=clock(event.time_us),
         ),
-        cause="",
         parts=(
             Part(Aspect.OPEN, Phrase("These files do not show whether {peer} is down or only cut off.", peer=peer)),
         ),
@@ -225,7 +217,6 @@ def _link_down(incident: Incident, down: list[Event]) -> Finding:
     )
     is_back = len(down) > 1 and _came_back(incident, down)
     return Finding(
-        rule="network-link-lost",
         severity="warning",
         confidence="certain",
         title=_went_down(down) + (f": {links}" if links else ""),
@@ -353,7 +344,6 @@ def _dead_interface(incident: Incident, dead: DeadInterface, moves: dict[str, Ev
         ),
     ]
     return Finding(
-        rule="network-link-lost",
         severity="warning",
         confidence="certain",
         title=Phrase("{node} lost {network} at {time}", node=dead.node, network=network, time=clock(dead.begin_us))

@@ -6,7 +6,7 @@ corosync logs nothing of these faults: it only receives no packets.  Source: cor
 from collections.abc import Iterator, Mapping
 
 from ha_report.diagnosis.advice import LINKS, cluster_daemons, networking
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import machine_facts
 from ha_report.incident.event_lookups import quotes
@@ -19,11 +19,19 @@ from ha_report.incident.phrases import listed
 from ha_report.numerals import whole_number
 from ha_report.translation import Phrase
 
-RULE = "cluster-network-setup"
 _PORT = 5405
 _DEFAULTS = {"mcastport": str(_PORT), "knet_transport": "udp"}  # the others depend on the version
 
 
+@rule(
+    "cluster-network-setup",
+    looks_at=(
+        "transport, port, encryption and node list in corosync.conf of each node",
+        "whether each node has the addresses that corosync.conf gives it, on an interface that is up",
+        "rules of nftables and iptables that drop corosync's port or the address of a node",
+    ),
+    example="udp dport 5405 drop",
+)
 def cluster_network_setup(incident: Incident) -> Iterator[Finding]:
     """Say why nodes cannot reach each other: corosync.conf differs, a node lacks its address, or a firewall blocks it.
 
@@ -48,11 +56,9 @@ def cluster_network_setup(incident: Incident) -> Iterator[Finding]:
 
 def _finding(incident: Incident, node: str | None, title: str, proof: list[Source], remedy: tuple[str, ...]) -> Finding:
     return Finding(
-        rule=RULE,
         severity="warning",
         confidence="likely",
         title=title,
-        cause="",
         parts=(Part(Aspect.IMPACT, Phrase("This keeps corosync traffic from reaching the other nodes.")),),
         node=node,
         evidence=quotes(incident, proof),
@@ -124,17 +130,3 @@ def _firewalls(incident: Incident, files: list[StackFacts]) -> Iterator[Finding]
             yield _finding(
                 incident, owner, title, proof, (remove, networking.NFTABLES_RULES, networking.IPTABLES_RULES)
             )
-
-
-RULES = (
-    Rule(
-        id=RULE,
-        find=cluster_network_setup,
-        looks_at=(
-            "transport, port, encryption and node list in corosync.conf of each node",
-            "whether each node has the addresses that corosync.conf gives it, on an interface that is up",
-            "rules of nftables and iptables that drop corosync's port or the address of a node",
-        ),
-        example="udp dport 5405 drop",
-    ),
-)

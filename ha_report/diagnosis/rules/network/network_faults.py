@@ -13,7 +13,7 @@ from ha_report.diagnosis.impact.frozen_nodes import WHY_STILL, deciding_timeout,
 from ha_report.diagnosis.impact.scheduler_reasons import banning_attribute
 from ha_report.diagnosis.investigation.before_loss import links_down_us, suspect_of_loss
 from ha_report.diagnosis.investigation.network_cards import card_fault
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.diagnosis.rules.network.cluster_links import links_down, watched_interfaces
 from ha_report.diagnosis.rules.network.split_brain import separate_clusters
 from ha_report.incident.configuration_lookups import property_source, serves
@@ -38,6 +38,20 @@ from ha_report.translation import Phrase
 _NEAR = 20 * SECOND
 
 
+@rule(
+    "network-link-lost",
+    topic=Topic.NETWORK,
+    looks_at=(
+        "a node that was cut off: it and the others reported each other lost, and it lost quorum or was fenced",
+        "links of corosync or Heartbeat that went down",
+        "a ping attribute that fell to 0",
+        "an interface that ethmonitor reports as failed",
+        "pauses of a process or a virtual machine",
+    ),
+    example="Nov 23 02:09:06.623 node03 pacemaker-controld  [95] (quorum_notification_cb) \twarning: Quorum lost |"
+    " membership=13 members=1",
+    repeats=True,
+)
 def network_link_lost(incident: Incident) -> Iterator[Finding]:
     """Say that a node was cut off, lost a link or its ping target, or was frozen for some time.
 
@@ -48,7 +62,7 @@ def network_link_lost(incident: Incident) -> Iterator[Finding]:
             yield _cut_off(incident, partition)
     separated = separated_nodes(incident)
     if separated is not None and not partitions(incident) and not both_run_resources(incident, separated):
-        yield separate_clusters(incident, separated, "network-link-lost")
+        yield separate_clusters(incident, separated)
     yield from _unreachable(incident)
     yield from watched_interfaces(incident)
     yield from links_down(incident)
@@ -106,8 +120,6 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
     )
     is_own = len(fenced) == 1 and sides and [*nodes] == [fenced[0].node]
     return Finding(
-        rule="network-link-lost",
-        severity="error",
         confidence="certain" if partition.cut_off else "likely",
         title=Phrase("{what} {when}", what=what, when=when)
         + (Phrase(", and lost quorum") if quorum else "")
@@ -216,7 +228,6 @@ def _shown_without_ping(incident: Incident, name: str, nodes: list[str], others:
     """Return the finding that a status output shows the ping attribute of `nodes` at 0."""
     stopped = [resource for resource in stopped_everywhere(incident) if serves(incident, resource)]
     return Finding(
-        rule="network-link-lost",
         severity="error" if stopped else "warning",
         confidence="likely",
         title=Phrase.counted(
@@ -264,7 +275,6 @@ def _lost_ping(incident: Incident, lost_ping: Event) -> Finding:
         " Its link {reasons} went down at the same time.", reasons=listed(event.reason or "" for event in links)
     )
     return Finding(
-        rule="network-link-lost",
         severity="error" if moved or stopped else "warning",
         confidence="certain" if links else "likely",
         claim=Claim(resources=(*moved, *stopped)),
@@ -307,7 +317,6 @@ def _pauses(incident: Incident) -> Iterator[Finding]:
         events = [event for event in long if event.writer == node]
         seconds = max(map(milliseconds, events)) / SECOND_MS
         yield Finding(
-            rule="network-link-lost",
             severity="warning",
             confidence=OPEN_CAUSE,
             title=Phrase.counted(
@@ -333,22 +342,3 @@ def _explained_by_stall(incident: Incident, departure: Departure) -> str | None:
     """Return the node whose stall is part of the finding on a departure."""
     stall = blind_observer(incident, departure) or stall_of(incident, departure.node, departure.time_us)
     return stall.node if stall is not None else None
-
-
-RULES = (
-    Rule(
-        id="network-link-lost",
-        find=network_link_lost,
-        topic=Topic.NETWORK,
-        looks_at=(
-            "a node that was cut off: it and the others reported each other lost, and it lost quorum or was fenced",
-            "links of corosync or Heartbeat that went down",
-            "a ping attribute that fell to 0",
-            "an interface that ethmonitor reports as failed",
-            "pauses of a process or a virtual machine",
-        ),
-        example="Nov 23 02:09:06.623 node03 pacemaker-controld  [95] (quorum_notification_cb) \twarning: Quorum lost |"
-        " membership=13 members=1",
-        repeats=True,
-    ),
-)

@@ -6,7 +6,7 @@ Sources: corosync-qdevice(8), and the flags and votes of corosync-quorumtool(8).
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import QUORUM, cluster_daemons
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
@@ -14,6 +14,11 @@ from ha_report.incident.incident import Incident
 from ha_report.translation import Phrase
 
 
+@rule(
+    "quorum-device-silent",
+    looks_at=("the row of the quorum device in the output of corosync-quorumtool",),
+    example="         0          0            Qdevice (votes 1)",
+)
 def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
     """Say that the configured quorum device gives no vote: the nodes do not reach its server, or it votes for others."""
     outputs = [file.facts for file in incident.facts if isinstance(file.facts, StackFacts)]
@@ -30,7 +35,6 @@ def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
             " certificate is rejected, or the server is not running."
         )
         yield Finding(
-            rule="quorum-device-silent",
             severity="warning",
             confidence=OPEN_CAUSE,
             title=Phrase("The quorum device gives no vote: if one more node is lost, the others can lose quorum"),
@@ -43,13 +47,3 @@ def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
             ),
             verify=(Phrase("The Qdevice row must show a vote:"), QUORUM),
         )
-
-
-RULES = (
-    Rule(
-        id="quorum-device-silent",
-        find=quorum_device_silent,
-        looks_at=("the row of the quorum device in the output of corosync-quorumtool",),
-        example="         0          0            Qdevice (votes 1)",
-    ),
-)

@@ -21,7 +21,7 @@ from ha_report.diagnosis.advice import (
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
 from ha_report.diagnosis.impact.frozen_nodes import stood_still
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.addresses import ADDRESS_AGENTS
 from ha_report.incident.configuration_lookups import (
     agent_of,
@@ -59,6 +59,20 @@ _NETWORK_OR_KEYS = Phrase(
 )
 
 
+@rule(
+    "split-brain",
+    topic=Topic.SPLIT,
+    looks_at=(
+        "nodes that reported each other lost at the same time, while both kept logging",
+        '"Another DC detected", "returning after partition"',
+        'resources that ran on both sides at once; "active on 2 nodes" after the partition',
+        "outputs of crm_mon on two nodes that show each other offline at the same time; packets that corosync refused",
+        "stonith-enabled and no-quorum-policy",
+    ),
+    example="Nov 23 02:04:40.047 node01 pacemaker-controld  [95] (crmd_ha_msg_filter) \twarning: Another DC detected: node02"
+    " (op=noop)",
+    repeats=True,
+)
 def split_brain(incident: Incident) -> Iterator[Finding]:
     """Say that parts of the cluster ran separately, each with its own DC, and which resources ran on both, and for how long."""
     for partition in partitions(incident):
@@ -66,7 +80,7 @@ def split_brain(incident: Incident) -> Iterator[Finding]:
             yield _split(incident, partition)
     separated = separated_nodes(incident)
     if separated is not None and not partitions(incident) and both_run_resources(incident, separated):
-        yield separate_clusters(incident, separated, "split-brain")
+        yield separate_clusters(incident, separated)
 
 
 def _double_resources(incident: Incident, partition: Partition) -> tuple[list[str], float | None]:
@@ -116,7 +130,6 @@ def _split(incident: Incident, partition: Partition) -> Finding:
     )
     names, seconds = _double_resources(incident, partition)
     return Finding(
-        rule="split-brain",
         severity="warning" if partition.end_us is not None and is_stopped_on_all_nodes(incident) else "error",
         confidence="certain" if names or partition.active_twice_events else "likely",
         title=_split_title(partition, names, seconds),
@@ -236,34 +249,13 @@ def _starts_corosync(incident: Incident) -> bool:
     return not is_heartbeat(incident) and has_pacemaker(incident, 1, 1, 10)
 
 
-RULES = (
-    Rule(
-        id="split-brain",
-        find=split_brain,
-        topic=Topic.SPLIT,
-        looks_at=(
-            "nodes that reported each other lost at the same time, while both kept logging",
-            '"Another DC detected", "returning after partition"',
-            'resources that ran on both sides at once; "active on 2 nodes" after the partition',
-            "outputs of crm_mon on two nodes that show each other offline at the same time; packets that corosync refused",
-            "stonith-enabled and no-quorum-policy",
-        ),
-        example="Nov 23 02:04:40.047 node01 pacemaker-controld  [95] (crmd_ha_msg_filter) \twarning: Another DC detected: node02"
-        " (op=noop)",
-        repeats=True,
-    ),
-)
-
-
-def separate_clusters(incident: Incident, separated: SeparatedNodes, rule: str) -> Finding:
+def separate_clusters(incident: Incident, separated: SeparatedNodes) -> Finding:
     """Return the finding that the nodes run as separate clusters, with the reason if it is known."""
     nodes = listed(separated.nodes)
     stopped = stopped_everywhere(incident) if lacks_quorum_by_split(incident) else []
     down = [name for name in stopped if serves(incident, name) and is_down_now(incident, name)]
     return Finding(
-        rule=rule,
         claim=Claim(resources=tuple(down), nodes=tuple(separated.nodes), includes_quorum=bool(down)),
-        severity="error",
         confidence="likely"
         if not separated.mutual
         else "certain"

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from statistics import median, median_low
 
 from ha_report.diagnosis.advice import system
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.incident.configuration import CollectedNode
 from ha_report.incident.configuration_lookups import collected_nodes
 from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
@@ -43,7 +43,6 @@ def _clock_finding(incident: Incident, node: CollectedNode, difference_s: float)
         node=node.name,
     )
     return Finding(
-        rule="clock-skew",
         severity="error" if abs(difference_s) >= _ERROR_S else "warning",
         confidence="certain",
         title=Phrase(
@@ -52,7 +51,6 @@ def _clock_finding(incident: Incident, node: CollectedNode, difference_s: float)
             duration=_duration(abs(difference_s)),
             direction=Phrase("ahead of") if difference_s > 0 else Phrase("behind"),
         ),
-        cause="",
         parts=(Part(Aspect.IMPACT, impact),),
         node=node.name,
         evidence=quotes(incident, [node.source]),
@@ -90,7 +88,6 @@ def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
         if len(of_pair) >= _LEAST and (middle < -_SKEW or is_ahead):
             clocks = {"node": node, "dc": dc, "seconds": f"{abs(middle) / SECOND:.0f}"}
             yield Finding(
-                rule="clock-skew",
                 severity="warning",
                 confidence="likely",
                 title=Phrase("The clock on {node} is {seconds} s behind the one on {dc}", **clocks)
@@ -131,6 +128,15 @@ def _pairs(incident: Incident) -> Iterator[tuple[Event, Event]]:
             )
 
 
+@rule(
+    "clock-skew",
+    looks_at=(
+        "each node's clock, as ha-report compared it while it collected the bundle",
+        "operations that a DC requested from another node, and that node's own line on starting them",
+    ),
+    example="Nov 23 02:01:35.499 node01 pacemaker-controld  [95] (execute_rsc_action) \tnotice: Initiating start operation"
+    " r_ip_start_0 on node02 | action 3",
+)
 def clock_skew(incident: Incident) -> Iterator[Finding]:
     """Say that the clocks of two nodes differ, so that times in their logs cannot be compared.
 
@@ -139,17 +145,3 @@ def clock_skew(incident: Incident) -> Iterator[Finding]:
     """
     measured = list(_measured_skew(incident))
     yield from measured or _skew_in_logs(incident)
-
-
-RULES = (
-    Rule(
-        id="clock-skew",
-        find=clock_skew,
-        looks_at=(
-            "each node's clock, as ha-report compared it while it collected the bundle",
-            "operations that a DC requested from another node, and that node's own line on starting them",
-        ),
-        example="Nov 23 02:01:35.499 node01 pacemaker-controld  [95] (execute_rsc_action) \tnotice: Initiating start operation"
-        " r_ip_start_0 on node02 | action 3",
-    ),
-)

@@ -5,7 +5,7 @@ from pathlib import PurePosixPath
 
 from ha_report.diagnosis.advice import system, watch
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.incident.configuration import FileSystem
 from ha_report.incident.configuration_lookups import machine_facts
 from ha_report.incident.event_lookups import quotes
@@ -21,6 +21,11 @@ _WRITTEN_BY_CLUSTER = (
 )  # fmt: skip
 
 
+@rule(
+    "disk-full",
+    looks_at=("the output of df in a bundle", '"No space left on device" in the logs of that node'),
+    example="/dev/sda3        20G   20G     0 100% /var",
+)
 def disk_full(incident: Incident) -> Iterator[Finding]:
     """Say that a file system to which the cluster writes is full, if no daemon reports it."""
     reported = {
@@ -44,13 +49,10 @@ def _disk_finding(incident: Incident, node: str | None, disk: FileSystem) -> Fin
         " configuration changes on that node, and they are lost when all nodes restart."
     )
     return Finding(
-        rule="disk-full",
-        severity="error",
         confidence="certain",
         title=Phrase(
             "The file system {mount} {state} on {node}", mount=disk.mount, state=what, node=node or Phrase("a node")
         ),
-        cause="",
         parts=(Part(Aspect.IMPACT, impact),),
         node=node,
         evidence=quotes(incident, [disk.source]),
@@ -63,13 +65,3 @@ def _disk_finding(incident: Incident, node: str | None, disk: FileSystem) -> Fin
         ),
         verify=(Phrase("It must show less than 100 %:"), system.FREE_SPACE, watch(incident)),
     )
-
-
-RULES = (
-    Rule(
-        id="disk-full",
-        find=disk_full,
-        looks_at=("the output of df in a bundle", '"No space left on device" in the logs of that node'),
-        example="/dev/sda3        20G   20G     0 100% /var",
-    ),
-)

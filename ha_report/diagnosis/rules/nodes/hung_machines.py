@@ -11,7 +11,7 @@ from typing import NamedTuple
 from ha_report.diagnosis.advice import cluster_daemons, node_command, reset_hung_node, system, watch
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.finding import Aspect, Claim, Finding, Part
@@ -44,6 +44,17 @@ class Frame(NamedTuple):
     line: Evidence
 
 
+@rule(
+    "node-hung",
+    looks_at=(
+        "operations of several resources that timed out on a node within two minutes",
+        (
+            "agents that could not be killed; processes or processors that the kernel reports as stuck; disk errors,"
+            " an unresponsive NFS server, a lack of memory"
+        ),
+    ),
+    example="Jul 09 11:45:15 node01 lrmd[2089]:     crit: r_db_monitor_60000 process (PID 2254) will not die!",
+)
 def node_hung(incident: Incident) -> Iterator[Finding]:
     """Say that a whole node is hung: several resources timed out there together, and the machine itself reports trouble.
 
@@ -91,9 +102,7 @@ def _hung(incident: Incident, node: str, group: list[Failure], signs: list[Event
     frame = _waits_in(incident, signs)
     shown = {event.kind: event for event in reversed(signs)}
     return Finding(
-        rule="node-hung",
         claim=Claim(resources=tuple(names)),
-        severity="error",
         confidence="certain",
         title=Phrase(
             "{node} has been hung since {time}: {resources} timed out there together",
@@ -171,6 +180,11 @@ def _frame(lines: Iterable[Evidence]) -> Frame | None:
     return next((Frame(match["function"], match["module"], line) for line, match in found if match), None)
 
 
+@rule(
+    "kernel-bug",
+    looks_at=("the kernel's report of a bug of its own (BUG, Oops), with the module and the process in it",),
+    example="Jul 15 08:35:03 node02 kernel: [62041.157204] invalid opcode: 0000 [#1] SMP",
+)
 def kernel_bug(incident: Incident) -> Iterator[Finding]:
     """Say that the kernel of a node hit a bug, and in which module and process.
 
@@ -206,8 +220,6 @@ def _bug(incident: Incident, event: Event) -> Finding:
         ),
     ]
     return Finding(
-        rule="kernel-bug",
-        severity="error",
         confidence="certain",
         title=Phrase(
             "The kernel on {node} hit a bug in {part} at {time}", node=node, part=part, time=clock(event.time_us)
@@ -241,25 +253,3 @@ def _bug(incident: Incident, event: Event) -> Finding:
         ),
         verify=(watch(incident),),
     )
-
-
-RULES = (
-    Rule(
-        id="node-hung",
-        find=node_hung,
-        looks_at=(
-            "operations of several resources that timed out on a node within two minutes",
-            (
-                "agents that could not be killed; processes or processors that the kernel reports as stuck; disk errors,"
-                " an unresponsive NFS server, a lack of memory"
-            ),
-        ),
-        example="Jul 09 11:45:15 node01 lrmd[2089]:     crit: r_db_monitor_60000 process (PID 2254) will not die!",
-    ),
-    Rule(
-        id="kernel-bug",
-        find=kernel_bug,
-        looks_at=("the kernel's report of a bug of its own (BUG, Oops), with the module and the process in it",),
-        example="Jul 15 08:35:03 node02 kernel: [62041.157204] invalid opcode: 0000 [#1] SMP",
-    ),
-)

@@ -6,7 +6,7 @@ Sources: `pe_create_node()` of the scheduler; `attrd_peer_remove()` of the attri
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import cluster_daemons, remove_node_entry, watch
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.incident.configuration_lookups import node_list
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Depth, Finding, Part, Topic
@@ -17,12 +17,19 @@ from ha_report.incident.status_lines import lines_marking
 from ha_report.translation import Phrase
 
 
+@rule(
+    "node-listed-twice",
+    looks_at=(
+        "a status that lists a name as online and as offline",
+        "crm_node -l with a member and a lost node of the same name",
+    ),
+    example="Node node01 (169082895): UNCLEAN (offline)",
+)
 def node_listed_twice(incident: Incident) -> Iterator[Finding]:
     """Say that a node is listed twice: it is a member, and an old entry with another id is left over."""
     for node in leftover_nodes(incident):
         risk = Phrase("The cluster wants to fence the old entry, and that can hit the running {name}.", name=node.name)
         yield Finding(
-            rule="node-listed-twice",
             severity="warning",
             confidence="likely",
             title=Phrase(
@@ -48,12 +55,21 @@ def node_listed_twice(incident: Incident) -> Iterator[Finding]:
         )
 
 
+@rule(
+    "node-left-over",
+    topic=Topic.RISK,
+    depth=Depth.ADVICE,
+    looks_at=(
+        "a node that a status lists as offline",
+        "the names, addresses and ids in the node list of corosync.conf",
+    ),
+    example="OFFLINE: [ node1 ]",
+)
 def node_left_over(incident: Incident) -> Iterator[Finding]:
     """Say that the cluster lists a node that corosync.conf does not have, so that it stays offline forever."""
     ids = {name: number for snapshot in incident.snapshots for name, number in snapshot.node_ids.items()}
     for name in incident.strangers:
         yield Finding(
-            rule="node-left-over",
             severity="notice",
             confidence="certain",
             title=Phrase(
@@ -89,27 +105,3 @@ def _remedy(incident: Incident, node: LeftoverNode) -> Iterator[str]:
     )
     yield from remove_node_entry(incident, node.id)
     yield Phrase("If it comes back, a daemon still has it cached, until the cluster is restarted on that node.")
-
-
-RULES = (
-    Rule(
-        id="node-listed-twice",
-        find=node_listed_twice,
-        looks_at=(
-            "a status that lists a name as online and as offline",
-            "crm_node -l with a member and a lost node of the same name",
-        ),
-        example="Node node01 (169082895): UNCLEAN (offline)",
-    ),
-    Rule(
-        id="node-left-over",
-        find=node_left_over,
-        topic=Topic.RISK,
-        depth=Depth.ADVICE,
-        looks_at=(
-            "a node that a status lists as offline",
-            "the names, addresses and ids in the node list of corosync.conf",
-        ),
-        example="OFFLINE: [ node1 ]",
-    ),
-)

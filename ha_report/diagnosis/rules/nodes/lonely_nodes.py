@@ -78,8 +78,6 @@ def cut_off(incident: Incident, lonely: Lonely) -> Finding:
         node=lonely.node,
     )
     return Finding(
-        rule="node-lost",
-        severity="error",
         confidence="certain" if faults else "likely",
         title=Phrase(
             "{node} lost contact with {others} at {time}, and has no quorum: {why}",

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import is_1_0, journal, start_cluster, watch
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
 from ha_report.diagnosis.impact.booted_nodes import rejoin, title_of_shutdown, what_followed, who_asked
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.incident.event_lookups import END_OF_TIME, between, quotes, written_by
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.boot_ends import Request, boot_after, shutdown_between, with_requester
@@ -25,6 +25,17 @@ from ha_report.translation import Phrase
 _SOON = 120 * SECOND
 
 
+@rule(
+    "node-shutdown",
+    until_node_returns=True,
+    looks_at=(
+        'a request for a shutdown: the attribute shutdown, a shutdown request, "Shutting down Pacemaker"',
+        "the node's own log, which reports the stop",
+        "that Heartbeat reports a node dead after a shutdown, too",
+    ),
+    example="Nov 23 02:05:03.567 node02 pacemakerd          [85] (pcmk_shutdown_worker) \tnotice: Shutting down Pacemaker",
+    repeats=True,
+)
 def node_shutdown(incident: Incident) -> Iterator[Finding]:
     """Say that the cluster was shut down cleanly on a node, or that corosync was stopped while Pacemaker ran."""
     unclean = stops_under_pacemaker(incident)
@@ -37,8 +48,6 @@ def node_shutdown(incident: Incident) -> Iterator[Finding]:
 def _out_of_order(incident: Incident, stop: Event, losses: list[Event]) -> Finding:
     words = {"node": stop.writer, "time": clock(stop.time_us)}
     return Finding(
-        rule="node-shutdown",
-        severity="error",
         confidence="certain",
         title=Phrase("corosync on {node|this node} was stopped at {time} while Pacemaker was running", **words),
         cause=Phrase("Pacemaker cannot run without corosync, and exits without stopping its resources."),
@@ -88,7 +97,6 @@ def _shut(incident: Incident, departure: Departure) -> Finding:
         start_cluster(incident).on(node),
     )
     return Finding(
-        rule="node-shutdown",
         severity="notice",
         confidence="certain" if events or request else "likely",
         title=title_of_shutdown(node, _time_of_shutdown(incident, departure), request),
@@ -107,19 +115,3 @@ def _shut(incident: Incident, departure: Departure) -> Finding:
         remedy=() if is_back else tuple(rejoin(incident, node)) or start,
         verify=(watch(incident),),
     )
-
-
-RULES = (
-    Rule(
-        id="node-shutdown",
-        until_node_returns=True,
-        find=node_shutdown,
-        looks_at=(
-            'a request for a shutdown: the attribute shutdown, a shutdown request, "Shutting down Pacemaker"',
-            "the node's own log, which reports the stop",
-            "that Heartbeat reports a node dead after a shutdown, too",
-        ),
-        example="Nov 23 02:05:03.567 node02 pacemakerd          [85] (pcmk_shutdown_worker) \tnotice: Shutting down Pacemaker",
-        repeats=True,
-    ),
-)

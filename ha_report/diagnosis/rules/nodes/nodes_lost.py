@@ -25,7 +25,7 @@ from ha_report.diagnosis.investigation.before_loss import suspect_of_loss
 from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.hypothesis import Hypothesis
 from ha_report.diagnosis.investigation.network_cards import card_fault
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.diagnosis.rules.nodes.lonely_nodes import cut_off, lonely_nodes
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_nodes
 from ha_report.incident import troubles
@@ -54,6 +54,21 @@ _SOON = 120 * SECOND
 _CLOCKS = 2 * SECOND  # difference between the clocks of nodes, and because of whole seconds
 
 
+@rule(
+    "node-lost",
+    topic=Topic.LOST_NODE,
+    until_node_returns=True,
+    looks_at=(
+        "a node that the others report lost or dead, without a request for a shutdown before",
+        '"Failed to receive the leave message" of corosync, 2.3.5 and later',
+        "the node's own log, which just ends; if it continues, the node was cut off (network-link-lost, split-brain)",
+        "the cluster's lost connection to a Pacemaker Remote node",
+        "whether the node was fenced before or after that",
+        "a status output that shows a node as offline, UNCLEAN or pending",
+    ),
+    example="Nov 23 02:04:10 [66] node01 corosync notice  [TOTEM ] Failed to receive the leave message. failed: 2",
+    repeats=True,
+)
 def node_lost(incident: Incident) -> Iterator[Finding]:
     """Say that a node was lost without a shutdown: it crashed, froze, lost power or its network.
 
@@ -101,7 +116,6 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
     moved, moves = moves_from(incident, departure)
     steps = _steps(incident, departure, fence, blind, own)
     draft = Finding(
-        rule="node-lost",
         severity="notice"
         if departure.kind == "left"
         else "warning"
@@ -263,7 +277,6 @@ def _fenced(incident: Incident, departure: Departure) -> Finding:
     during = fencings_while_away(incident, requested, departure.back_us)
     done = next((fencing for fencing in during if fencing.node == departure.node), None)
     return Finding(
-        rule="node-lost",
         severity="notice" if by_hand else "error",
         confidence="certain" if reason else "likely",
         title=Phrase("{node} was fenced at {time}", node=departure.node, time=clock(departure.time_us))
@@ -346,23 +359,3 @@ def _fate(incident: Incident, departure: Departure, fence: Fencing | None, last:
         yield what_followed(incident, end.boot)
     if departure.back_us is not None:
         yield Part(Aspect.IMPACT, Phrase("It was back at {time}.", time=clock(departure.back_us)))
-
-
-RULES = (
-    Rule(
-        id="node-lost",
-        topic=Topic.LOST_NODE,
-        until_node_returns=True,
-        find=node_lost,
-        looks_at=(
-            "a node that the others report lost or dead, without a request for a shutdown before",
-            '"Failed to receive the leave message" of corosync, 2.3.5 and later',
-            "the node's own log, which just ends; if it continues, the node was cut off (network-link-lost, split-brain)",
-            "the cluster's lost connection to a Pacemaker Remote node",
-            "whether the node was fenced before or after that",
-            "a status output that shows a node as offline, UNCLEAN or pending",
-        ),
-        example="Nov 23 02:04:10 [66] node01 corosync notice  [TOTEM ] Failed to receive the leave message. failed: 2",
-        repeats=True,
-    ),
-)

@@ -74,13 +74,11 @@ def _pending(incident: Incident, node: NodeState) -> Finding:
         " node by another name, or its large packets do not get through."
     )
     return Finding(
-        rule="node-lost",
         severity="warning",
         confidence=OPEN_CAUSE,
         title=Phrase(
             "{name} is pending: corosync runs there, but Pacemaker has not joined the cluster", name=node.name
         ),
-        cause="",
         parts=(Part(Aspect.OPEN, reasons), Part(Aspect.IMPACT, Phrase("It runs no resources in this state."))),
         node=node.name,
         evidence=line_of(incident, node.name, "pending"),
@@ -96,8 +94,6 @@ def _pending(incident: Incident, node: NodeState) -> Finding:
 def _not_formed(incident: Incident) -> Finding:
     nodes = [node.name for node in incident.nodes]
     return Finding(
-        rule="node-lost",
-        severity="error",
         confidence="likely",
         title=Phrase(
             "No cluster has formed: {nodes} are all UNCLEAN (offline), and there is no DC", nodes=listed(nodes)
@@ -122,11 +118,9 @@ def _offline(incident: Incident, node: NodeState) -> Finding:
         return _unclean(incident, node, shown[-1])
     unknown = Phrase("These files do not show why. Look for the reason in the logs of {name} itself.", name=name)
     finding = Finding(
-        rule="node-lost",
         severity="warning",
         confidence="likely" if lost else "possible",
         title=Phrase("{name} was lost", name=name) if lost else Phrase("{name} is offline", name=name),
-        cause="",
         parts=() if stopped or silent else (Part(Aspect.OPEN, unknown),),
         claim=Claim(depth=Depth.CAUSE if stopped else Depth.FAILURE if silent else Depth.STATE),
         node=name,
@@ -168,8 +162,6 @@ def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot) -> Finding
     )
     is_member = "online" in (node.state or "")
     return Finding(
-        rule="node-lost",
-        severity="error",
         confidence="certain" if devices and not is_member else OPEN_CAUSE,
         title=Phrase("{name} is {state} and not fenced yet: {fault}", name=node.name, state=node.state, fault=fault),
         cause=Phrase(

@@ -14,7 +14,7 @@ from ha_report.diagnosis.impact.booted_nodes import (
     who_asked,
 )
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part, Topic
@@ -34,6 +34,18 @@ from ha_report.translation import Phrase
 _SWITCHED_OFF = when_used(r"(?:Created symlink|Removed) .*/(?:pacemaker|corosync)\.service\W*(?:/dev/null\W*)?$")
 
 
+@rule(
+    "node-rebooted",
+    topic=Topic.LOST_NODE,
+    until_node_returns=True,
+    looks_at=(
+        "boots: the kernel's first line, or the list of boots",
+        "the last lines before each: a shutdown and who asked for it, or what sbd had lost",
+        "what kdump or pstore saved of a panic",
+    ),
+    example="Nov 23 02:05:03 node02 sbd[2107]:    emerg: do_exit: Rebooting system: reboot",
+    repeats=True,
+)
 def node_rebooted(incident: Incident) -> Iterator[Finding]:
     """Say how a machine went down before a boot, where the finding on its loss or shutdown does not.
 
@@ -52,11 +64,9 @@ def node_rebooted(incident: Incident) -> Iterator[Finding]:
 
 def _requested(incident: Incident, end: BootEnd) -> Finding:
     return Finding(
-        rule="node-rebooted",
         severity="notice",
         confidence="certain",
         title=title_of_shutdown(end.boot.node, end.time_us, end.request),
-        cause="",
         parts=(*(who_asked(end.request) if end.request else ()), what_followed(incident, end.boot)),
         node=end.boot.node,
         time=utc(end.time_us),
@@ -74,7 +84,6 @@ def _went_down(incident: Incident, end: BootEnd, severity: str) -> Finding:
     else:
         title = Phrase("{node} rebooted at {time} while it was running the cluster", **words)
     return Finding(
-        rule="node-rebooted",
         severity=severity if end.how is not Ending.UNKNOWN else "warning",
         confidence=cause.confidence if cause else OPEN_CAUSE,
         title=title,
@@ -96,6 +105,15 @@ def _went_down(incident: Incident, end: BootEnd, severity: str) -> Finding:
     )
 
 
+@rule(
+    "node-outside",
+    until_node_returns=True,
+    looks_at=(
+        "a boot after which Pacemaker logged nothing, on a node that is no member at the end",
+        "whether pacemaker.service and corosync.service are enabled",
+    ),
+    example="pacemaker.service                          disabled        enabled",
+)
 def node_outside(incident: Incident) -> Iterator[Finding]:
     """Say that a machine is up, and Pacemaker has not started there since it booted, and why."""
     for node in cluster_nodes(incident):
@@ -129,11 +147,9 @@ def _not_rejoined(incident: Incident, node: str, outside: Outside) -> Finding:
         else Phrase("These files do not show whether it is enabled at boot.")
     )
     return Finding(
-        rule="node-outside",
         severity="error" if outside.disabled and down_resources(incident) else "warning",
         confidence=OPEN_CAUSE if not outside.disabled else "certain" if boot else "likely",
         title=Phrase("{node} is up but outside the cluster: {why}", node=node, why=why),
-        cause="",
         parts=(
             *(_before_boot(incident, boot, request) if boot else ()),
             *(() if outside.disabled else [Part(Aspect.OPEN, unknown)]),
@@ -157,30 +173,3 @@ def _before_boot(incident: Incident, boot: Boot, request: Request | None) -> Ite
         sentence = Phrase("It was shut down at {time}: {why}.", time=clock(request.time_us), why=request.reason)
         yield Part(Aspect.CAUSE, sentence, quotes(incident, request.sources[:1]))
     yield Part(Aspect.IMPACT, Phrase("It booted at {time}.", time=clock(boot.time_us)))
-
-
-RULES = (
-    Rule(
-        id="node-rebooted",
-        topic=Topic.LOST_NODE,
-        until_node_returns=True,
-        find=node_rebooted,
-        looks_at=(
-            "boots: the kernel's first line, or the list of boots",
-            "the last lines before each: a shutdown and who asked for it, or what sbd had lost",
-            "what kdump or pstore saved of a panic",
-        ),
-        example="Nov 23 02:05:03 node02 sbd[2107]:    emerg: do_exit: Rebooting system: reboot",
-        repeats=True,
-    ),
-    Rule(
-        id="node-outside",
-        until_node_returns=True,
-        find=node_outside,
-        looks_at=(
-            "a boot after which Pacemaker logged nothing, on a node that is no member at the end",
-            "whether pacemaker.service and corosync.service are enabled",
-        ),
-        example="pacemaker.service                          disabled        enabled",
-    ),
-)

@@ -6,9 +6,9 @@ Sources: daemons/controld/controld_remote_ra.c of Pacemaker; Pacemaker Remote: t
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import cluster_daemons
-from ha_report.diagnosis.build_finding import Conclusion, clean_up, finding_from, related_failures
+from ha_report.diagnosis.build_finding import clean_up, finding_from, related_failures
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_form import bare_message
@@ -18,6 +18,11 @@ from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
 
 
+@rule(
+    "remote-connection-failed",
+    looks_at=("a failed operation of the agent ocf:pacemaker:remote, or of a resource that has the name of a node",),
+    example="  * guest01_monitor_30000 on node01 'error' (1): call=7, status='Error', exitreason='Lost connection to remote executor'",
+)
 def remote_connection_failed(incident: Incident) -> Iterator[Finding]:
     """Say that the cluster cannot connect to a remote or guest node, or lost the connection, and what failed with it."""
     lost = {departure.node for departure in departures(incident)}
@@ -26,14 +31,13 @@ def remote_connection_failed(incident: Incident) -> Iterator[Finding]:
             yield finding_from(incident, group, _why(incident, group))
 
 
-def _why(incident: Incident, group: list[Failure]) -> Conclusion:
+def _why(incident: Incident, group: list[Failure]) -> Finding:
     first, node = group[0], group[0].resource
     inside = [state.id for state in incident.resources if state.node == node and state.failed]
     logged = [problem.events[0] for problem in daemon_problems(incident) if problem.symptom.id.startswith("remote-")]
     words = bare_message(logged[0].text if logged else first.reason or "")
     also_failed = Phrase("The resources that ran there also count as failed: {resources}.", resources=listed(inside))
-    return Conclusion(
-        rule="remote-connection-failed",
+    return Finding(
         confidence="likely" if logged else OPEN_CAUSE,
         title=Phrase("The cluster cannot connect to the remote node {node}", node=node)
         if first.operation == "start"
@@ -58,15 +62,3 @@ def _why(incident: Incident, group: list[Failure]) -> Conclusion:
         ),
         claim=Claim(resources=tuple(inside)),
     )
-
-
-RULES = (
-    Rule(
-        id="remote-connection-failed",
-        find=remote_connection_failed,
-        looks_at=(
-            "a failed operation of the agent ocf:pacemaker:remote, or of a resource that has the name of a node",
-        ),
-        example="  * guest01_monitor_30000 on node01 'error' (1): call=7, status='Error', exitreason='Lost connection to remote executor'",
-    ),
-)

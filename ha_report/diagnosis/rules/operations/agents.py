@@ -7,12 +7,13 @@ from collections.abc import Iterator
 from functools import partial
 
 from ha_report.diagnosis.advice import check, look_closer, show_resource, system, validate, watch
-from ha_report.diagnosis.build_finding import Conclusion, clean_up, findings_on, related_failures
+from ha_report.diagnosis.build_finding import clean_up, findings_on, related_failures
 from ha_report.diagnosis.investigation.drbd_devices import failures_by_split
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.diagnosis.rules.operations.silent_answers import what_may_be_missing
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.addresses import is_address, is_link_down
+from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc
@@ -35,6 +36,14 @@ _MENTIONS_ABSENCE = when_used(
 )
 
 
+@rule(
+    "agent-missing",
+    looks_at=(
+        "an operation that returned 5 (not installed), or 4 because the executor could not run the agent",
+        "the program that the agent reports missing",
+    ),
+    example="Nov 23 02:08:23  apache(r_web)[213]:    ERROR: apache httpd program not found",
+)
 def agent_missing(incident: Incident) -> Iterator[Finding]:
     """Say that a program, or the agent itself, is not installed on the node.
 
@@ -71,11 +80,10 @@ def _is_not_executable(failure: Failure) -> bool:
     )
 
 
-def _not_executable(incident: Incident, failures: list[Failure]) -> Conclusion:
+def _not_executable(incident: Incident, failures: list[Failure]) -> Finding:
     first, nodes = failures[0], listed(failure.node or Phrase("the node") for failure in failures)
     path = _path(first.agent)
-    return Conclusion(
-        rule="agent-missing",
+    return Finding(
         confidence="certain",
         title=failure_title(
             failures, Phrase("the agent {agent} cannot be executed", agent=first.agent or Phrase("of this resource"))
@@ -114,7 +122,7 @@ def _path(agent: str | None) -> str:
     return f"/etc/init.d/{name}" if kind == "lsb" else "/usr/lib/ocf/resource.d/PROVIDER/AGENT"
 
 
-def _missing(incident: Incident, failures: list[Failure]) -> Conclusion:
+def _missing(incident: Incident, failures: list[Failure]) -> Finding:
     first, nodes = failures[0], listed(failure.node or Phrase("the node") for failure in failures)
     lines = [event for failure in failures for event in lines_of_agent(incident, failure)]
     absence = next((found for event in lines if (found := _ABSENT.search(agent_message(event) or event.text))), None)
@@ -153,13 +161,12 @@ def _missing(incident: Incident, failures: list[Failure]) -> Conclusion:
     else:
         what = Phrase("its agent returned 5 (not installed), and does not say what is missing")
         cause = Phrase.joined([])
-    return Conclusion(
-        rule="agent-missing",
+    return Finding(
         confidence="certain" if (absent or no_agent) and not other else "likely",
         title=failure_title(failures, absent or what),
         cause=cause,
         parts=(*outcome, *(what_may_be_missing(incident, first) if is_open else ())),
-        sources=tuple(event for event in lines if _ABSENT.search(agent_message(event)))[:2],
+        evidence=quotes(incident, tuple(event for event in lines if _ABSENT.search(agent_message(event)))[:2]),
         remedy=(
             *(_other_agent(incident, first) if no_such_agent else ()),
             *(look_closer(incident, first.resource, first.node, first.time_us) if is_open or other else ()),
@@ -221,16 +228,3 @@ def _provide(first: Failure, nodes: str) -> Iterator[str]:
             nodes=nodes,
             resource=first.resource,
         )
-
-
-RULES = (
-    Rule(
-        id="agent-missing",
-        find=agent_missing,
-        looks_at=(
-            "an operation that returned 5 (not installed), or 4 because the executor could not run the agent",
-            "the program that the agent reports missing",
-        ),
-        example="Nov 23 02:08:23  apache(r_web)[213]:    ERROR: apache httpd program not found",
-    ),
-)

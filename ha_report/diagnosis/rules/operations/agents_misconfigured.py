@@ -17,12 +17,13 @@ from ha_report.diagnosis.advice import (
     show_resource,
     validate,
 )
-from ha_report.diagnosis.build_finding import Conclusion, findings_on, related_failures
+from ha_report.diagnosis.build_finding import findings_on, related_failures
 from ha_report.diagnosis.investigation.address_attempts import attempt_of
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.addresses import is_address
 from ha_report.incident.configuration_lookups import agent_of, parameters_of, resource_of
+from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc
@@ -51,6 +52,14 @@ _PARAMETERS = (
 )
 
 
+@rule(
+    "agent-misconfigured",
+    looks_at=(
+        "an operation that returned 2 (invalid parameter) or 6 (not configured)",
+        "the parameter that the agent names, or that is clearly wrong, and its value",
+    ),
+    example="Nov 23 02:08:06  IPaddr2(r_ip)[200]:    ERROR: IP address [192.168.300.50] not valid.",
+)
 def agent_misconfigured(incident: Incident) -> Iterator[Finding]:
     """Say that a parameter is invalid or missing.
 
@@ -103,7 +112,7 @@ def _mentioned(text: str, parameters: Mapping[str, str] | None) -> tuple[str, st
     return None
 
 
-def _misconfigured(incident: Incident, failures: list[Failure]) -> Conclusion:
+def _misconfigured(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
     named = _named(incident, first)
     reason = reported_reason(incident, first)
@@ -125,14 +134,13 @@ def _misconfigured(incident: Incident, failures: list[Failure]) -> Conclusion:
     source = (
         (resource.parameter_sources.get(named[0] if named else "", resource.source),) if resource is not None else ()
     )
-    return Conclusion(
-        rule="agent-misconfigured",
+    return Finding(
         confidence="possible" if blind else "certain" if named and named[0] != "a parameter" else "likely",
         title=failure_title(failures, fault),
         cause=""
         if reason and not named
         else Phrase("{agent} rejects its parameters.", agent=first.agent or Phrase("The agent")),
-        sources=source,
+        evidence=quotes(incident, source),
         remedy=(
             *_correct(incident, first.resource, named[0] if named else None, reason or ""),
             CLEAN_UP,
@@ -161,16 +169,3 @@ def _correct(incident: Incident, resource: str, name: str | None, reason: str) -
     else:
         yield Phrase("Check its configuration, and correct the parameter that the agent rejects:")
         yield show_resource(incident, resource)
-
-
-RULES = (
-    Rule(
-        id="agent-misconfigured",
-        find=agent_misconfigured,
-        looks_at=(
-            "an operation that returned 2 (invalid parameter) or 6 (not configured)",
-            "the parameter that the agent names, or that is clearly wrong, and its value",
-        ),
-        example="Nov 23 02:08:06  IPaddr2(r_ip)[200]:    ERROR: IP address [192.168.300.50] not valid.",
-    ),
-)

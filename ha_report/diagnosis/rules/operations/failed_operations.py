@@ -9,7 +9,6 @@ from functools import partial
 from ha_report.diagnosis.advice import look_again, look_closer, watch
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.build_finding import (
-    Conclusion,
     clean_up,
     cleanups,
     finding_from,
@@ -20,7 +19,7 @@ from ha_report.diagnosis.build_finding import (
 from ha_report.diagnosis.impact.fenced_nodes import blocked_or_fenced
 from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.diagnosis.rules.operations.silent_answers import meaning_of, steps_of
 from ha_report.diagnosis.rules.operations.simultaneous_failures import failed_alike
 from ha_report.diagnosis.subjects import explained_failures
@@ -61,19 +60,40 @@ def _of(*operations: str) -> Callable[[Failure], bool]:
     )
 
 
+@rule(
+    "promote-failed",
+    looks_at=(
+        "a promote with a return code other than 0; repeated attempts count as one failure",
+        "the agent's exit reason",
+    ),
+    example="Nov 23 02:05:41.819 node01 pacemaker-controld  [95] (log_executor_event) \tnotice: Result of promote operation for"
+    " p_state on node01: error (database is not consistent)",
+    general=True,
+)
 def promote_failed(incident: Incident) -> Iterator[Finding]:
     """Say that an instance could not be promoted, with the agent's reason and the number of attempts."""
     for group in related_failures(incident, _of("promote")):
-        yield from _findings(incident, "promote-failed", group)
+        yield from _findings(incident, group)
 
 
+@rule(
+    "demote-failed",
+    looks_at=(
+        "a demote with a return code other than 0",
+        "the agent's exit reason",
+        "a stop of the same instance that failed within the next minute",
+    ),
+    example="Nov 23 02:05:59.683 node01 pacemaker-controld  [95] (log_executor_event) \tnotice: Result of demote operation for"
+    " p_state on node01: error (still serving clients)",
+    general=True,
+)
 def demote_failed(incident: Incident) -> Iterator[Finding]:
     """Say that an instance could not be demoted; a stop that fails right after is a consequence.
 
     Agents refuse to stop a promoted instance (rc 8), so one failed demote looks like two failures.
     """
     for group in related_failures(incident, _of("demote")):
-        yield from _findings(incident, "demote-failed", group)
+        yield from _findings(incident, group)
 
 
 def _followed(incident: Incident, reported: list[Failure]) -> list[Failure]:
@@ -96,12 +116,29 @@ def _followed(incident: Incident, reported: list[Failure]) -> list[Failure]:
     ]
 
 
+@rule(
+    "migrate-failed",
+    looks_at=("a migrate_to or migrate_from with a return code other than 0", "the agent's exit reason"),
+    example="Nov 23 02:53:06.867 node01 pacemaker-controld  [95] (log_executor_event) \tnotice: Result of migrate_to operation"
+    " for r_vm on node01: Error occurred (cannot connect to destination host)",
+    general=True,
+)
 def migrate_failed(incident: Incident) -> Iterator[Finding]:
     """Say that a live migration failed; the cluster then stops the resource on both nodes and starts it again."""
     for group in related_failures(incident, _of("migrate_to", "migrate_from")):
-        yield from _findings(incident, "migrate-failed", group)
+        yield from _findings(incident, group)
 
 
+@rule(
+    "start-failed",
+    looks_at=(
+        "a failed start that no rule for its agent explains",
+        "the agent's exit reason, or its lines of level error",
+    ),
+    example="Nov 23 02:54:48.591 node02 pacemaker-controld  [95] (log_executor_event) \tnotice: Result of start operation for"
+    " r_cl on node02: Error occurred (license server refused)",
+    general=True,
+)
 def start_failed(incident: Incident) -> Iterator[Finding]:
     """Say that a start failed, with the reason that the agent or the service logged.
 
@@ -109,9 +146,19 @@ def start_failed(incident: Incident) -> Iterator[Finding]:
     """
     for group in related_failures(incident, _of("start", "reload", "reload-agent")):
         if any(reported_reason(incident, failure) or symptom_of_failure(incident, failure) for failure in group):
-            yield from _findings(incident, "start-failed", group)
+            yield from _findings(incident, group)
 
 
+@rule(
+    "monitor-failed",
+    looks_at=(
+        "a recurring monitor or a probe with an unexpected return code other than 7",
+        "the agent's exit reason",
+        "failures that somebody reports with crm_resource --fail (asyncmon)",
+    ),
+    example="pgsql_monitor_10000 on db1 'unknown error' (1): call=40, status=complete, exitreason='Failed to show my xlog location.'",
+    general=True,
+)
 def monitor_failed(incident: Incident) -> Iterator[Finding]:
     """Say that a monitor found a problem other than a stopped service."""
     for group in related_failures(incident, _of("monitor", "asyncmon")):
@@ -123,14 +170,13 @@ def monitor_failed(incident: Incident) -> Iterator[Finding]:
         if not any(reported_reason(incident, failure) for failure in group) and group[0].rc in _OTHER_ROLE:
             yield finding_from(incident, group, _in_other_role(incident, group))
         elif any(reported_reason(incident, failure) or ("monitor", failure.rc) in _STATES for failure in group):
-            yield from _findings(incident, "monitor-failed", group)
+            yield from _findings(incident, group)
 
 
-def _in_other_role(incident: Incident, failures: list[Failure]) -> Conclusion:
+def _in_other_role(incident: Incident, failures: list[Failure]) -> Finding:
     """Return the conclusion that an instance runs, but not in the role that the cluster gave it."""
     first = failures[0]
-    return Conclusion(
-        rule="monitor-failed",
+    return Finding(
         confidence="likely",
         title=failure_title(failures, _STATES["monitor", first.rc]),
         cause=Phrase(
@@ -149,10 +195,9 @@ def _in_other_role(incident: Incident, failures: list[Failure]) -> Conclusion:
     )
 
 
-def _by_hand(incident: Incident, failures: list[Failure]) -> Conclusion:
+def _by_hand(incident: Incident, failures: list[Failure]) -> Finding:
     """Return the conclusion that somebody declared a resource failed: only crm_resource --fail writes asyncmon."""
-    return Conclusion(
-        rule="monitor-failed",
+    return Finding(
         confidence="likely",
         title=Phrase(
             "{resource} was declared failed by hand{where} (crm_resource --fail)",
@@ -170,15 +215,32 @@ def _by_hand(incident: Incident, failures: list[Failure]) -> Conclusion:
     )
 
 
+@rule(
+    "stop-failed",
+    looks_at=(
+        "a stop with a return code other than 0",
+        "the agent's messages and output",
+        "whether the node was then fenced, or the resource is shown as blocked or unmanaged",
+    ),
+    example="Nov 23 02:02:59.927 node02 pacemaker-execd     [92] (log_op_output) \tinfo: r_app_stop_0[139] error output [ badapp: cannot"
+    " stop, session still open ]",
+    general=True,
+)
 def stop_failed(incident: Incident) -> Iterator[Finding]:
     """Say that a stop failed, why, and whether the resource is blocked or its node was fenced.
 
     A failed stop is the worst failure: the cluster no longer knows whether the resource is down.
     """
     for group in related_failures(incident, lambda failure: failure.operation == "stop" and not failure.timed_out):
-        yield from _findings(incident, "stop-failed", group)
+        yield from _findings(incident, group)
 
 
+@rule(
+    "unexplained",
+    looks_at=("every failed operation that no other rule explains",),
+    example="res_IPaddr2_web_start_0 (node=node01, call=14, rc=1, status=complete): unknown error",
+    last_resort=True,
+)
 def unexplained(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Say that an operation failed and its cause is not known.
 
@@ -189,14 +251,15 @@ def unexplained(incident: Incident, findings: Sequence[Finding]) -> Iterator[Fin
     covered = explained_failures(incident, findings)
     for group in related_failures(incident, lambda failure: failure not in are_over):
         if not covered.issuperset(group):
-            yield from _findings(incident, "unexplained", group)
+            yield from _findings(incident, group, is_last_resort=True)
 
 
-def _findings(incident: Incident, rule: str, failures: list[Failure]) -> Iterator[Finding]:
-    return findings_on(incident, failures, partial(_of_result, incident, rule), partial(_followed, incident))
+def _findings(incident: Incident, failures: list[Failure], *, is_last_resort: bool = False) -> Iterator[Finding]:
+    conclude = partial(_of_result, incident, is_last_resort=is_last_resort)
+    return findings_on(incident, failures, conclude, partial(_followed, incident))
 
 
-def _of_result(incident: Incident, rule: str, failures: list[Failure]) -> Conclusion:
+def _of_result(incident: Incident, failures: list[Failure], *, is_last_resort: bool) -> Finding:
     """Return what the return code and the agent's reason say by themselves."""
     first = failures[0]
     reason = next((words for failure in failures if (words := reported_reason(incident, failure))), None)
@@ -204,12 +267,9 @@ def _of_result(incident: Incident, rule: str, failures: list[Failure]) -> Conclu
     answer = None if reason or state else meaning_of(first)
     clause = reason or state or (answer and answer.title)
     has_outcome = first.operation == "stop" or (first.operation == "demote" and _followed(incident, failures))
-    is_bare = clause is None and rule == "unexplained"
-    return Conclusion(
-        rule=rule,
-        confidence="possible"
-        if is_bare or (rule == "unexplained" and not first.agent_type)
-        else _confidence(first, reason),
+    is_bare = clause is None and is_last_resort
+    return Finding(
+        confidence="possible" if is_bare or (is_last_resort and not first.agent_type) else _confidence(first, reason),
         title=failure_title(failures, clause or _result(first)),
         cause=answer.cause if answer else _without_line(incident, first) if is_bare else _returned(first, reason),
         parts=(
@@ -218,7 +278,7 @@ def _of_result(incident: Incident, rule: str, failures: list[Failure]) -> Conclu
         ),
         claim=Claim(depth=Depth.FAILURE if is_bare else Depth.CAUSE),
         remedy=(
-            *(() if rule == "unexplained" else possibly_running(incident, failures)),
+            *(() if is_last_resort else possibly_running(incident, failures)),
             *(steps_of(incident, first, answer) if answer else _look_closer(incident, first)),
             *steps_for_data(incident, first),
             *clean_up(incident, failures),
@@ -272,79 +332,3 @@ def _look_closer(incident: Incident, failure: Failure) -> Iterator[str]:
         )
     elif failure.operation == "stop":
         yield Phrase("After the clean-up, the cluster retries the stop.")
-
-
-RULES = (
-    Rule(
-        id="promote-failed",
-        find=promote_failed,
-        looks_at=(
-            "a promote with a return code other than 0; repeated attempts count as one failure",
-            "the agent's exit reason",
-        ),
-        example="Nov 23 02:05:41.819 node01 pacemaker-controld  [95] (log_executor_event) \tnotice: Result of promote operation for"
-        " p_state on node01: error (database is not consistent)",
-        general=True,
-    ),
-    Rule(
-        id="demote-failed",
-        find=demote_failed,
-        looks_at=(
-            "a demote with a return code other than 0",
-            "the agent's exit reason",
-            "a stop of the same instance that failed within the next minute",
-        ),
-        example="Nov 23 02:05:59.683 node01 pacemaker-controld  [95] (log_executor_event) \tnotice: Result of demote operation for"
-        " p_state on node01: error (still serving clients)",
-        general=True,
-    ),
-    Rule(
-        id="migrate-failed",
-        find=migrate_failed,
-        looks_at=("a migrate_to or migrate_from with a return code other than 0", "the agent's exit reason"),
-        example="Nov 23 02:53:06.867 node01 pacemaker-controld  [95] (log_executor_event) \tnotice: Result of migrate_to operation"
-        " for r_vm on node01: Error occurred (cannot connect to destination host)",
-        general=True,
-    ),
-    Rule(
-        id="start-failed",
-        find=start_failed,
-        looks_at=(
-            "a failed start that no rule for its agent explains",
-            "the agent's exit reason, or its lines of level error",
-        ),
-        example="Nov 23 02:54:48.591 node02 pacemaker-controld  [95] (log_executor_event) \tnotice: Result of start operation for"
-        " r_cl on node02: Error occurred (license server refused)",
-        general=True,
-    ),
-    Rule(
-        id="monitor-failed",
-        find=monitor_failed,
-        looks_at=(
-            "a recurring monitor or a probe with an unexpected return code other than 7",
-            "the agent's exit reason",
-            "failures that somebody reports with crm_resource --fail (asyncmon)",
-        ),
-        example="pgsql_monitor_10000 on db1 'unknown error' (1): call=40, status=complete, exitreason='Failed to show my xlog location.'",
-        general=True,
-    ),
-    Rule(
-        id="stop-failed",
-        find=stop_failed,
-        looks_at=(
-            "a stop with a return code other than 0",
-            "the agent's messages and output",
-            "whether the node was then fenced, or the resource is shown as blocked or unmanaged",
-        ),
-        example="Nov 23 02:02:59.927 node02 pacemaker-execd     [92] (log_op_output) \tinfo: r_app_stop_0[139] error output [ badapp: cannot"
-        " stop, session still open ]",
-        general=True,
-    ),
-    Rule(
-        id="unexplained",
-        find=unexplained,
-        looks_at=("every failed operation that no other rule explains",),
-        example="res_IPaddr2_web_start_0 (node=node01, call=14, rc=1, status=complete): unknown error",
-        last_resort=True,
-    ),
-)

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
 from ha_report.diagnosis.investigation.explain import explain
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.event_lookups import quotes
@@ -49,6 +49,14 @@ class _Reason(NamedTuple):
     confidence: str = "certain"
 
 
+@rule(
+    "haresources-failed",
+    looks_at=(
+        "resource scripts of Heartbeat that returned an error or are missing",
+        "the errors of their agents just before",
+    ),
+    example="ResourceManager(default)[57922]:\t2018/02/28_03:12:44 ERROR: Return code 5 from /etc/ha.d/resource.d/Filesystem",
+)
 def haresources_failed(incident: Incident) -> Iterator[Finding]:
     """Say that a resource of Heartbeat could not be started or stopped, with the reason that its script reports."""
     for failed in failed_scripts(incident):
@@ -62,8 +70,6 @@ def _finding(incident: Incident, failed: FailedScript) -> Finding:
     gave_up = Phrase("heartbeat then gave up the resources of this group on {node}.", node=node)
     reason = _reason(incident, failed, node)
     draft = Finding(
-        rule="haresources-failed",
-        severity="error",
         confidence=reason.confidence,
         title=reason.title,
         cause=reason.cause,
@@ -207,16 +213,3 @@ def _what(failed: FailedScript) -> str:
     if failed.target:
         return Phrase("{script} for {target}", script=failed.name, target=failed.target)
     return Phrase("The resource {script}", script=failed.name)
-
-
-RULES = (
-    Rule(
-        id="haresources-failed",
-        find=haresources_failed,
-        looks_at=(
-            "resource scripts of Heartbeat that returned an error or are missing",
-            "the errors of their agents just before",
-        ),
-        example="ResourceManager(default)[57922]:\t2018/02/28_03:12:44 ERROR: Return code 5 from /etc/ha.d/resource.d/Filesystem",
-    ),
-)

@@ -11,18 +11,18 @@ from functools import partial
 from ha_report.diagnosis.advice import journal, look_closer, networking
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
-from ha_report.diagnosis.build_finding import Conclusion, clean_up, finding_from, findings_on, related_failures
+from ha_report.diagnosis.build_finding import clean_up, finding_from, findings_on, related_failures
 from ha_report.diagnosis.explained_finding import quotation
 from ha_report.diagnosis.investigation.address_attempts import attempt_of, start_without_nic
 from ha_report.diagnosis.investigation.leads import leads_of, request_to_end
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.addresses import is_address, is_gone, other_stopped, sharing
 from ha_report.incident.changes.change import COMMAND, Change
 from ha_report.incident.changes.listing import changes_of
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.event_lookups import between, results_of
+from ha_report.incident.event_lookups import between, quotes, results_of
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
@@ -52,6 +52,16 @@ _OF_PROCESS = when_used(r"(?i)\bpid|\bprocess|\bdaemon|\bservice")
 _REPLICATION_SERVER = when_used(r"ERS(?:_|-)?\d\d(?!\d)|(?:^|[_-])ERS(?:[_-]|$)")
 
 
+@rule(
+    "address-removed-outside",
+    looks_at=(
+        "a recurring monitor of an address that returned 7 (not running)",
+        "that the cluster started it there and did not stop it before",
+        "lines of the kernel, NetworkManager, DHCP or the network service in the same half minute",
+    ),
+    example="Nov 23 02:02:17.047 node01 pacemaker-controld  [94] (log_executor_event) \tnotice: Result of monitor operation"
+    " for r_ip on node01: not running | CIB update 25, graph action unconfirmed; call=11 key=r_ip_monitor_5000 rc=7",
+)
 def address_removed(incident: Incident) -> Iterator[Finding]:
     """Say that an administrator or a program outside the cluster removed an address.
 
@@ -62,6 +72,15 @@ def address_removed(incident: Incident) -> Iterator[Finding]:
             yield finding_from(incident, failures, _address(incident, failures))
 
 
+@rule(
+    "service-died",
+    looks_at=(
+        "a recurring monitor that returned 7 (not running), of anything but an address",
+        "that the cluster started it there and did not stop it before",
+        "lines of the OOM killer, of systemd, or of a crash in the same half minute",
+    ),
+    example="Nov 23 02:01:35 node01 crmd[912]:  notice: Result of monitor operation for r_db on node01: 7 (not running)",
+)
 def service_died(incident: Incident) -> Iterator[Finding]:
     """Say that a service that the cluster had started is no longer running: it was killed, crashed, or stopped by hand."""
     for failures in related_failures(incident, lambda failure: is_gone(failure) and not _is_address(incident, failure)):
@@ -118,7 +137,7 @@ def _last_good(incident: Incident, failure: Failure) -> Event | None:
     )
 
 
-def _address(incident: Incident, failures: list[Failure]) -> Conclusion:
+def _address(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
     address = (parameters_of(incident, first.resource) or {}).get("ip")
     last, lines = _last_good(incident, first), system_lines(incident, first.node, first.time_us, _NETWORK)[:3]
@@ -163,8 +182,7 @@ def _address(incident: Incident, failures: list[Failure]) -> Conclusion:
             )
         )
     cause += [Phrase("At that time the log says: {line}.", line=words_of(lines[0]))] if lines else []
-    return Conclusion(
-        rule="address-removed-outside",
+    return Finding(
         confidence="certain" if last is not None and not (canonical or stopped or shared or nic or pings) else "likely",
         title=Phrase(
             "{resource} failed its monitor{where}: {address} was gone, and the cluster had not removed it",
@@ -173,7 +191,10 @@ def _address(incident: Incident, failures: list[Failure]) -> Conclusion:
             address=Phrase("the address {address}", address=address) if address else Phrase("its address"),
         ),
         cause=Phrase.joined(cause),
-        sources=(*(event for event in (last, stopped) if event), *(Source(line.file, line.line) for line in lines)),
+        evidence=quotes(
+            incident,
+            (*(event for event in (last, stopped) if event), *(Source(line.file, line.line) for line in lines)),
+        ),
         remedy=(
             (
                 Phrase(
@@ -194,7 +215,7 @@ def _address(incident: Incident, failures: list[Failure]) -> Conclusion:
     )
 
 
-def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
+def _service(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
     trouble = troubles.of_failure(incident, first)
     last, near = _last_good(incident, first), system_lines(incident, first.node, first.time_us, _KILLED)
@@ -205,8 +226,7 @@ def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
     request = request_to_end(incident, trouble)
     command = _command_to_end(incident, trouble)
     how = _how(lines) or (_TOLD if request or command else None)
-    return Conclusion(
-        rule="service-died",
+    return Finding(
         confidence="likely" if how is None or not of_service else OPEN_CAUSE if how == _CRASHED else "certain",
         title=Phrase(
             "{resource} failed its monitor{where}: it was no longer running",
@@ -227,9 +247,12 @@ def _service(incident: Incident, failures: list[Failure]) -> Conclusion:
             ]
         ),
         parts=(quotation(incident, trouble, request),) if request else (),
-        sources=(
-            *([last] if last else []),
-            *(Source(line.file, line.line) for line in lines),
+        evidence=quotes(
+            incident,
+            (
+                *([last] if last else []),
+                *(Source(line.file, line.line) for line in lines),
+            ),
         ),
         remedy=(
             *(_by_hand if command else _who_stopped if how in (_STOPPED, _TOLD) else _why_ended)(incident, failures),
@@ -304,28 +327,3 @@ def _how(lines: list[Evidence]) -> str | None:
 
 def _since(last: Event | None) -> str:
     return Phrase(" after {time}, when it was still running", time=clock(last.time_us)) if last is not None else ""
-
-
-RULES = (
-    Rule(
-        id="address-removed-outside",
-        find=address_removed,
-        looks_at=(
-            "a recurring monitor of an address that returned 7 (not running)",
-            "that the cluster started it there and did not stop it before",
-            "lines of the kernel, NetworkManager, DHCP or the network service in the same half minute",
-        ),
-        example="Nov 23 02:02:17.047 node01 pacemaker-controld  [94] (log_executor_event) \tnotice: Result of monitor operation"
-        " for r_ip on node01: not running | CIB update 25, graph action unconfirmed; call=11 key=r_ip_monitor_5000 rc=7",
-    ),
-    Rule(
-        id="service-died",
-        find=service_died,
-        looks_at=(
-            "a recurring monitor that returned 7 (not running), of anything but an address",
-            "that the cluster started it there and did not stop it before",
-            "lines of the OOM killer, of systemd, or of a crash in the same half minute",
-        ),
-        example="Nov 23 02:01:35 node01 crmd[912]:  notice: Result of monitor operation for r_db on node01: 7 (not running)",
-    ),
-)

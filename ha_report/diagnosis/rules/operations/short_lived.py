@@ -12,7 +12,7 @@ from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_o
 from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.addresses import is_address
@@ -47,6 +47,15 @@ class ShortRun(NamedTuple):
         return max(round((self.end_us - (self.start.time_us or 0)) / SECOND), 1)
 
 
+@rule(
+    "ends-after-start",
+    looks_at=(
+        "successful starts after which a recurring monitor found the service stopped within two minutes, at least twice",
+        "that no known message of the agent explains it",
+    ),
+    example="Nov 23 02:02:17.047 node01 pacemaker-controld  [94] (log_executor_event) \tnotice: Result of monitor operation"
+    " for r_app on node01: not running | CIB update 25, graph action unconfirmed; call=11 key=r_app_monitor_5000 rc=7",
+)
 def ends_after_start(incident: Incident) -> Iterator[Finding]:
     """Say that a service exits within two minutes of each start.
 
@@ -111,8 +120,6 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
     trouble = troubles.of_failure(incident, failures[0])
     has_lead = bool(leads_of(incident, trouble))
     draft = Finding(
-        rule="ends-after-start",
-        severity="error",
         confidence=OPEN_CAUSE,
         title=Phrase(
             "{resource} exits within {seconds} s of each start: {count} times on {nodes}",
@@ -146,17 +153,3 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
     )
     frame = Frame(partial(failure_title, failures), after=clean_up(incident, failures))
     return explained(incident, draft, explain(incident, trouble, hypothesis_of(draft)), frame)
-
-
-RULES = (
-    Rule(
-        id="ends-after-start",
-        find=ends_after_start,
-        looks_at=(
-            "successful starts after which a recurring monitor found the service stopped within two minutes, at least twice",
-            "that no known message of the agent explains it",
-        ),
-        example="Nov 23 02:02:17.047 node01 pacemaker-controld  [94] (log_executor_event) \tnotice: Result of monitor operation"
-        " for r_app on node01: not running | CIB update 25, graph action unconfirmed; call=11 key=r_app_monitor_5000 rc=7",
-    ),
-)

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, forget_failures, look_closer, watch
 from ha_report.diagnosis.impact.consequences import blocked_nodes, held_up, until_clean_up
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.configuration_lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Depth, Finding, Part, Topic
@@ -27,6 +27,56 @@ _LINES_OF_START = 400
 _USUAL_START = 20 * SECOND  # Pacemaker's default timeout of an operation
 
 
+@rule(
+    "start-pending",
+    depth=Depth.STATE,
+    looks_at=("resources that the last status shows as Starting", "that the start began at least 20 s before it"),
+    example="  * db\t(ocf:heartbeat:pgsql):\t Starting node01",
+)
+def start_pending(incident: Incident) -> Iterator[Finding]:
+    """Say that a start has been running for some time, and had not ended when the last status was taken."""
+    for start, length_us in starts_under_way(incident):
+        if length_us < _USUAL_START:
+            continue
+        name, node = base_name(start.resource or ""), start.node or start.writer
+        words = {"resource": name, "node": node, "time": clock(start.time_us), "seconds": length_us // SECOND}
+        after = incident.quotes.around(Source(start.file, start.line), 0, _LINES_OF_START)
+        said = [line for line in after if f"({name})[" in line.text and words_in(line)][-1:]
+        yield Finding(
+            confidence=OPEN_CAUSE,
+            title=Phrase("{resource} is still starting on {node} after {seconds} s, since {time}", **words),
+            cause=Phrase(
+                "The start has no result yet. It may only be slow; the cluster waits until it ends or times out."
+            ),
+            parts=tuple(
+                Part(
+                    Aspect.SAID,
+                    Phrase("The agent's message: {said}.", said=words_in(line)),
+                    (line,),
+                    name,
+                    words_in(line),
+                )
+                for line in said
+            ),
+            resource=name,
+            node=node,
+            time=utc(start.time_us),
+            evidence=(*quotes(incident, [start]), *lines_marking(incident, name, "Starting")),
+            remedy=(Phrase("Read the service's own log on {node} from {time} on.", **words),),
+            verify=(watch(incident),),
+        )
+
+
+@rule(
+    "failure-still-listed",
+    topic=Topic.OLD_RECORD,
+    looks_at=(
+        "failures in the last crm_mon that are at least ten minutes old",
+        "that it shows the resource running on the same node, neither failed nor blocked",
+        "the successful start since then",
+    ),
+    example="  * r_app 5s-interval monitor on node01 returned 'not running' at Mon Nov 23 14:10:24 2026",
+)
 def failure_still_listed(incident: Incident) -> Iterator[Finding]:
     """Say that crm_mon still lists a failure although the resource has long been running again.
 
@@ -42,7 +92,6 @@ def failure_still_listed(incident: Incident) -> Iterator[Finding]:
 def _finding(incident: Incident, stale: StaleFailure) -> Finding:
     failure = stale.failure
     return Finding(
-        rule="failure-still-listed",
         severity="notice",
         confidence="certain" if stale.since is not None else "likely",
         title=Phrase(
@@ -97,6 +146,15 @@ def _remedy(incident: Incident, stale: StaleFailure) -> Iterator[str]:
         yield from forget_failures(incident, failure.resource)
 
 
+@rule(
+    "shown-failed",
+    depth=Depth.STATE,
+    looks_at=(
+        "resources that a status output marks as FAILED",
+        "that no failed operation of theirs is known",
+    ),
+    example="     pgsqld\t(ocf::heartbeat:pgsqlms):\tFAILED node01",
+)
 def shown_failed(incident: Incident) -> Iterator[Finding]:
     """Say that a status shows a resource as FAILED, if nothing shows which operation failed and why.
 
@@ -115,15 +173,12 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
         impact = (until_clean_up(blocked), *held_up(incident, name)) if blocked else ()
         where = Phrase(" on {nodes}", nodes=listed(nodes)) if nodes else ""
         yield Finding(
-            rule="shown-failed",
-            severity="error",
             confidence=OPEN_CAUSE,
             title=Phrase(
                 "{resource} failed{where} and is blocked; the reason is not in these files", resource=name, where=where
             )
             if blocked
             else Phrase("{resource} failed{where}; the reason is not in these files", resource=name, where=where),
-            cause="",
             parts=(Part(Aspect.OPEN, unknown), *(Part(Aspect.IMPACT, sentence) for sentence in impact)),
             resource=name,
             node=nodes[0] if nodes else None,
@@ -136,71 +191,3 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
             ),
             verify=(watch(incident),),
         )
-
-
-def start_pending(incident: Incident) -> Iterator[Finding]:
-    """Say that a start has been running for some time, and had not ended when the last status was taken."""
-    for start, length_us in starts_under_way(incident):
-        if length_us < _USUAL_START:
-            continue
-        name, node = base_name(start.resource or ""), start.node or start.writer
-        words = {"resource": name, "node": node, "time": clock(start.time_us), "seconds": length_us // SECOND}
-        after = incident.quotes.around(Source(start.file, start.line), 0, _LINES_OF_START)
-        said = [line for line in after if f"({name})[" in line.text and words_in(line)][-1:]
-        yield Finding(
-            rule="start-pending",
-            severity="error",
-            confidence=OPEN_CAUSE,
-            title=Phrase("{resource} is still starting on {node} after {seconds} s, since {time}", **words),
-            cause=Phrase(
-                "The start has no result yet. It may only be slow; the cluster waits until it ends or times out."
-            ),
-            parts=tuple(
-                Part(
-                    Aspect.SAID,
-                    Phrase("The agent's message: {said}.", said=words_in(line)),
-                    (line,),
-                    name,
-                    words_in(line),
-                )
-                for line in said
-            ),
-            resource=name,
-            node=node,
-            time=utc(start.time_us),
-            evidence=(*quotes(incident, [start]), *lines_marking(incident, name, "Starting")),
-            remedy=(Phrase("Read the service's own log on {node} from {time} on.", **words),),
-            verify=(watch(incident),),
-        )
-
-
-RULES = (
-    Rule(
-        id="start-pending",
-        find=start_pending,
-        depth=Depth.STATE,
-        looks_at=("resources that the last status shows as Starting", "that the start began at least 20 s before it"),
-        example="  * db\t(ocf:heartbeat:pgsql):\t Starting node01",
-    ),
-    Rule(
-        id="failure-still-listed",
-        find=failure_still_listed,
-        topic=Topic.OLD_RECORD,
-        looks_at=(
-            "failures in the last crm_mon that are at least ten minutes old",
-            "that it shows the resource running on the same node, neither failed nor blocked",
-            "the successful start since then",
-        ),
-        example="  * r_app 5s-interval monitor on node01 returned 'not running' at Mon Nov 23 14:10:24 2026",
-    ),
-    Rule(
-        id="shown-failed",
-        find=shown_failed,
-        depth=Depth.STATE,
-        looks_at=(
-            "resources that a status output marks as FAILED",
-            "that no failed operation of theirs is known",
-        ),
-        example="     pgsqld\t(ocf::heartbeat:pgsqlms):\tFAILED node01",
-    ),
-)

@@ -9,11 +9,11 @@ from collections.abc import Iterator
 from functools import partial
 
 from ha_report.diagnosis.advice import kernel_log, look_closer
-from ha_report.diagnosis.build_finding import Conclusion, clean_up, finding_from, findings_on, related_failures
+from ha_report.diagnosis.build_finding import clean_up, finding_from, findings_on, related_failures
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.addresses import is_address
-from ha_report.incident.event_lookups import between, events_of, file_rank
+from ha_report.incident.event_lookups import between, events_of, file_rank, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, OcfRc, base_name
@@ -32,6 +32,16 @@ _LRM_OP_ERROR = "Error"  # status of a run without an answer
 _ENDED = Phrase("The agent returned no result: it exited unexpectedly, or another process or the kernel killed it.")
 
 
+@rule(
+    "agent-killed",
+    looks_at=(
+        "a start or monitor that failed before its timeout",
+        "the executor's message that a signal ended exactly this run",
+        "messages of the kernel about a lack of memory within three seconds",
+    ),
+    example="Nov 23 10:36:08.054 node01 pacemaker-execd     [91] (async_action_complete) \tinfo: r_quiet_start_0[1306]"
+    " terminated with signal 9 (Killed)",
+)
 def agent_killed(incident: Incident) -> Iterator[Finding]:
     """Say that a signal killed an agent before it returned, and whether the node was out of memory at that time.
 
@@ -86,17 +96,16 @@ def _of_run(events: list[Event], failure: Failure) -> Event | None:
     return min(results, key=lambda event: file_rank(event.file), default=None)
 
 
-def _why_killed(incident: Incident, failures: list[Failure], killed: list[Event]) -> Conclusion:
+def _why_killed(incident: Incident, failures: list[Failure], killed: list[Event]) -> Finding:
     first, signal = failures[0], killed[0].value if killed[0].kind == "agent-killed" else None
     memory = _near(incident, first, "oom-kill")[:1]
-    return Conclusion(
-        rule="agent-killed",
+    return Finding(
         confidence=OPEN_CAUSE if signal else "likely",
         title=failure_title(failures, Phrase("its agent was killed by signal {signal}", signal=signal))
         if signal
         else failure_title(failures, Phrase("its agent was killed by a signal")),
         cause=Phrase.joined([_ENDED, *(_for_memory(event) for event in memory)]),
-        sources=(*killed, *memory),
+        evidence=quotes(incident, (*killed, *memory)),
         remedy=(
             Phrase("Find out what killed it{where}: a person, a watchdog, or the kernel because memory ran out:",
                    where=where(failures)),
@@ -114,6 +123,16 @@ def _for_memory(event: Event) -> Phrase:
     )
 
 
+@rule(
+    "agent-silent",
+    looks_at=(
+        "a start or monitor with return code 1 and no exit reason, except for addresses and fence devices",
+        "that the executor's own log has exactly this run, and no line of the agent",
+        "that no log of the node lost lines in that half minute",
+    ),
+    example="Nov 23 10:35:21.850 node01 pacemaker-execd     [91] (log_finished) \tinfo: r_quiet start (call 10, PID 231) exited"
+    " with status 1 (execution time 12ms)",
+)
 def agent_silent(incident: Incident) -> Iterator[Finding]:
     """Say that an agent returned 1 (error) and neither logged nor printed anything.
 
@@ -139,10 +158,9 @@ def _ended_run(incident: Incident, failure: Failure) -> Event | None:
     return _of_run(_near(incident, failure, "operation-ended"), failure)
 
 
-def _why_silent(incident: Incident, failures: list[Failure]) -> Conclusion:
+def _why_silent(incident: Incident, failures: list[Failure]) -> Finding:
     first, runs = failures[0], [run for failure in failures if (run := _ended_run(incident, failure))]
-    return Conclusion(
-        rule="agent-silent",
+    return Finding(
         confidence="likely",
         title=failure_title(
             failures, Phrase("its agent returned {answer} without a message", answer=answer_text(first))
@@ -151,36 +169,10 @@ def _why_silent(incident: Incident, failures: list[Failure]) -> Conclusion:
             "The executor's log shows the run{process}, but no message or output from the agent.",
             process=Phrase(" (process {pid})", pid=runs[0].value) if runs[0].value else "",
         ),
-        sources=tuple(runs),
+        evidence=quotes(incident, runs),
         remedy=(
             *look_closer(incident, first.resource, first.node, first.time_us),
             *clean_up(incident, failures),
         ),
         references=("OCF resource agent API: 1, OCF_ERR_GENERIC, tells nothing but that it failed",),
     )
-
-
-RULES = (
-    Rule(
-        id="agent-killed",
-        find=agent_killed,
-        looks_at=(
-            "a start or monitor that failed before its timeout",
-            "the executor's message that a signal ended exactly this run",
-            "messages of the kernel about a lack of memory within three seconds",
-        ),
-        example="Nov 23 10:36:08.054 node01 pacemaker-execd     [91] (async_action_complete) \tinfo: r_quiet_start_0[1306]"
-        " terminated with signal 9 (Killed)",
-    ),
-    Rule(
-        id="agent-silent",
-        find=agent_silent,
-        looks_at=(
-            "a start or monitor with return code 1 and no exit reason, except for addresses and fence devices",
-            "that the executor's own log has exactly this run, and no line of the agent",
-            "that no log of the node lost lines in that half minute",
-        ),
-        example="Nov 23 10:35:21.850 node01 pacemaker-execd     [91] (log_finished) \tinfo: r_quiet start (call 10, PID 231) exited"
-        " with status 1 (execution time 12ms)",
-    ),
-)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import check, look_again, system, watch
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.addresses import ADDRESS_AGENTS
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of, states_of
 from ha_report.incident.event_lookups import quotes
@@ -17,6 +17,16 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 
+@rule(
+    "started-outside",
+    looks_at=(
+        "probes that found a resource running which the cluster had not started",
+        "that the resource was new in the configuration, or ran on several nodes",
+        "that no partition and no death of a daemon explains it",
+    ),
+    example="Nov 23 14:36:00.865 node01 pacemaker-controld  [92] (log_executor_event) \tnotice: Result of probe operation for r_app on"
+    " node01: ok | CIB update 350, graph action confirmed; call=114 key=r_app_monitor_0 rc=0",
+)
 def started_outside(incident: Incident) -> Iterator[Finding]:
     """Say that a resource ran before the cluster started it, which means that another program also starts it.
 
@@ -33,7 +43,6 @@ def _finding(incident: Incident, found: FoundRunning) -> Finding:
     nodes = listed(found.nodes)
     units = {node: unit for node in found.nodes if (unit := unit_of(incident, node, agent)) and unit.state == "enabled"}
     finding = Finding(
-        rule="started-outside",
         severity="error" if found.twice is not None or found.on_several else "warning",
         confidence="likely" if found.created is None else OPEN_CAUSE if found.on_several else "certain",
         title=Phrase(
@@ -139,18 +148,3 @@ def _service_remedy(incident: Incident, found: FoundRunning, agent: str | None, 
         yield system.UNITS_AT_BOOT
         yield Phrase("Disable it at boot, so that only the cluster starts it. This does not stop it now:")
         yield system.NOT_AT_BOOT.given(unit=None)
-
-
-RULES = (
-    Rule(
-        id="started-outside",
-        find=started_outside,
-        looks_at=(
-            "probes that found a resource running which the cluster had not started",
-            "that the resource was new in the configuration, or ran on several nodes",
-            "that no partition and no death of a daemon explains it",
-        ),
-        example="Nov 23 14:36:00.865 node01 pacemaker-controld  [92] (log_executor_event) \tnotice: Result of probe operation for r_app on"
-        " node01: ok | CIB update 350, graph action confirmed; call=114 key=r_app_monitor_0 rc=0",
-    ),
-)

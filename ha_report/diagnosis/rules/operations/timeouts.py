@@ -8,10 +8,10 @@ from collections.abc import Iterator
 from functools import partial
 
 from ha_report.diagnosis.advice import look_closer, set_timeout, watch_operations
-from ha_report.diagnosis.build_finding import Conclusion, clean_up, findings_on, related_failures
+from ha_report.diagnosis.build_finding import clean_up, findings_on, related_failures
 from ha_report.diagnosis.impact.fenced_nodes import blocked_or_fenced
 from ha_report.diagnosis.investigation.leads import has_given_up, is_stuck, last_progress, leads_of
-from ha_report.diagnosis.rule import OPEN_CAUSE, Rule
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.diagnosis.rules.operations.simultaneous_failures import failed_alike
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
@@ -37,6 +37,17 @@ _SHORTEST_ADVISED_S = 60
 _LOAD_BEFORE = 60 * SECOND  # the controller looks at the load twice a minute
 
 
+@rule(
+    "operation-timeout",
+    looks_at=(
+        "an operation with the status Timed Out (rc -2 in Pacemaker 1.0)",
+        "its timeout, from the configuration or the log",
+        "the agent's last messages",
+        "unless the service had given up or come to a halt, signs of load in the same half minute: throttling, blocked tasks, lockups",
+    ),
+    example="Nov 23 02:03:45.735 node01 pacemaker-controld  [95] (log_executor_event) \terror: Result of start operation for"
+    " r_delay on node01: Timed Out after 5s (Resource agent did not complete within 5s)",
+)
 def operation_timeout(incident: Incident) -> Iterator[Finding]:
     """Say that an operation did not finish within its timeout.
 
@@ -52,7 +63,7 @@ def _is_timeout(failure: Failure) -> bool:
     return failure.timed_out and not failure.is_fence_device and not failure.is_remote_connection
 
 
-def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
+def _why(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
     limit, source = _limit(incident, first)
     after_limit = Phrase(" after {seconds}", seconds=_seconds(limit)) if limit else ""
@@ -68,8 +79,7 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
     working = Phrase("The service was still busy: {words}.", words=progress.words) if progress else ""
     longer = max(2 * _longest_s(incident, failures, limit), _SHORTEST_ADVISED_S)
     more_time = set_timeout(incident, first.resource, first.operation, _interval_s(incident, first), longer)
-    return Conclusion(
-        rule="operation-timeout",
+    return Finding(
         confidence=OPEN_CAUSE,
         title=Phrase(
             "{resource} {attempted}{where}: the {operation} timed out{after}",
@@ -86,10 +96,13 @@ def _why(incident: Incident, failures: list[Failure]) -> Conclusion:
             *(blocked_or_fenced(incident, first) if first.operation == "stop" else ()),
         ),
         claim=Claim(depth=Depth.CAUSE if has_clue or logged else Depth.FAILURE),
-        sources=(
-            *_executor_lines(incident, first),
-            *filter(None, (source, progress and progress.source)),
-            *(Source(line.file, line.line) for line in logged),
+        evidence=quotes(
+            incident,
+            (
+                *_executor_lines(incident, first),
+                *filter(None, (source, progress and progress.source)),
+                *(Source(line.file, line.line) for line in logged),
+            ),
         ),
         remedy=(
             *look_closer(incident, first.resource, first.node, first.time_us),
@@ -195,19 +208,3 @@ def _seconds(milliseconds: int) -> str:
         if milliseconds % 1000 == 0
         else Phrase("{milliseconds} ms", milliseconds=milliseconds)
     )
-
-
-RULES = (
-    Rule(
-        id="operation-timeout",
-        find=operation_timeout,
-        looks_at=(
-            "an operation with the status Timed Out (rc -2 in Pacemaker 1.0)",
-            "its timeout, from the configuration or the log",
-            "the agent's last messages",
-            "unless the service had given up or come to a halt, signs of load in the same half minute: throttling, blocked tasks, lockups",
-        ),
-        example="Nov 23 02:03:45.735 node01 pacemaker-controld  [95] (log_executor_event) \terror: Result of start operation for"
-        " r_delay on node01: Timed Out after 5s (Resource agent did not complete within 5s)",
-    ),
-)

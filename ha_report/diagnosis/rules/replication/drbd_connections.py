@@ -9,7 +9,7 @@ from ha_report.diagnosis.advice import storage, turn_on_fencing, watch
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.build_finding import clean_up, joined
 from ha_report.diagnosis.investigation.drbd_devices import GIVEN_UP, drbd_connections, failures_by_split
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.incident.configuration import DrbdConnection
 from ha_report.incident.configuration_lookups import agent_type, configurations
 from ha_report.incident.event_lookups import events_of, quotes
@@ -25,6 +25,14 @@ _BEHIND = ("Outdated", "Inconsistent")
 _Side = tuple[str | None, DrbdConnection]
 
 
+@rule(
+    "drbd-disconnected",
+    looks_at=(
+        "the connections in /proc/drbd or drbdadm status: one is StandAlone, not only waiting for the other node",
+        "the state of each disk, which shows whose data is current",
+    ),
+    example=" 0: cs:StandAlone ro:Secondary/Unknown ds:Outdated/DUnknown   r-----",
+)
 def drbd_disconnected(incident: Incident) -> Iterator[Finding]:
     """Say that a node dropped the connection of a DRBD device, most likely after a split brain, and whose data is current."""
     sides: dict[str, list[_Side]] = {}
@@ -45,8 +53,6 @@ def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
     current = [side for side in sides if side[1].disk == "UpToDate"]
     behind = [side for side in sides if side[1].disk in _BEHIND]
     return Finding(
-        rule="drbd-disconnected",
-        severity="error",
         confidence="certain" if detected else "likely",
         title=Phrase("{device} is not replicated: DRBD had a split brain and dropped the connection", device=device)
         if detected
@@ -136,16 +142,3 @@ def _reconnect(resource: str | None, show_state: Command, current: list[_Side], 
     yield storage.DISCARD_DRBD_CHANGES.given(drbd_resource=resource)
     yield Phrase("On the node whose data you keep, reconnect if it is also StandAlone:")
     yield storage.CONNECT_DRBD.given(drbd_resource=resource)
-
-
-RULES = (
-    Rule(
-        id="drbd-disconnected",
-        find=drbd_disconnected,
-        looks_at=(
-            "the connections in /proc/drbd or drbdadm status: one is StandAlone, not only waiting for the other node",
-            "the state of each disk, which shows whose data is current",
-        ),
-        example=" 0: cs:StandAlone ro:Secondary/Unknown ds:Outdated/DUnknown   r-----",
-    ),
-)

@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice import sap, watch_attributes
-from ha_report.diagnosis.build_finding import Conclusion, finding_from, related_failures
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.build_finding import finding_from, related_failures
+from ha_report.diagnosis.rule import rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
@@ -33,6 +33,14 @@ class Replication(NamedTuple):
     alone: list[str]  # nodes with a database without replication
 
 
+@rule(
+    "hana-replication",
+    looks_at=(
+        "node attributes hana_SID_sync_state and hana_SID_roles, of crm_mon -A or SAPHanaSR-showAttr",
+        "failed operations of the database's resource",
+    ),
+    example="    + hana_ha1_sync_state              : SFAIL",
+)
 def hana_replication(incident: Incident) -> Iterator[Finding]:
     """Say that the databases of SAP HANA are not in sync, and which failures of their resource follow from that.
 
@@ -91,9 +99,8 @@ def _remedy(replication: Replication) -> tuple[str, ...]:
     )
 
 
-def _why(incident: Incident, failures: list[Failure], replication: Replication) -> Conclusion:
-    return Conclusion(
-        rule="hana-replication",
+def _why(incident: Incident, failures: list[Failure], replication: Replication) -> Finding:
+    return Finding(
         confidence="likely",
         title=failure_title(failures, _state(replication)),
         cause=Phrase(
@@ -107,11 +114,9 @@ def _why(incident: Incident, failures: list[Failure], replication: Replication) 
 
 def _without_failure(incident: Incident, replication: Replication) -> Finding:
     return Finding(
-        rule="hana-replication",
         severity="warning",
         confidence="certain",
         title=_state(replication),
-        cause="",
         parts=(
             Part(Aspect.IMPACT, Phrase("Until that is fixed, the cluster will not fail over to the other database.")),
         ),
@@ -126,16 +131,3 @@ def _without_failure(incident: Incident, replication: Replication) -> Finding:
 def _lines(incident: Incident, replication: Replication) -> tuple[Evidence, ...]:
     roles = line_of(incident, f"hana_{replication.sid}_roles", ":N:") if replication.alone else ()
     return (*line_of(incident, "SFAIL"), *roles)
-
-
-RULES = (
-    Rule(
-        id="hana-replication",
-        find=hana_replication,
-        looks_at=(
-            "node attributes hana_SID_sync_state and hana_SID_roles, of crm_mon -A or SAPHanaSR-showAttr",
-            "failed operations of the database's resource",
-        ),
-        example="    + hana_ha1_sync_state              : SFAIL",
-    ),
-)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import VersionFacts
 from ha_report.incident.configuration_lookups import parameters_of
@@ -35,6 +35,16 @@ _WEEK_MS = 7 * 24 * 3600 * 1000
 _MOST_QUOTED = 2  # lines of a kind
 
 
+@rule(
+    "known-issue",
+    topic=Topic.KNOWN_BUG,
+    depth=Depth.ADVICE,
+    looks_at=(
+        "versions of packages and programs on each node",
+        "the symptoms of the known bugs of these versions",
+    ),
+    example="resource-agents 4.16.0, and: ERROR: More than 1 routes match 192.168.200.50. Unable to decide which route to use.",
+)
 def known_issue(incident: Incident) -> Iterator[Finding]:
     """Name the known bugs of the versions in the cluster, and the releases that fix them.
 
@@ -82,7 +92,6 @@ def _versions(incident: Incident) -> dict[tuple[str, str], tuple[Evidence, ...]]
 def _with_symptom(issue: KnownIssue, version: str, proof: tuple[Evidence, ...]) -> Finding:
     bug, doubt = _title([issue], version), Phrase("Other causes can produce the same lines.")
     return Finding(
-        rule="known-issue",
         severity="warning",
         confidence="possible" if issue.id in UNSPECIFIC else "likely",
         title=Phrase("{bug}: {what}", bug=bug, what=Phrase(issue.what)),
@@ -96,7 +105,6 @@ def _with_symptom(issue: KnownIssue, version: str, proof: tuple[Evidence, ...]) 
 
 def _without_symptom(issues: Sequence[KnownIssue], version: str, source: tuple[Evidence, ...]) -> Finding:
     return Finding(
-        rule="known-issue",
         severity="notice",
         confidence="possible",
         title=_title(issues, version),
@@ -187,21 +195,6 @@ def _without_update(issues: Sequence[KnownIssue], version: str) -> Phrase:
 def _reference(issue: KnownIssue) -> str:
     """Return the names of an issue and the reference to upstream's fix."""
     return f"{issue.id} {issue.cve}: {issue.reference}" if issue.cve else f"{issue.id}: {issue.reference}"
-
-
-RULES = (
-    Rule(
-        id="known-issue",
-        find=known_issue,
-        topic=Topic.KNOWN_BUG,
-        depth=Depth.ADVICE,
-        looks_at=(
-            "versions of packages and programs on each node",
-            "the symptoms of the known bugs of these versions",
-        ),
-        example="resource-agents 4.16.0, and: ERROR: More than 1 routes match 192.168.200.50. Unable to decide which route to use.",
-    ),
-)
 
 
 def _event(pattern: str, *kinds: str) -> Symptom:

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import system
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.incident import Incident
@@ -26,6 +26,18 @@ def _logs(incident: Incident) -> dict[str, list[InputFile]]:
     return found
 
 
+@rule(
+    "log-gap",
+    topic=Topic.MISSING_DATA,
+    depth=Depth.ADVICE,
+    looks_at=(
+        "nodes of the cluster without a log",
+        "failures at a time that the logs of their node do not cover",
+        "damaged or truncated files",
+        "files that the manifest of a bundle lists, and the bundle lacks",
+    ),
+    example="Online: [ node01 node02 ], and no log of node02",
+)
 def log_gap(incident: Incident) -> Iterator[Finding]:
     """Say for which nodes there is no log, or none from the time of the failure."""
     yield from _absent_files(incident)
@@ -101,11 +113,19 @@ def _why_not_covered(files: list[InputFile], time_us: int) -> str:
 
 
 def _gap(title: str, cause: str, node: str | None, remedy: tuple[str, ...], impact: str = "") -> Finding:
+    parts = (Part(Aspect.IMPACT, impact),)
     return Finding(
-        "log-gap", "notice", "certain", title, cause, node=node, remedy=remedy, parts=(Part(Aspect.IMPACT, impact),)
+        severity="notice", confidence="certain", title=title, cause=cause, node=node, remedy=remedy, parts=parts
     )
 
 
+@rule(
+    "rate-limited",
+    topic=Topic.MISSING_DATA,
+    depth=Depth.ADVICE,
+    looks_at=("messages of rsyslog and journald about dropped lines",),
+    example="rsyslogd: imuxsock lost 361 messages from pid 2204 due to rate-limiting",
+)
 def rate_limited(incident: Incident) -> Iterator[Finding]:
     """Say that the logging service dropped lines, so that a missing message proves nothing."""
     by_node: dict[str | None, list[Event]] = defaultdict(list)
@@ -114,7 +134,6 @@ def rate_limited(incident: Incident) -> Iterator[Finding]:
     for node, events in by_node.items():
         lost = sum(whole_number(event.value) or 0 for event in events)
         yield Finding(
-            rule="rate-limited",
             severity="notice",
             confidence="certain",
             title=Phrase(
@@ -141,28 +160,3 @@ def rate_limited(incident: Incident) -> Iterator[Finding]:
             ),
             verify=(system.DROPPED_LINES,),
         )
-
-
-RULES = (
-    Rule(
-        id="log-gap",
-        find=log_gap,
-        topic=Topic.MISSING_DATA,
-        depth=Depth.ADVICE,
-        looks_at=(
-            "nodes of the cluster without a log",
-            "failures at a time that the logs of their node do not cover",
-            "damaged or truncated files",
-            "files that the manifest of a bundle lists, and the bundle lacks",
-        ),
-        example="Online: [ node01 node02 ], and no log of node02",
-    ),
-    Rule(
-        id="rate-limited",
-        find=rate_limited,
-        topic=Topic.MISSING_DATA,
-        depth=Depth.ADVICE,
-        looks_at=("messages of rsyslog and journald about dropped lines",),
-        example="rsyslogd: imuxsock lost 361 messages from pid 2204 due to rate-limiting",
-    ),
-)

@@ -8,7 +8,7 @@ from ha_report.diagnosis.advice import CHECK_CONFIGURATION
 from ha_report.diagnosis.checks.run import faults_of, in_words
 from ha_report.diagnosis.checks.verdicts import Fault
 from ha_report.diagnosis.investigation.leads import has_given_up
-from ha_report.diagnosis.rule import Rule
+from ha_report.diagnosis.rule import rule
 from ha_report.incident import troubles
 from ha_report.incident.check_result import CheckResult, Level
 from ha_report.incident.configuration_lookups import configurations, primitives_in
@@ -39,6 +39,20 @@ _AFTER_FAILURE = (("resources", "order-and-colocation"), ("machines", "mounted-a
 _AFTER_TIMEOUT = (("resources", "advised-timeouts"),)
 
 
+@rule(
+    "risky-configuration",
+    topic=Topic.RISK,
+    depth=Depth.ADVICE,
+    looks_at=(
+        "stonith-enabled and stonith-action (fencing-enabled and fencing-action from 3.0.2 on), no-quorum-policy",
+        "addresses without nic, and the interfaces of all nodes",
+        "resources without a recurring monitor, or with two of the same interval; on-fail=block; timeouts below 20 s",
+        "migration-threshold without failure-timeout",
+        "after the loss of a node: token and consensus, the delay of fencing, the timeouts of SBD, the fencing of DRBD",
+        "for a resource that failed: its order and colocation, /etc/fstab, the timeouts that its agent recommends",
+    ),
+    example="\tstonith-enabled=false \\",
+)
 def risky_configuration(incident: Incident) -> Iterator[Finding]:
     """Say which settings are a risk: some in any cluster, and those that bear on what happened.
 
@@ -79,7 +93,6 @@ def _on_failed_resources(incident: Incident) -> Iterator[Finding]:
 
 def _finding(result: CheckResult) -> Finding:
     return Finding(
-        rule="risky-configuration",
         severity="notice" if result.level == Level.ADVICE else "warning",
         confidence="certain",
         title=result.sentence,
@@ -90,22 +103,3 @@ def _finding(result: CheckResult) -> Finding:
         verify=result.verify or (CHECK_CONFIGURATION,),
         references=result.references,
     )
-
-
-RULES = (
-    Rule(
-        id="risky-configuration",
-        find=risky_configuration,
-        topic=Topic.RISK,
-        depth=Depth.ADVICE,
-        looks_at=(
-            "stonith-enabled and stonith-action (fencing-enabled and fencing-action from 3.0.2 on), no-quorum-policy",
-            "addresses without nic, and the interfaces of all nodes",
-            "resources without a recurring monitor, or with two of the same interval; on-fail=block; timeouts below 20 s",
-            "migration-threshold without failure-timeout",
-            "after the loss of a node: token and consensus, the delay of fencing, the timeouts of SBD, the fencing of DRBD",
-            "for a resource that failed: its order and colocation, /etc/fstab, the timeouts that its agent recommends",
-        ),
-        example="\tstonith-enabled=false \\",
-    ),
-)
