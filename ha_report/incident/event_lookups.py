@@ -137,6 +137,22 @@ def between(events: list[Event], begin_us: int, end_us: int) -> list[Event]:
     return events[bisect_left(events, begin_us, key=_when) : bisect_right(events, end_us, key=_when)]
 
 
+def logged_by(incident: Incident, node: str | None, begin_us: int, end_us: int, *kinds: str) -> list[Event]:
+    """Return the events of `kinds` that a node itself logged from `begin_us` to `end_us`."""
+    return [event for event in between(events_of(incident, *kinds), begin_us, end_us) if event.writer == node]
+
+
+def logged_about(incident: Incident, node: str | None, begin_us: int, end_us: int, *kinds: str) -> list[Event]:
+    """Return the events of `kinds` that any node logged about a node from `begin_us` to `end_us`."""
+    return [event for event in between(events_of(incident, *kinds), begin_us, end_us) if event.node == node]
+
+
+def any_between(times: list[int], first: int, last: int) -> bool:
+    """Say whether any of `times`, which are in order, is from `first` to `last`."""
+    place = bisect_left(times, first)
+    return place < len(times) and times[place] <= last
+
+
 def quote(incident: Incident, source: Source | Event) -> Evidence:
     """Return the line at `source` as proof."""
     return incident.quotes.evidence(Source(source.file, source.line))

@@ -3,11 +3,10 @@
 Source: `pcmk__execute_graph()` of lib/pacemaker/pcmk_graph_consumer.c: a transition ends when no requested action is pending.
 """
 
-from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
-from ha_report.incident.event_lookups import distinct_events, events_of
+from ha_report.incident.event_lookups import any_between, distinct_events, events_of
 from ha_report.incident.history.log_times import LogTimes
 from ha_report.incident.history.model import Cause, Observation, State
 from ha_report.incident.incident import Incident
@@ -122,8 +121,7 @@ class _Logged:
 
     def _is_near(self, event: Event, call: int | None, reach_us: int) -> bool:
         times, time_us = self._times.get(self._key(event, call), []), event.time_us or 0
-        place = bisect_left(times, time_us - reach_us)
-        return place < len(times) and times[place] <= time_us + reach_us
+        return any_between(times, time_us - reach_us, time_us + reach_us)
 
     @staticmethod
     def _key(event: Event, call: int | None) -> tuple[object, ...]:

@@ -7,7 +7,7 @@ A fence agent writes to stderr, which the fencer logs under the agent's or the d
 from collections.abc import Mapping
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration_lookups import configurations, parameters_of, properties_of
+from ha_report.incident.configuration_lookups import FALSE, configurations, parameters_of, properties_of
 from ha_report.incident.event_lookups import events_of, file_rank, results_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, OcfRc, base_name
@@ -16,7 +16,6 @@ from ha_report.incident.operations.failures import agent_message
 from ha_report.incident.phrases import clean
 from ha_report.times import SECOND
 
-_OFF = ("false", "no", "off", "n", "0")
 _STATEMENTS = ("fence-agent-output", "agent-error", "fencing-plugin-failed")
 _HOST = when_used(r"[^\s,;]+")
 _ALIAS = when_used(r"(?<![^\s;])([^\s;:=]+)[:=]([^\s;]*)")
@@ -51,7 +50,7 @@ def fence_devices(incident: Incident) -> list[str]:
 def fencing_is_off(incident: Incident) -> bool:
     """Say whether the configuration turns fencing off."""
     properties = properties_of(incident)
-    return properties.get("fencing-enabled", properties.get("stonith-enabled", "true")).lower() in _OFF
+    return properties.get("fencing-enabled", properties.get("stonith-enabled", "true")).lower() in FALSE
 
 
 def fences_by_watchdog(incident: Incident) -> bool:

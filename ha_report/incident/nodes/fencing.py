@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, distinct_events, events_of
+from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, distinct_events, events_of, logged_about
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.boots import next_boot
@@ -129,11 +129,7 @@ def _fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
     ]
     failed = [event for event in run if not worked(event)]
     times = {round((event.time_us or 0) / SECOND) for event in failed}
-    impossible = [
-        event
-        for event in between(events_of(incident, "fencing-impossible"), begin - 5 * SECOND, end)
-        if event.node == node
-    ]
+    impossible = logged_about(incident, node, begin - 5 * SECOND, end, "fencing-impossible")
     clients = [found for event in run if (found := _CLIENT.search(event.text))]
     by_hand = bool(clients) and not any(match["program"] in _OF_CLUSTER for match in clients)
     boot = next_boot(incident, node, end - 120 * SECOND)

@@ -9,7 +9,15 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, written_by
+from ha_report.incident.event_lookups import (
+    END_OF_TIME,
+    between,
+    distinct_events,
+    events_of,
+    logged_about,
+    logged_by,
+    written_by,
+)
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
@@ -27,12 +35,8 @@ _SHUT = 90 * SECOND  # Heartbeat calls a node dead a deadtime after its shutdown
 _ALIVE = 3 * SECOND
 _RECENT = 10 * SECOND
 LONGEST_TOKEN = 180 * SECOND  # token and consensus timeouts of a cluster over long distances
-_PROOFS = (
-    "link-lost",
-    "token-lost",
-    "fencing-scheduled",
-    "fencing-requested",
-)  # the weaker proofs, in the order in which they are quoted
+_TO_FENCE = ("fencing-scheduled", "fencing-requested")
+_PROOFS = ("link-lost", "token-lost", *_TO_FENCE)  # the weaker proofs, in the order in which they are quoted
 _NODE_ID = when_used(r"\bnodeid=([1-9]\d*)")
 
 
@@ -169,48 +173,28 @@ def _has_left(incident: Incident, events: list[Event]) -> bool:
 
 def _shutdown(incident: Incident, node: str, time_us: int) -> list[Event]:
     """Return the lines that prove a shutdown of the node since it last started."""
-    begin, end = time_us - _LONGEST_SHUTDOWN, time_us + _SHUT
-    started = [
-        event.time_us
-        for event in between(events_of(incident, "stack-started"), begin, time_us)
-        if event.writer == node and event.time_us is not None
-    ]
-    begin = max([begin, *started])
-    restarts = between(written_by(incident, node, ("stack-started",)), time_us + 1, end)
-    end = min([end, *(event.time_us or end for event in restarts)])
-    events = [
-        event
-        for event in between(events_of(incident, "stack-stopping", "stack-stopped"), begin, end)
-        if event.writer == node
-    ]
-    announced = between(events_of(incident, "member-stopping"), begin, time_us + _ALIVE)
+    starts = logged_by(incident, node, time_us - _LONGEST_SHUTDOWN, time_us, "stack-started")
+    begin, end = max([time_us - _LONGEST_SHUTDOWN, *(start.time_us or 0 for start in starts)]), time_us + _ALIVE
+    restarts = logged_by(incident, node, time_us + 1, time_us + _SHUT, "stack-started")
+    down_us = min([time_us + _SHUT, *(start.time_us or 0 for start in restarts)])
+    events = logged_by(incident, node, begin, down_us, "stack-stopping", "stack-stopped")
     events += (
         event
-        for event in announced
+        for event in between(events_of(incident, "member-stopping"), begin, end)
         if node in (label_of(event.value or ""), node_names(incident).get(event.value or ""))
     )
-    requests = [
+    events += logged_about(incident, node, begin, end, "node-shutdown-requested", "node-shutdown-planned")
+    events += (
         event
-        for event in between(
-            events_of(incident, "node-shutdown-requested", "node-shutdown-planned"), begin, time_us + _ALIVE
-        )
-        if event.node == node
-    ]
-    status = [
-        event
-        for event in between(events_of(incident, "online-status", "attribute-changed"), begin, time_us + _ALIVE)
-        if event.node == node
-        and (event.value == "shutting down" or (event.reason == "shutdown" and event.value not in (None, "0")))
-    ]
-    return distinct_events([*events, *requests, *status])
+        for event in logged_about(incident, node, begin, end, "online-status", "attribute-changed")
+        if event.value == "shutting down" or (event.reason == "shutdown" and event.value not in (None, "0"))
+    )
+    return distinct_events(events)
 
 
 def _was_fenced_meanwhile(incident: Incident, node: str, begin_us: int, time_us: int) -> bool:
     """Say whether the cluster had a node fenced while it shut down, as after a failed stop, or just before."""
-    requests = between(
-        events_of(incident, "fencing-scheduled", "fencing-requested"), begin_us - _TOGETHER, time_us + _RECENT
-    )
-    return any(event.node == node for event in requests) and any(
+    return bool(logged_about(incident, node, begin_us - _TOGETHER, time_us + _RECENT, *_TO_FENCE)) and any(
         fencing.node == node and fencing.done and begin_us - _TOGETHER <= fencing.end_us <= time_us + LONGEST_TOKEN
         for fencing in fencings(incident)
     )
@@ -221,10 +205,8 @@ def _left_remotely(incident: Incident, events: list[Event]) -> bool:
     if not any("remote_node_down" in event.text or "nodeid=0 " in event.text for event in events):
         return False
     time_us = events[0].time_us or 0
-    trouble = events_of(incident, "remote-node-lost", "fencing-requested", "fencing-scheduled")
-    return not any(
-        event.node == events[0].node for event in between(trouble, time_us - 2 * _TOGETHER, time_us + _TOGETHER)
-    )
+    kinds = ("remote-node-lost", *_TO_FENCE)
+    return not logged_about(incident, events[0].node, time_us - 2 * _TOGETHER, time_us + _TOGETHER, *kinds)
 
 
 def _alive(incident: Incident, node: str, time_us: int, back_us: int | None) -> list[Event]:
@@ -263,12 +245,9 @@ def _on_other_side(incident: Incident, node: str, time_us: int, reports: list[Ev
 
 def _fenced_alive(incident: Incident, node: str, time_us: int) -> list[Event]:
     """Return the lines that prove that the node was a member until it was fenced."""
-    if any(
-        event.node == node for event in between(events_of(incident, "remote-node-lost"), time_us - _TOGETHER, time_us)
-    ):
+    if logged_about(incident, node, time_us - _TOGETHER, time_us, "remote-node-lost"):
         return []
-    before = between(events_of(incident, "fencing-scheduled", "fencing-requested"), time_us - _TOGETHER, time_us - 1)
-    return distinct_events([event for event in before if event.node == node])
+    return distinct_events(logged_about(incident, node, time_us - _TOGETHER, time_us - 1, *_TO_FENCE))
 
 
 def _unclean(incident: Incident, node: str, events: list[Event], time_us: int) -> list[Event]:
@@ -288,13 +267,7 @@ def _unclean(incident: Incident, node: str, events: list[Event], time_us: int) -
         if event.value in ids and event.writer != node
     ]
     last_links = {event.writer: event for event in links}.values()  # earlier ones came up again
-    unexpected = [
-        event
-        for event in between(
-            events_of(incident, "fencing-scheduled", "fencing-requested"), time_us, time_us + _TOGETHER
-        )
-        if event.node == node
-    ]
+    unexpected = logged_about(incident, node, time_us, time_us + _TOGETHER, *_TO_FENCE)
     return sorted(
         distinct_events([*reports, *last_links, *unexpected]),
         key=lambda event: _PROOFS.index(event.kind) if event.kind in _PROOFS else -1,

@@ -3,12 +3,11 @@
 Sources: `memb_state_operational_enter()` of exec/totemsrp.c in corosync, which names members by their ids only.
 """
 
-from bisect import bisect_left
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import StackFacts
-from ha_report.incident.event_lookups import between, events_of, written_by
+from ha_report.incident.event_lookups import any_between, between, events_of, written_by
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.times import SECOND
@@ -40,17 +39,12 @@ def changes_of_members(incident: Incident, reported: list[Event]) -> list[Event]
     lost = sorted(event.time_us for event in reported if event.time_us is not None)
     found = []
     for event in events_of(incident, "membership", "node-left-unclean"):
-        if event.time_us is not None and not _is_near(lost, event.time_us):
+        if event.time_us is not None and not any_between(lost, event.time_us - SECOND, event.time_us + _TOGETHER):
             found += [
                 event._replace(kind="node-state", node=names.get(node_id) or label_of(node_id), value=state)
                 for node_id, state in _changes(event)
             ]
     return found
-
-
-def _is_near(times_us: list[int], time_us: int) -> bool:
-    place = bisect_left(times_us, time_us - SECOND)
-    return place < len(times_us) and times_us[place] <= time_us + _TOGETHER
 
 
 def _changes(event: Event) -> Iterator[tuple[str, str]]:

@@ -5,7 +5,7 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import properties_of
-from ha_report.incident.event_lookups import between, distinct_events, events_of
+from ha_report.incident.event_lookups import between, distinct_events, events_of, logged_by
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fencing import fencings_while_away
@@ -87,25 +87,20 @@ def _partition(incident: Incident, group: tuple[Departure, ...]) -> Partition:
     lost = tuple(
         dict.fromkeys(event.writer for event in quorum if event.value in ("lost", "non-primary") and event.writer)
     )
-    regained = _regained_at_once(incident, lost, begin)
     return Partition(
         departures=group,
         sides=_sides(group),
         begin_us=begin,
         end_us=end,
-        without_quorum=tuple(name for name in lost if name not in regained),
+        without_quorum=tuple(name for name in lost if not _regained_at_once(incident, name, begin)),
         active_twice_events=tuple(distinct_events(between(events_of(incident, "active-twice"), begin, until))),
     )
 
 
-def _regained_at_once(incident: Incident, names: tuple[str, ...], begin_us: int) -> set[str]:
-    """Return the nodes that lost quorum only until the new membership was complete, as with Heartbeat."""
-    near = between(events_of(incident, "quorum"), begin_us - _TOGETHER, begin_us + 5 * SECOND)
-    return {
-        name
-        for name in names
-        if [event.value for event in near if event.writer == name][-1:] in (["(re)attained"], ["acquired"], ["primary"])
-    }
+def _regained_at_once(incident: Incident, node: str, begin_us: int) -> bool:
+    """Say whether a node lost quorum only until the new membership was complete, as with Heartbeat."""
+    last = logged_by(incident, node, begin_us - _TOGETHER, begin_us + 5 * SECOND, "quorum")[-1:]
+    return any(event.value in ("(re)attained", "acquired", "primary") for event in last)
 
 
 def _sides(group: tuple[Departure, ...]) -> tuple[tuple[str, ...], ...]:

@@ -88,11 +88,8 @@ def _refused(incident: Incident) -> Iterator[Event]:
 
 def _loopbacks(incident: Incident) -> Iterator[Event]:
     """Yield for each node its last line on corosync's address, if that is a loopback address."""
-    last: dict[str | None, Event] = {}
-    for event in events_of(incident, "link-state", "setup-transport"):
-        if address_in(event) is not None:
-            last[event.writer] = event
-    yield from (event for event in last.values() if (address := address_in(event)) and address.is_loopback)
+    last = {event.writer: event for event in events_of(incident, "link-state", "setup-transport") if address_in(event)}
+    return (event for event in last.values() if (address := address_in(event)) and address.is_loopback)
 
 
 def address_in(event: Event) -> Ip | None:

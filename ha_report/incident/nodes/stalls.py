@@ -6,7 +6,7 @@ kernel/watchdog.c and kernel/rcu/tree_stall.h of Linux.
 
 from typing import NamedTuple
 
-from ha_report.incident.event_lookups import between, events_of
+from ha_report.incident.event_lookups import between, events_of, logged_by
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.lost_nodes import Departure
@@ -47,10 +47,10 @@ def milliseconds(event: Event) -> float:
 
 def stall_of(incident: Incident, node: str | None, time_us: int) -> Stall | None:
     """Return the longest stall of a node that ended just before `time_us`, if it is long enough to lose sight of others."""
-    near = between(
-        events_of(incident, "process-paused", "cpu-stuck", "late-heartbeat"), time_us - _BEFORE, time_us + _AFTER
+    near = logged_by(
+        incident, node, time_us - _BEFORE, time_us + _AFTER, "process-paused", "cpu-stuck", "late-heartbeat"
     )
-    found = [stall for event in near if event.writer == node and (stall := _stall(event)) is not None]
+    found = [stall for event in near if (stall := _stall(event)) is not None]
     return max(found, key=lambda stall: stall.seconds or 0, default=None)
 
 

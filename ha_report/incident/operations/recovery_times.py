@@ -6,11 +6,11 @@ recovered once more, it failed again.  From Pacemaker 1.1.16 to 2.0.1 that is al
 
 from __future__ import annotations
 
-from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
+from ha_report.incident.event_lookups import any_between
 from ha_report.incident.model import Event, OcfRc, OperationRecord, base_name
 from ha_report.times import SECOND
 
@@ -30,9 +30,9 @@ class RecoveryTimes:
             return False
         place = record.node, base_name(record.resource)
         # A log without fractions of a second can be one second off.
-        started = _any_between(self.starts.get(place, []), failed_us, record.time_us - SECOND - 1)
+        started = any_between(self.starts.get(place, []), failed_us, record.time_us - SECOND - 1)
         recoveries = self.recoveries.get(place, [])
-        return started and _any_between(recoveries, record.time_us - SECOND, record.time_us + SECOND)
+        return started and any_between(recoveries, record.time_us - SECOND, record.time_us + SECOND)
 
     def in_order(self) -> RecoveryTimes:
         """Return the same with all times in order."""
@@ -41,12 +41,6 @@ class RecoveryTimes:
 
 def _sorted(times: dict[_Place, list[int]]) -> dict[_Place, list[int]]:
     return {place: sorted(place_times) for place, place_times in times.items()}
-
-
-def _any_between(times: list[int], first: int, last: int) -> bool:
-    """Say whether any of `times`, which are in order, is from `first` to `last`."""
-    place = bisect_left(times, first)
-    return place < len(times) and times[place] <= last
 
 
 def recovery_times(events: Iterable[Event]) -> RecoveryTimes:

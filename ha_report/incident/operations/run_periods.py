@@ -5,7 +5,7 @@ from collections import defaultdict
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import resource_of
-from ha_report.incident.event_lookups import END_OF_TIME, results_of
+from ha_report.incident.event_lookups import END_OF_TIME, any_between, results_of
 from ha_report.incident.history.model import Cause
 from ha_report.incident.history.stays import Stay, stays_of
 from ha_report.incident.incident import Incident, per_incident
@@ -62,7 +62,8 @@ def good_periods(incident: Incident, failure: Failure) -> list[tuple[str | None,
     if (period := period_of(incident, failure)) is None:
         return []
     found = [(node, _start(incident, failure, node, at)) for node, at in _good_starts(incident, failure.resource)]
-    if not _fails_in(incident, failure.resource, period.begin_us - _EARLIER, period.begin_us - 1):
+    failed = _failure_times(incident).get(failure.resource, [])
+    if not any_between(failed, period.begin_us - _EARLIER, period.begin_us - 1):
         found.append((failure.node, before(period.begin_us)))
     return found
 
@@ -116,11 +117,6 @@ def _good_starts(incident: Incident, resource: str) -> list[tuple[str | None, in
     """Return for each node the first start after which the resource ran well."""
     stays = reversed(_good_stays(incident, resource).get(None, []))
     return [*{stay.node: stay.begin_us for stay in stays if stay.first.is_exact}.items()]
-
-
-def _fails_in(incident: Incident, resource: str, begin_us: int, end_us: int) -> bool:
-    times = _failure_times(incident).get(resource, [])
-    return bisect_left(times, begin_us) < bisect_right(times, end_us)
 
 
 @per_incident

@@ -17,7 +17,7 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.configuration_lookups import agent_of, agent_type
-from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
+from ha_report.incident.event_lookups import between, distinct_events, events_of, logged_by, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
@@ -88,11 +88,7 @@ def _ran_before(incident: Incident, event: Event, fencing: Fencing | None) -> Ev
     """Return a line that the node logged after its fencing began, if it was not restarted before the notification."""
     at = event.time_us or 0
     begin = fencing.begin_us if fencing else at
-    started = [
-        other
-        for other in between(events_of(incident, "stack-started"), begin - _NEAR, at)
-        if other.writer == event.writer
-    ]
+    started = logged_by(incident, event.writer, begin - _NEAR, at, "stack-started")
     if started or event.writer is None:
         return None
     kinds = ("fence-eligible", "fencing-requested", "fencing-delegated", "fencing-delayed", "fencing-device-result")

@@ -13,7 +13,7 @@ from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.diagnosis.rule import rule
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.event_lookups import between, events_of, quotes
+from ha_report.incident.event_lookups import events_of, logged_by, quotes
 from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Evidence, Source
@@ -62,11 +62,7 @@ def node_hung(incident: Incident) -> Iterator[Finding]:
     """
     for node, group in _timed_out_together(incident):
         first_us, last_us = group[0].time_us or 0, group[-1].time_us or 0
-        signs = [
-            event
-            for event in between(events_of(incident, *_SIGNS), first_us - _BEFORE, last_us + _AFTER)
-            if event.writer == node
-        ]
+        signs = logged_by(incident, node, first_us - _BEFORE, last_us + _AFTER, *_SIGNS)
         unkillable = {event.resource for event in signs if event.kind == "process-unkillable"}
         if len(unkillable) >= _SEVERAL or any(event.kind != "process-unkillable" for event in signs):
             yield _hung(incident, node, group, signs)

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.event_lookups import between, events_of, quotes
+from ha_report.incident.event_lookups import between, events_of, logged_by, quotes
 from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
@@ -51,20 +51,16 @@ def _without_quorum(incident: Incident, node: str, time_us: int) -> Event | None
 def _is_alone(incident: Incident, lonely: Lonely) -> bool:
     """Say whether no other member is left with the node, as far as the number of members is known."""
     at = lonely.lost[0].time_us
-    near = between(events_of(incident, "quorum", "membership"), at - _SOON, at + _SOON)
-    counts = [
-        found[1] or found[2] for event in near if event.writer == lonely.node and (found := _MEMBERS.search(event.text))
-    ]
+    near = logged_by(incident, lonely.node, at - _SOON, at + _SOON, "quorum", "membership")
+    counts = [found[1] or found[2] for event in near if (found := _MEMBERS.search(event.text))]
     return not counts or counts[-1] == "1"
 
 
 def cut_off(incident: Incident, lonely: Lonely) -> Finding:
     """Return the finding that a node lost all others: a fault of its own network explains that better than many crashes."""
     first = lonely.lost[0]
-    near = between(events_of(incident, "nic-link"), first.time_us - _LINK, first.time_us + SECOND)
-    faults = [
-        event for event in near if event.writer == lonely.node and event.value not in ("up", "Up", "Gained", "gained")
-    ]
+    near = logged_by(incident, lonely.node, first.time_us - _LINK, first.time_us + SECOND, "nic-link")
+    faults = [event for event in near if event.value not in ("up", "Up", "Gained", "gained")]
     why = (
         Phrase("its network interface {name} failed", name=faults[0].reason)
         if faults

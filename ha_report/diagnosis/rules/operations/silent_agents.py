@@ -13,7 +13,7 @@ from ha_report.diagnosis.build_finding import clean_up, finding_from, findings_o
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.addresses import is_address
-from ha_report.incident.event_lookups import between, events_of, file_rank, quotes
+from ha_report.incident.event_lookups import file_rank, logged_by, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, OcfRc, base_name
@@ -79,8 +79,7 @@ def _unanswered(incident: Incident, failure: Failure) -> Event | None:
 def _near(incident: Incident, failure: Failure, *kinds: str, within: int = _NEAR) -> list[Event]:
     """Return the events of `kinds` in the node's own log near the time of the first failure."""
     at = failure.time_us
-    near = [] if at is None else between(events_of(incident, *kinds), at - within, at + within)
-    return [event for event in near if event.writer == failure.node]
+    return [] if at is None else logged_by(incident, failure.node, at - within, at + within, *kinds)
 
 
 def _of_run(events: list[Event], failure: Failure) -> Event | None:

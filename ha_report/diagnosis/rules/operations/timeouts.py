@@ -16,7 +16,7 @@ from ha_report.diagnosis.rules.operations.simultaneous_failures import failed_al
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.configuration_lookups import resource_of
-from ha_report.incident.event_lookups import between, events_of, quotes, results_of
+from ha_report.incident.event_lookups import between, events_of, logged_by, quotes, results_of
 from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.system_log import system_lines
@@ -128,11 +128,7 @@ def _busy(incident: Incident, failure: Failure, limit_ms: int | None) -> list[Ev
     if failure.time_us is None:
         return []
     begin = failure.time_us - (limit_ms or 0) * 1000 - _LOAD_BEFORE
-    return [
-        event
-        for event in between(events_of(incident, "load-high"), begin, failure.time_us)
-        if event.writer == failure.node
-    ]
+    return logged_by(incident, failure.node, begin, failure.time_us, "load-high")
 
 
 def _last_messages(logged: list[Evidence]) -> Phrase:
