@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime, timezone
 from typing import NamedTuple
 
-from ha_report.incident.history.members import Members, NodeOutage
+from ha_report.incident.history.listing import Members, NodeOutage
 from ha_report.incident.history.service_state import Outage, ServiceState
 from ha_report.times import SECOND, TimeWord, instant
 from ha_report.translation import Phrase

@@ -19,7 +19,7 @@ from ha_report.incident.history.waiting import waiting_for
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import base_name
 from ha_report.incident.nodes.lost_nodes import tells_loss_of_node
-from ha_report.incident.nodes.quorum import needs_quorum
+from ha_report.incident.nodes.partitions import needs_quorum
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.old_records import may_all_be_recovered
 from ha_report.incident.story.chapters import chapters, is_outdated

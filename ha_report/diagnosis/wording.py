@@ -21,7 +21,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_form import Weight, is_mentioned
 from ha_report.incident.model import base_name
 from ha_report.incident.nodes.fencing import fencings
-from ha_report.incident.nodes.quorum import needs_quorum
+from ha_report.incident.nodes.partitions import needs_quorum
 from ha_report.incident.phrases import clock
 from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.times import microseconds

@@ -13,8 +13,8 @@ from ha_report.incident.lines.quotes import Quotes
 from ha_report.incident.model import ClusterFacts, Event, FailCount, FailedOperation, InputFile, Snapshot
 from ha_report.incident.nodes.leftover_nodes import strangers_among, without_leftovers
 from ha_report.incident.operations.attribute_agent_lines import attributed
+from ha_report.incident.operations.execution import recovery_times
 from ha_report.incident.operations.failed_operations import failed_operations
-from ha_report.incident.operations.recovery_times import recovery_times
 from ha_report.times import microseconds
 
 _SCHEDULERS = {"pengine", "pacemaker-schedulerd"}

@@ -4,7 +4,7 @@ import pytest
 
 from ha_report.incident.model import COMPLETE, TIMED_OUT, Event, OperationRecord, Source
 from ha_report.incident.operations.attribute_agent_lines import attributed
-from ha_report.incident.operations.recovery_times import RecoveryTimes
+from ha_report.incident.operations.execution import RecoveryTimes
 from ha_report.times import SECOND, microseconds
 from tests.incident import test_attribution as lines
 from tests.incident.test_failed_operations import BASE, LATER, SNAPSHOT, SYSLOG, operations

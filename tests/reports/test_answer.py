@@ -8,7 +8,7 @@ from datetime import timezone
 
 import pytest
 
-from ha_report.incident.history.members import Members, NodeOutage
+from ha_report.incident.history.listing import Members, NodeOutage
 from ha_report.incident.history.service_state import Outage, Recovery, ServiceState
 from ha_report.incident.model import FailCount, NodeState, ResourceState, Snapshot
 from reports import markdown, terminal

@@ -6,7 +6,7 @@ from datetime import timezone
 import pytest
 
 from ha_report.incident.finding import Claim, Depth
-from ha_report.incident.history.members import Members, NodeOutage
+from ha_report.incident.history.listing import Members, NodeOutage
 from ha_report.incident.history.service_state import Outage, ServiceState
 from ha_report.incident.model import FailCount, InputFile, NodeState, ResourceState, Snapshot
 from ha_report.translation import Phrase

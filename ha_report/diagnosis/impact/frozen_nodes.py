@@ -10,8 +10,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fencing import Fencing
 from ha_report.incident.nodes.lost_nodes import Departure
 from ha_report.incident.nodes.partitions import Partition
-from ha_report.incident.nodes.stalls import SECOND_MS, Stall, milliseconds, paused
-from ha_report.incident.nodes.token_timeout import token_timeout
+from ha_report.incident.nodes.stalls import SECOND_MS, Stall, milliseconds, paused, token_timeout
 from ha_report.incident.phrases import clock
 from ha_report.translation import Phrase
 

@@ -5,8 +5,8 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
-from ha_report.diagnosis.investigation.captures import has_usable_values
 from ha_report.diagnosis.investigation.pasted_lines import open_lines
+from ha_report.diagnosis.investigation.symptom_match import has_usable_values
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import END_OF_TIME, LONGEST, between, events_of, file_rank, written_by
 from ha_report.incident.incident import Incident, per_incident

@@ -2,11 +2,15 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from ha_report.diagnosis.investigation.captures import is_of_other_unit
 from ha_report.diagnosis.investigation.leads import unrelated_shapes
 from ha_report.diagnosis.investigation.pasted_lines import PastedLine, open_lines
 from ha_report.diagnosis.investigation.statements import Origin, Statement, statements_of
-from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, searched, symptom_in_messages
+from ha_report.diagnosis.investigation.symptom_match import (
+    FoundSymptom,
+    is_of_other_unit,
+    searched,
+    symptom_in_messages,
+)
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.incident import Incident, per_incident

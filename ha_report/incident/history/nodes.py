@@ -16,7 +16,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model import MEMBER, Event, Source
 from ha_report.incident.nodes.boots import Boot, boots_by_node, is_without_pacemaker
 from ha_report.incident.nodes.fencing import fencings
-from ha_report.incident.nodes.membership_views import separate_memberships
+from ha_report.incident.nodes.node_views import separate_memberships
 from ha_report.incident.nodes.partitions import departures_from_cluster, partitions
 from ha_report.times import SECOND
 

@@ -7,9 +7,8 @@ from typing import NamedTuple
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_about, events_of, written_by
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.last_state import absence_of, has_stopped_cluster, is_node_up, whereabouts
-from ha_report.incident.history.listing import last_status
+from ha_report.incident.history.listing import last_status, members_of
 from ha_report.incident.history.log_times import OF_CONTROLLER
-from ha_report.incident.history.members import members_of
 from ha_report.incident.history.model import Membership, NodePeriod
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import statuses

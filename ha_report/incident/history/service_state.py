@@ -18,9 +18,8 @@ from ha_report.incident.history.downtime import DOWN, UNSURE, Gap, downtime, gap
 from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.history.intentions import DISABLED
 from ha_report.incident.history.last_state import absence_of, is_down_now, promoted_nowhere, whereabouts
-from ha_report.incident.history.listing import last_status
+from ha_report.incident.history.listing import Members, last_status, members_of
 from ha_report.incident.history.log_times import joined
-from ha_report.incident.history.members import Members, members_of
 from ha_report.incident.history.model import MAY_RUN, Cause
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import statuses

@@ -18,7 +18,6 @@ from typing import BinaryIO
 from ha_report.files.compression import DAMAGE, opened
 from ha_report.files.kept_lines import KeptLines
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.lines.routine_lines import is_routine
 from ha_report.incident.model import Evidence, Source
 
 LONGEST = 2000  # characters of a line that are quoted
@@ -35,6 +34,15 @@ _PAGE, _MOST_PAGES = (
     100,
 )  # lines of a page, which neighbouring troubles share; pages of routine lines that are passed
 _Test = Callable[[Evidence], bool]
+_MESSAGES = {
+    r"(?:CROND?|crond?|/USR/SBIN/CRON)": r"\(\S+\) CMD(?:END)? \(",
+    r"(?:CROND?|crond?|sshd(?:-session)?|\(systemd\)|systemd)": r"pam_unix\([\w-]+:session\): session (?:opened|closed) ",
+    r"sshd(?:-session)?": r"Accepted \S+ for |Failed password for |Invalid user |Received disconnect from |Disconnected from "
+    r"|Connection (?:closed|reset) by ",
+    "systemd-logind": r"New session |Removed session |Session \S+ logged out",
+    "systemd": r"Start(?:ed|ing) (?:session-\w+\.scope - )?Session |session-\w+\.scope: (?:Succeeded|Deactivated|Consumed)",
+}
+_ROUTINE = when_used("|".join(rf" {program}(?:\[\d+\])?: (?:{message})" for program, message in _MESSAGES.items()))
 
 
 @dataclass
@@ -282,3 +290,9 @@ def _from_newline(block: bytes) -> bytes:
 
 def _shown(lines: Iterable[bytes]) -> tuple[str, ...]:
     return tuple([line.decode("utf-8", "replace").rstrip("\r")[:LONGEST] for line in lines])
+
+
+@lru_cache(maxsize=2048)  # neighbouring troubles share their lines
+def is_routine(line: str) -> bool:
+    """Say whether a whole line is one of them; its program is the word before the first colon and blank."""
+    return _ROUTINE.match(line, line.rfind(" ", 0, line.find(": "))) is not None

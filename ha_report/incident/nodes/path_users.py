@@ -7,7 +7,7 @@ from ha_report.incident.configuration import MachineFacts, OpenFile
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.incident import Incident
-from ha_report.incident.nodes.membership_views import is_of_node
+from ha_report.incident.nodes.node_views import is_of_node
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
 

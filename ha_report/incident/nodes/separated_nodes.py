@@ -12,11 +12,9 @@ from ha_report.incident.history.stays import doubles_during
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, Evidence, Source, has_name
 from ha_report.incident.nodes.fencing import fencings_while_away
-from ha_report.incident.nodes.membership_views import separate_memberships
 from ha_report.incident.nodes.node_network import Ip, ip_of
-from ha_report.incident.nodes.node_views import View, last_views
-from ha_report.incident.nodes.partitions import Partition, partitions, stops_without_quorum
-from ha_report.incident.nodes.quorum import needs_quorum
+from ha_report.incident.nodes.node_views import View, last_views, separate_memberships
+from ha_report.incident.nodes.partitions import Partition, needs_quorum, partitions, stops_without_quorum
 from ha_report.times import SECOND
 
 _AT_ONCE = 10 * SECOND  # a node that was still joining would be seen after this time

@@ -2,13 +2,16 @@
 
 Sources: exec/main.c and totemsrp.c of corosync, which report a pause of a good part of the token timeout; heartbeat.c;
 kernel/watchdog.c and kernel/rcu/tree_stall.h of Linux.
+Sources: corosync.conf(5), and exec/totemconfig.c of corosync 2.3 and 3.1 for the defaults.
 """
 
 from typing import NamedTuple
 
+from ha_report.incident.configuration import StackFacts
+from ha_report.incident.configuration_lookups import node_list
 from ha_report.incident.event_lookups import between, events_of, logged_by
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event
+from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.lost_nodes import Departure
 from ha_report.incident.nodes.partitions import Partition
 from ha_report.times import SECOND
@@ -20,6 +23,8 @@ _BEFORE = 60 * SECOND  # the kernel reports a stuck processor again and again wh
 _AFTER = 3 * SECOND
 _DEADTIME_MS = 5000  # Heartbeat reports shorter delays, too, but no node is dead after less (deadtime in ha.cf)
 _NEAR = 20 * SECOND
+LOWEST_DEFAULT_MS, DEFAULT_MS = 1000, 3000  # of token: before corosync 3.1, and since
+_PAIR = 2
 
 
 class Stall(NamedTuple):
@@ -89,3 +94,37 @@ def paused(incident: Incident, partition: Partition) -> list[Event]:
         (partition.end_us or partition.begin_us) + _NEAR,
     )
     return list({event.writer: event for event in near if milliseconds(event) >= PAUSE_MS}.values())
+
+
+class TokenTimeout(NamedTuple):
+    """The configured timeout."""
+
+    setting: str  # as in the file: "token: 1000"
+    length_ms: float
+    source: Source
+    is_token: bool = True
+    grows: bool = False  # corosync adds token_coefficient for each node after the second
+
+    @property
+    def sentence(self) -> Phrase:
+        """The setting with its meaning."""
+        return Phrase(
+            'The cluster is configured with "{setting}", so it declares a node lost after {seconds} s of silence{more}.',
+            setting=self.setting,
+            seconds=f"{self.length_ms / 1000:g}",
+            more=Phrase(", plus token_coefficient for each node after the second") if self.grows else "",
+        )
+
+
+def token_timeout(incident: Incident, node: str | None) -> TokenTimeout | None:
+    """Return the timeout in the file of a node, else in that of another one; None if no file sets it."""
+    for file in sorted(incident.facts, key=lambda file: file.node != node):
+        if not isinstance(facts := file.facts, StackFacts):
+            continue
+        if facts.token_ms:
+            source, grows = facts.sources.get("token_ms", facts.source), len(node_list(incident)) > _PAIR
+            return TokenTimeout(f"token: {facts.token_ms}", facts.token_ms, source, grows=grows)
+        if facts.deadtime_s:
+            length_ms, source = facts.deadtime_s * 1000, facts.sources.get("deadtime_s", facts.source)
+            return TokenTimeout(f"deadtime {facts.deadtime_s:g}", length_ms, source, is_token=False)
+    return None

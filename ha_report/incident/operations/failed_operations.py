@@ -10,8 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import TypeVar
 
 from ha_report.incident.model import COMPLETE, FailedOperation, OperationRecord, Source, base_name
-from ha_report.incident.operations.execution import RANK, Execution, executions_of, record_rank
-from ha_report.incident.operations.recovery_times import RecoveryTimes
+from ha_report.incident.operations.execution import RANK, Execution, RecoveryTimes, executions_of, record_rank
 from ha_report.incident.operations.return_codes import NO_RESULT_YET
 from ha_report.times import utc
 

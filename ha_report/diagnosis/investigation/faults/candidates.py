@@ -16,7 +16,7 @@ from ha_report.incident.lines.system_log import system_lines, words_of
 from ha_report.incident.model import Source
 from ha_report.incident.nodes.node_paths import provider_of
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.nodes.token_timeout import DEFAULT_MS, LOWEST_DEFAULT_MS, token_timeout
+from ha_report.incident.nodes.stalls import DEFAULT_MS, LOWEST_DEFAULT_MS, token_timeout
 from ha_report.incident.phrases import listed
 from ha_report.times import SECOND
 from ha_report.translation import Phrase

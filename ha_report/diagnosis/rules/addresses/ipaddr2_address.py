@@ -1,18 +1,22 @@
-"""Cluster addresses that are the only address on their interface, or are not on the node where the cluster shows them.
+"""Cluster addresses that are alone on their interface, are not where the cluster shows them, or were not announced.
 
 Sources: heartbeat/IPaddr2 of resource-agents; sysctl net.ipv4.conf.*.promote_secondaries.
+Sources: `run_send_arp()` and `run_send_ua()` of heartbeat/IPaddr2, resource-agents 1.0 to 4.18.
 """
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import look_again, networking, watch
-from ha_report.diagnosis.rule import rule
+from ha_report.diagnosis.advice import look_again, networking, set_parameter, watch
+from ha_report.diagnosis.advice.symptom_steps import lines_of
+from ha_report.diagnosis.rule import OPEN_CAUSE, rule
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.addresses import addresses, segment_of
 from ha_report.incident.configuration import Address, ConfiguredResource, Interface
-from ha_report.incident.event_lookups import quotes
+from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import ResourceState, Snapshot, Source, base_name
+from ha_report.incident.model import Event, ResourceState, Snapshot, Source, base_name
 from ha_report.incident.nodes.node_network import Ip, NodeNetwork, bare_name, ip_of, last_networks, networks_of
 from ha_report.incident.phrases import listed
 from ha_report.incident.status_lines import line_of
@@ -20,6 +24,9 @@ from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
 _SAME_TIME = 30 * SECOND
+_NOT_ANNOUNCED = when_used(
+    r"Could not send (?P<what>gratuitous arps|ICMPv6 Unsolicited Neighbor Advertisements): rc=(?P<rc>\d+)"
+)
 
 
 @rule(
@@ -228,4 +235,71 @@ def _disagreement(
         evidence=(*shown, *lines, *quotes(incident, [resource.parameter_sources["ip"]])),
         remedy=(Phrase("Let the cluster check the resource again:"), look_again(incident, resource.id)),
         verify=(Phrase("On {node}:", node=node), networking.ADDRESS_HELD.given(ip=address), watch(incident)),
+    )
+
+
+@rule(
+    "ipaddr2-not-announced",
+    looks_at=(
+        'the agent\'s messages "Could not send gratuitous arps", "Could not send ICMPv6 Unsolicited Neighbor Advertisements"',
+        "the parameters nic and ip",
+    ),
+    example="Nov 23 02:01:37  IPaddr2(r_ip)[2240]:    ERROR: Could not send gratuitous arps: rc=1",
+)
+def not_announced(incident: Incident) -> Iterator[Finding]:
+    """Say that an address was started but not announced to the network, so that connections can still fail.
+
+    Other machines keep sending to the old node until the entry in their ARP cache expires.
+    """
+    seen: set[tuple[str | None, str | None]] = set()
+    for event in distinct_events(events_of(incident, "agent-error")):
+        if _NOT_ANNOUNCED.search(event.text) and (event.resource, event.node) not in seen:
+            seen.add((event.resource, event.node))
+            yield _unannounced(incident, event)
+
+
+def _unannounced(incident: Incident, event: Event) -> Finding:
+    resource = base_name(event.resource) if event.resource else Phrase("an address")
+    names = {name: value for name, value in (parameters_of(incident, resource) or {}).items() if value}
+    found = _NOT_ANNOUNCED.search(event.text)
+    rc = found["rc"] if found else "1"
+    return Finding(
+        severity="warning",
+        confidence=OPEN_CAUSE,
+        title=Phrase(
+            "{resource} started on {node}, but its address was not announced to the network (rc {rc}): other hosts may"
+            " still send to the old node",
+            resource=resource,
+            node=event.node or Phrase("a node"),
+            rc=rc,
+        ),
+        cause=Phrase(
+            "The program that sends the announcement failed. Either it is not the arping variant that the agent"
+            " expects, or it has no permission for raw sockets, or the interface has no link. The agent ignores this"
+            " failure."
+        ),
+        resource=event.resource,
+        node=event.node,
+        time=utc(event.time_us),
+        evidence=quotes(incident, [event]),
+        remedy=(
+            Phrase("Where {resource} runs, announce it by hand and read what the program reports:", resource=resource),
+            *lines_of(incident, [networking.ANNOUNCE], names),
+            *(
+                (
+                    Phrase("Switch to a program that works:"),
+                    *set_parameter(incident, resource, "arp_sender", "iputils_arping"),
+                )
+                if event.resource
+                else ()
+            ),
+        ),
+        verify=(
+            Phrase(
+                "On another machine in the network, the address must resolve to the MAC address of the node that runs"
+                " it:"
+            ),
+            *lines_of(incident, [networking.NEIGHBOUR], names),
+        ),
+        references=("IPaddr2: arp_sender",),
     )

@@ -26,7 +26,7 @@ from ha_report.incident.history.present import outside_cluster
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import CLUSTER_STOPPED, Event, Evidence, Source
 from ha_report.incident.nodes.node_views import last_views
-from ha_report.incident.nodes.quorum import is_quorum_known, needs_quorum
+from ha_report.incident.nodes.partitions import is_quorum_known, needs_quorum
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import clock, listed, some
 from ha_report.incident.status_lines import line_of

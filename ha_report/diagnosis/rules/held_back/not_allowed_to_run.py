@@ -51,8 +51,8 @@ from ha_report.incident.history.last_state import is_down_now, is_node_up, stopp
 from ha_report.incident.history.waiting import roots_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence, base_name
+from ha_report.incident.nodes.partitions import needs_quorum
 from ha_report.incident.nodes.ping_attributes import nodes_without_ping
-from ha_report.incident.nodes.quorum import needs_quorum
 from ha_report.incident.nodes.separated_nodes import lacks_quorum_by_split
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed, some

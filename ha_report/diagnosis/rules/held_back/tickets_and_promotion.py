@@ -25,7 +25,7 @@ from ha_report.incident.finding import Claim, Finding
 from ha_report.incident.history.last_state import is_down_now
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import PROMOTED, UNPROMOTED, ResourceState, base_name
-from ha_report.incident.nodes.quorum import needs_quorum
+from ha_report.incident.nodes.partitions import needs_quorum
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase

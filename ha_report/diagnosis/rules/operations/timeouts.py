@@ -12,7 +12,7 @@ from ha_report.diagnosis.build_finding import clean_up, findings_on, related_fai
 from ha_report.diagnosis.impact.fenced_nodes import blocked_or_fenced
 from ha_report.diagnosis.investigation.leads import has_given_up, is_stuck, last_progress, leads_of
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
-from ha_report.diagnosis.rules.operations.simultaneous_failures import failed_alike
+from ha_report.diagnosis.rules.operations.silent_answers import failed_alike
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.configuration_lookups import resource_of
