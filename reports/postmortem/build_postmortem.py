@@ -1,7 +1,7 @@
 """Builds the postmortem as plain data.  Each sentence states a fact of this incident, or marks a gap for its author."""
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from itertools import groupby
 
 from ha_report.incident.configuration_lookups import multi_node_resources
@@ -67,7 +67,7 @@ def postmortem_of(incident: Incident, report: Report, story: Sequence[Step], che
     }
     blocks = [block for section in sections.values() for block in section]
     own_words = (cell for block in blocks if block.kind != "quotation" for row in block.rows for cell in row)
-    sections[Phrase("Terms")] = _list(terms_in(" ".join(own_words)))
+    sections[Phrase("Terms")] = _list(terms_in(" ".join(own_words), {row.id for row in incident.resources}))
     title = _title(subject, subject.onset_us)
     if any(block.kind == "gap" for block in blocks):
         title = Phrase("Draft: {title}", title=title)
@@ -150,12 +150,14 @@ def _impact(subject: Subject) -> Iterator[Block]:
     if failed := list(dict.fromkeys(failure.resource for failure in subject.failures if failure.resource in clones)):
         yield _gap(Phrase("state how long {services} was unavailable to users.", services=list_text(failed)))
     elif not (rows or notes):
-        yield _gap(Phrase("state which services were affected, and for how long. The records do not show it."))
+        yield _gap(Phrase("state which services were affected, and for how long."))
 
 
 def _root_cause(subject: Subject) -> Iterator[Block]:
     finding = subject.finding
-    if finding:
+    if finding and subject.origin:
+        yield from _paragraph([_sentence(subject.origin.title), Phrase("This followed:"), _sentence(finding.title)])
+    elif finding:
         details = [*_quotations(subject, finding), *_paragraph(_circumstances(subject, finding))]
         if details or _names_cause(subject, finding):
             yield from _paragraph([_sentence(finding.title), *_facts(subject, finding)])
@@ -176,14 +178,15 @@ def _names_cause(subject: Subject, finding: Finding) -> bool:
 
 
 def _circumstances(subject: Subject, finding: Finding) -> Iterator[str]:
-    """Yield what differs, the change of what is at fault, and for an open cause the leads."""
+    """Yield what differs, the change of what is at fault, and for an open cause what is ruled out."""
     yield from (part.sentence for part in subject.parts(Aspect.DIFFERS))
     if subject.is_cause_known:
         faulty = finding.claim.faulty
         yield from [part.sentence for part in subject.changes if faulty and faulty in part.sentence][-1:]
         return
-    yield from (Phrase("A change that may be related: {change}", change=part.sentence) for part in subject.changes[-1:])
-    yield from (part.sentence for aspect in (Aspect.RULED_OUT, Aspect.OPEN) for part in subject.parts(aspect))
+    untold = [part for part in subject.changes[-1:] if part.sentence.rpartition(" at ")[0] not in finding.title]
+    yield from (Phrase("A change that may be related: {change}", change=part.sentence) for part in untold)
+    yield from (part.sentence for part in subject.parts(Aspect.RULED_OUT))
 
 
 def _facts(subject: Subject, finding: Finding) -> list[str]:
@@ -208,6 +211,7 @@ def _other_failures(subject: Subject) -> list[str]:
     return [
         _sentence(other.title)
         for other in subject.other_errors
+        if other is not subject.origin
         if not (lead and other.symptom and (other.resource, other.symptom) == (lead.resource, lead.symptom))
         if not (other.resource == subject.resource and known & {part.words for part in other.parts})
     ][:MOST_OTHERS]
@@ -224,14 +228,14 @@ def _limits(subject: Subject) -> Iterator[str]:
 
 def _actions(subject: Subject) -> Iterator[Block]:
     fixes = repairs(subject)
-    if subject.is_cause_known and not fixes and subject.report.verdict.severity == "error":
+    if subject.origin or (subject.is_cause_known and not fixes and subject.report.verdict.severity == "error"):
         yield _gap(Phrase("decide how to correct the cause."))
     yield from _list([*fixes, *recovery(subject, fixes)])
 
 
-def terms_in(text: str) -> list[str]:
-    """Return the explanation of each term that occurs in an English text as a word, and not within a name."""
-    words = set(re.findall(r"maintenance mode|[\w/.=-]*\w", re.sub(r"`[^`]*`", "", text), re.IGNORECASE))
+def terms_in(text: str, names: Collection[str] = ()) -> list[str]:
+    """Return the explanation of each term that occurs in an English text as a word, and not as or within a name."""
+    words = {*re.findall(r"maintenance mode|[\w/.=-]*\w", re.sub(r"`[^`]*`", "", text), re.IGNORECASE)} - {*names}
     return [
         explanation
         for term, explanation in _TERMS.items()

@@ -164,12 +164,13 @@ def _drift(subject: Subject) -> Iterator[Factor]:
     """Yield what would have shown a proven fault of one node, or of a change, before it mattered."""
     if not (subject.is_cause_known and subject.failed("start")):
         return
-    if any(part.proof for part in subject.parts(Aspect.DIFFERS)):
+    if differs := any(part.proof for part in subject.parts(Aspect.DIFFERS)):
         yield Factor("", Phrase("Apply each change to all nodes, so that they do not drift apart again."))
-    yield Factor(
-        "",
-        Phrase("After a change that affects {resource}, test that it starts on each node.", resource=subject.resource),
-    )
+    if differs or subject.changes:
+        resource = subject.resource
+        yield Factor(
+            "", Phrase("After a change that affects {resource}, test that it starts on each node.", resource=resource)
+        )
 
 
 def repairs(subject: Subject) -> list[str]:

@@ -147,6 +147,6 @@ def _troubles(subject: Subject) -> Iterator[str]:
             ),
         ),
         (state.members.sides, Phrase("the cluster was still split")),
-        (subject.report.cluster.quorum is False, Phrase("the cluster had no quorum")),
+        (subject.report.cluster.quorum is False and not state.members.sides, Phrase("the cluster had no quorum")),
     )
     return (clause for found, clause in clauses if found)

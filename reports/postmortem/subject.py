@@ -76,6 +76,12 @@ class Subject:
         """The other errors of the same time."""
         return [entry for entry in self._errors if entry.time is None or self.covers(microseconds(entry.time))]
 
+    @property
+    def origin(self) -> Finding | None:
+        """The other error that the headline gives as its cause."""
+        cause = self.finding.cause if self.finding else None
+        return next((error for error in self.other_errors if cause and error.title in cause), None)
+
     @cached_property
     def onset_us(self) -> int | None:
         """When the first thing failed or stopped; None if the files do not show it."""

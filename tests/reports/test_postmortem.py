@@ -2,6 +2,7 @@
 
 import re
 from collections import defaultdict
+from pathlib import Path
 
 import pytest
 
@@ -180,3 +181,14 @@ def test_a_long_sequence_is_shortened_and_says_what_it_omits(sections):
 
 def test_without_an_incident_there_is_only_a_summary():
     assert re.findall("^## (.*)", render(build_report(quiet(), [], version=VERSION)), re.MULTILINE) == ["Summary"]
+
+
+def test_a_resource_with_the_name_of_a_term_needs_no_explanation():
+    assert terms_in("tickets was down")
+    assert terms_in("tickets was down", {"tickets"}) == []
+
+
+def test_the_root_cause_is_the_error_from_which_the_headline_followed():
+    text = render(report_of(Path(__file__).parents[1] / "data/units/back-before-the-token"))
+    assert re.search(r"## Root cause\n\nspool could not stop on node01: .* This followed: node01 was back", text)
+    assert "Other failures" not in text
