@@ -7,6 +7,7 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.lines.service_logs import COLLECTED
 from ha_report.incident.model import CLUSTER_STOPPED, InputFile
 from parsers import layouts
 from parsers.bundles import Bundle, FoundFile
@@ -156,7 +157,8 @@ def _recognise(file: BundleFile) -> None:
     else:
         file.has_snapshot = looks_like(file.head)
         file.log = ParsedLog(file.input)
-        file.looks_wrapped = not file.has_snapshot and looks_wrapped(file.head)
+        is_output = file.has_snapshot or file.found.name.endswith(COLLECTED)  # systemctl status indents its lines
+        file.looks_wrapped = not is_output and looks_wrapped(file.head)
 
 
 def skip_own_reports(files: Sequence[BundleFile]) -> None:

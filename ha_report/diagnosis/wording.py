@@ -135,7 +135,7 @@ def _with_monitor(start: Finding, monitor: Finding | None) -> Finding:
     if monitor is None or monitor.time is None:
         return start
     sentence = Phrase(
-        "It began at {time}, when its monitor failed on {node} for the same reason.",
+        "Before that, at {time}, its monitor failed on {node} for the same reason.",
         time=clock(microseconds(monitor.time)),
         node=monitor.node,
     )

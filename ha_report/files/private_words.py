@@ -42,7 +42,7 @@ WITH_ARGUMENTS = tuple(
     ).split()
 )
 # These keep all arguments if one is a file that matters: the others are modes, owners and more paths.
-ON_FILES = tuple("chmod chown chgrp chattr setfacl rm rmdir mv cp ln truncate touch".split())
+ON_FILES = tuple("chmod chown chgrp chattr setfacl rm rmdir mv cp install ln truncate touch".split())
 LEFT_OUT = "..."  # stands for arguments
 
 

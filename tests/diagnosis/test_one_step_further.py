@@ -152,3 +152,54 @@ def test_a_demand_for_huge_pages_is_the_cause_only_if_none_are_reserved(tmp_path
     }
     finding = on_one_node(tmp_path, restarted("mmap: Cannot allocate memory"), **files)
     assert ("has huge_pages = on, but no huge pages are reserved" in finding.title) is is_cause
+
+
+@pytest.mark.parametrize(("command", "is_cause"), [("enable --now tidy.timer", True), ("stop shop", False)])
+def test_a_job_before_each_stop_is_the_cause_unless_somebody_stopped_the_service(tmp_path, command, is_cause):
+    lines = [("10:59:50", f"sudo[4]:      ann : PWD=/ ; USER=root ; COMMAND=/usr/bin/systemctl {command}")]
+    jobs = "# ha-report: jobs\n"
+    for hour, minute in (("10:59", "11:00"), ("11:01", "11:02")):
+        jobs += f"2026-03-02T{hour}:57+0000 red systemd[1]: Starting tidy.service - Tidy up...\n"
+        lines += [
+            (f"{hour}:58", "systemd[1]: Stopping shop.service - Cluster Controlled shop..."),
+            result(f"{minute}:00", "monitor", "not running"),
+            result(f"{minute}:01", "stop", "ok"),
+            result(f"{minute}:02", "start", "ok"),
+        ]
+    finding = on_one_node(tmp_path, lines, jobs=jobs)
+    assert ("just after the scheduled job tidy.service ran" in finding.title) is is_cause
+    assert f"systemctl {command}" in finding.cause
+
+
+def cib_with_address(epoch, address, *, is_grouped):
+    resources = (
+        '<primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="a">'
+        f'<nvpair id="b" name="ip" value="{address}"/></instance_attributes></primitive>'
+        '<primitive id="shop" class="ocf" provider="shop" type="shop"/>'
+    )
+    resources = f'<group id="both">{resources}</group>' if is_grouped else resources
+    return (
+        f'<cib epoch="{epoch}" admin_epoch="0" num_updates="0" execution-date="{1772445000 + epoch}">'
+        f"<configuration><resources>{resources}</resources></configuration><status/></cib>"
+    )
+
+
+@pytest.mark.parametrize(
+    ("address", "is_grouped", "said"),
+    [
+        ("192.0.2.50", False, "192.0.2.50 is the address of vip"),
+        ("192.0.2.50", True, "Cannot assign requested address"),
+        ("192.0.2.53", True, "no resource of the cluster adds it"),
+    ],
+)
+def test_an_order_is_advised_only_if_the_present_owner_of_an_address_lacks_it(tmp_path, address, is_grouped, said):
+    for epoch, ip in enumerate(("192.0.2.50", address), 1):
+        (tmp_path / f"pe-input-{epoch}.xml").write_text(cib_with_address(epoch, ip, is_grouped=is_grouped))
+    finding = on_one_node(
+        tmp_path,
+        restarted("bind 192.0.2.50:80: Cannot assign requested address"),
+        ip_addr="2: eth0: <BROADCAST,UP,LOWER_UP> mtu 1500 state UP\n    inet 192.0.2.1/24 scope global eth0\n",
+        ip_route="192.0.2.0/24 dev eth0 proto kernel scope link\n",
+    )
+    assert said in finding.title + finding.cause
+    assert any("Have vip start before shop" in step for step in finding.remedy) is not is_grouped

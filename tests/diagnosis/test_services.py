@@ -13,7 +13,7 @@ from tests.conftest import ROOT
 CAUSES = {
     "binlog-owner": ("files in /var/lib/beanstalkd belong to root instead of beanstalkd", "Give these entries to"),
     "full-spool-hung-stop": ("as the file system of /var/spool/shop/journal was full", "/var/spool/shop"),
-    "logrotate-signal": ("it fails each time that the scheduled job logrotate runs", "/etc/logrotate.d/shop"),
+    "logrotate-signal": ("each failure came just after the scheduled job logrotate ran", "/etc/logrotate.d/shop"),
     "maintenance-forgotten": ("the cluster is in maintenance and monitors nothing", "turn off maintenance mode"),
     "memcached-listen-drift": ("as cache listens on 127.0.0.1 only", "Make cache listen on 192.168.200.50"),
     "nats-new-option": ('has "logfile_max_num", which it does not know', "line 3 of /etc/nats-server.conf"),
@@ -47,7 +47,7 @@ def test_the_first_finding_names_the_cause_and_its_first_step_acts_on_it(name):
 def test_a_failed_monitor_and_the_stop_that_followed_it_are_one_finding(name, resource):
     [finding] = [each for each in findings(name) if each.resource == resource and each.severity == "error"]
     assert "could not stop" in finding.title
-    assert "when its monitor failed on node01" in finding.cause
+    assert "its monitor failed on node01" in finding.cause
 
 
 def test_an_edit_for_another_resource_is_not_listed():

@@ -97,6 +97,9 @@ def test_a_log_whose_lines_look_broken_is_named_in_a_note(readings_of):
     assert readings_of({"ha-log": broken}).notes[:1] == [
         "ha-log: its lines look broken, so parts of messages may be missing. Provide the file they were copied from."
     ]
+    assert not any(
+        "look broken" in note for note in readings_of({"red/service_logs.txt": broken}).notes if "red/" in note
+    )
 
 
 @pytest.mark.parametrize(

@@ -230,7 +230,7 @@ def test_a_monitor_and_the_start_after_it_that_fail_for_one_reason_are_one_findi
     monitor = failed_start("node02", said, minute=4).replace("start operation", "monitor operation")
     finding = examine(said, more_log=("", monitor), **files)
     assert finding.title == f"books could not start on node02: {title}"
-    assert "It began at 02:04:30, when its monitor failed on node02" in finding.cause
+    assert "Before that, at 02:04:30, its monitor failed on node02" in finding.cause
 
 
 @pytest.mark.parametrize(("said", "path"), [("./seal.db must be writable", "/var/lib/tally/seal.db"), ("tallyd not found", "/opt/bin/tallyd")])  # fmt: skip
@@ -287,3 +287,10 @@ def test_an_error_without_a_path_leads_to_the_folder_of_the_service_that_differs
 def test_a_missing_path_is_not_the_cause_of_an_error_that_says_something_else(examine, said):
     finding = examine(said, "book=/srv/tally/day.db", paths=(paths("/srv/tally/day.db"),) * 2)
     assert "day.db is missing" not in finding.title
+
+
+@pytest.mark.parametrize(("process", "is_copy"), [("tallyd", True), ("relay", False)])
+def test_what_is_in_use_is_put_down_to_a_second_copy_only_if_one_listens(examine, process, is_copy):
+    finding = examine("unix socket is in use", sockets=("", SOCKETS.replace("relay", process)))
+    assert (f"another {process} is already running there" in finding.title) is is_copy
+    assert any("(pid 77)" in step for step in finding.remedy) is is_copy

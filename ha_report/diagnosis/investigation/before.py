@@ -11,7 +11,7 @@ from ha_report.incident.finding import Aspect, Part
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.quotes import NEARBY_LINES
 from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_at, stamp_of, stamps_of
-from ha_report.incident.model import Evidence
+from ha_report.incident.model import Evidence, Source
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.run_periods import last_good_stay
@@ -79,10 +79,9 @@ def job_before(incident: Incident, trouble: Trouble) -> Hypothesis | None:
         **words,
     )
     program = posixpath.basename(common[0].partition(" ")[0]) if common[0].startswith("/") else words["job"]
-    clause = Phrase("it fails each time that the scheduled job {job} runs", job=program)
-    return Hypothesis(
-        Basis.COINCIDENCE, "likely", clause, parts=(Part(Aspect.CAUSE, sentence, proof),), fix=(step,), key=(common[0],)
-    )
+    clause = Phrase("each failure came just after the scheduled job {job} ran", job=program)
+    parts, sources = (Part(Aspect.CAUSE, sentence, proof),), tuple(Source(line.file, line.line) for line in proof)
+    return Hypothesis(Basis.COINCIDENCE, "likely", clause, parts=parts, sources=sources, fix=(step,), key=(common[0],))
 
 
 def _jobs(incident: Incident, trouble: Trouble, lines: list[Evidence], time_us: int) -> Iterator[tuple[str, Evidence]]:

@@ -314,7 +314,8 @@ def _touch_of_path(subject: _Subject, path: str) -> _Touch:
 
 def _touch_of_command(subject: _Subject, change: Change) -> _Touch:
     command = change.command or ""
-    if any(_has_word(subject.message, address) for address in _ADDRESS.findall(command)):
+    jobs = (word.removesuffix("timer") + "service" for word in command.split() if word.endswith(".timer"))
+    if any(_has_word(subject.message, word) for word in (*_ADDRESS.findall(command), *jobs)):
         return _Touch.NAMED
     is_of_route = command.startswith(_OF_ROUTES) and _UNREACHABLE.search(subject.message)
     is_named = not subject.resources.isdisjoint(command.split()) or _is_of_service(subject, command)

@@ -11,7 +11,7 @@ from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inq
 from ha_report.diagnosis.investigation.faults.of_the_system import reported_faults, unusual_settings
 from ha_report.diagnosis.investigation.faults.parameters import changed_parameters, misspelt_parameters
 from ha_report.diagnosis.investigation.faults.paths import path_faults
-from ha_report.diagnosis.investigation.faults.settings import only_edit, setting_faults
+from ha_report.diagnosis.investigation.faults.settings import old_values, only_edit, setting_faults
 from ha_report.diagnosis.investigation.faults.software import software_faults
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.diagnosis.investigation.leads import leads_of
@@ -80,6 +80,7 @@ def _faults(inquiry: Inquiry) -> list[Fault]:
         changed_parameters,
         software_faults,
         path_faults,
+        old_values,
         address_faults,
         connection_faults,
         setting_faults,

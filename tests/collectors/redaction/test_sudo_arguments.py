@@ -28,6 +28,7 @@ COMMANDS = [
     "/usr/sbin/nginx -s stop",
     "/usr/bin/podman stop shop-web",
     "/usr/bin/chmod 600 /usr/lib/ocf/resource.d/heartbeat/IPaddr2",
+    "/usr/bin/install -m 600 /root/new /usr/lib/ocf/resource.d/heartbeat/IPaddr2",
     "/usr/bin/vi /usr/lib/ocf/resource.d/heartbeat/IPaddr2",
 ]
 

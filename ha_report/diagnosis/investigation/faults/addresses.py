@@ -6,9 +6,12 @@ from dataclasses import replace
 from ha_report.diagnosis.advice import constraints_of, networking, repairs, system
 from ha_report.diagnosis.advice.tools_and_versions import has_systemd
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.settings import has_word, service_lines, where_set
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import ListeningPort, Route
-from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.configuration_lookups import configurations, resource_of
+from ha_report.incident.constraints import is_tied
+from ha_report.incident.history.stays import stays_of
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.nodes.node_lookups import host_entry, listener_on, sysctl_of
 from ha_report.incident.nodes.node_network import Ip, NodeNetwork, ip_of, network_at, route_to, routes_to_others
@@ -127,13 +130,21 @@ def _not_local(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
                 repairs.SET_SYSCTL.given(setting=f"{name}=1"),
             )
             return Fault(Bearing.PROVED, name, title, (inquiry.difference(differs, own.source, good.source),), fix)
-    resources = (resource for configuration in configurations(incident) for resource in configuration.resources)
-    owner = next((resource for resource in resources if ip_of(resource.parameters.get("ip")) == ip), None)
+    names = dict.fromkeys(each.id for configuration in configurations(incident) for each in configuration.resources)
+    latest = filter(None, (resource_of(incident, name) for name in names))
+    owner = next((resource for resource in latest if ip_of(resource.parameters.get("ip")) == ip), None)
     title = Phrase("it cannot listen on {address}, as the node does not have that address", **words)
     if owner is None:
         fact = Phrase("No interface of {node} has {address}, and no resource of the cluster adds it.", **words)
         fix = (Phrase("Correct the address in the configuration of {resource}, or give it to {node}.", **words),)
-        return Fault(Bearing.PROVED, str(ip), title, (inquiry.fact(fact),), fix)
+        line = next((line for line in service_lines(inquiry) if has_word(line.text, str(ip))), None)
+        parts = inquiry.fact(fact), *(where_set(inquiry, line) if line else ())
+        return Fault(Bearing.PROVED, str(ip), title, parts, fix)
+    begin_us = inquiry.trouble.period.begin_us if inquiry.trouble.period else 0
+    stays = (stay for stay in stays_of(incident, owner.id) if stay.node == inquiry.node)
+    was_running = any(stay.begin_us < begin_us <= (stay.end_us or begin_us) for stay in stays)
+    if was_running or all(is_tied(incident, kind, inquiry.resource, owner.id) for kind in ("order", "colocation")):
+        return None  # no constraint is missing
     fact = Phrase("{address} is the address of {owner}, which was not running on {node}.", owner=owner.id, **words)
     step = Phrase(
         "Have {owner} start before {resource}, on the same node. These are the constraints:", owner=owner.id, **words

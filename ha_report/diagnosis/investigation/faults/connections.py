@@ -1,16 +1,18 @@
-"""Follows a refused connection to its other end: who listens on that port, on which address, and since when."""
+"""Asks who listens: at the other end of a refused connection, or in the place of a service that could not start."""
 
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.advice.constraints import add_order
+from ha_report.diagnosis.investigation.faults.addresses import free_port
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.settings import has_word, number_of, where_set
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.config_differences import config_files
 from ha_report.incident.configuration import ListeningPort
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.constraints import is_tied, outermost
-from ha_report.incident.history.last_state import cluster_nodes
+from ha_report.incident.history.last_state import cluster_nodes, whereabouts
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.nodes.node_lookups import listeners_on
 from ha_report.incident.nodes.node_network import network_at
@@ -20,17 +22,39 @@ from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
 _ANY_ADDRESS = ("0.0.0.0", "::", "*", "")  # noqa: S104 - not bound
+_TAKEN = when_used(r"(?i)\b(?:is|already|address) in use|already running|another (?:instance|process|server)")
 _SIDE_BY_SIDE = 120 * SECOND  # a start that ends later is not of the same transition
 
 
 def connection_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
-    """Yield why a port on a node of the cluster refused the resource."""
+    """Yield why a port on a node of the cluster refused the resource, and which copy of its service is in its way."""
     for message in inquiry.messages if inquiry.node == inquiry.trouble.node else ():
         if "refused" in message.words.lower():
             address = next(map(str, message.addresses), None)
             is_local = address is None and any(name in message.words for name in ("127.0.0.1", "localhost", "::1"))
             host = inquiry.node if is_local else _holder(inquiry, address)
             yield from (_refused(inquiry, host, address, port) for port in message.ports if host)
+        elif inquiry.trouble.operation == "start" and _TAKEN.search(message.words) and not message.ports:
+            yield _second_copy(inquiry)
+
+
+def _second_copy(inquiry: Inquiry) -> Fault | None:
+    """Return a process of the service that listens on a node where no resource accounts for it."""
+    own = (row for row in listeners_on(inquiry.incident, inquiry.node) if row.pid and _is_own(inquiry, row))
+    copy = next((row for row in own if not _owners(inquiry, row)), None)
+    if copy is None or inquiry.node in whereabouts(inquiry.incident, inquiry.resource).running:
+        return None
+    process = f"{copy.process} (pid {copy.pid})"
+    fact = Phrase(
+        "When the files were gathered, {process} listened on port {port} on {node}, where the cluster was not running {resource}.",
+        process=process,
+        port=str(copy.port),
+        node=inquiry.node,
+        resource=inquiry.resource,
+    )
+    title = Phrase("another {process} is already running there", process=copy.process)
+    parts = (inquiry.fact(fact, copy.source),)
+    return Fault(Bearing.NAMED, copy.process or "", title, parts, free_port(inquiry, copy, process))
 
 
 def _holder(inquiry: Inquiry, address: str | None) -> str | None:
@@ -62,8 +86,13 @@ def _is_own(inquiry: Inquiry, listener: ListeningPort) -> bool:
 
 def _owner(inquiry: Inquiry, listener: ListeningPort) -> str | None:
     """Return the resource whose service listens, if only one has its name."""
+    owners = _owners(inquiry, listener)
+    return owners.pop() if len(owners) == 1 else None
+
+
+def _owners(inquiry: Inquiry, listener: ListeningPort) -> set[str]:
     incident, process = inquiry.incident, (listener.process or "").lower()
-    owners = {
+    return {
         resource.id
         for configuration in configurations(incident)
         for resource in configuration.resources
@@ -71,7 +100,6 @@ def _owner(inquiry: Inquiry, listener: ListeningPort) -> str | None:
         if is_one_of(process, service_names(incident, resource.id, resource.agent))
         or resource.parameters.get("port") == str(listener.port)
     }
-    return owners.pop() if len(owners) == 1 else None
 
 
 def _other_address(inquiry: Inquiry, host: str, address: str, listener: ListeningPort) -> Fault:

@@ -40,7 +40,6 @@ _OLD_VALUE = when_used(r"[\d.]{4,}|[\da-f]*:[\da-f:]+|/.+/.+|[\w-]+(?:\.[\w-]+)+
 def setting_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Yield what is wrong with the lines of the service's configuration."""
     lines = service_lines(inquiry)
-    yield from _old_values(inquiry, lines)
     yield from _differences(inquiry, {line.path for line in lines})
     for message in inquiry.messages if inquiry.node == inquiry.trouble.node else ():
         if Error.DENIED not in message.errors:
@@ -90,9 +89,9 @@ def _words(line: ConfigLine) -> dict[str, object]:
     return {"line": number_of(line), "path": line.path, "text": shortened(line.text)}
 
 
-def _old_values(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Iterator[Fault]:
+def old_values(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield the lines that still have what a parameter of any resource was until the resource last worked."""
-    incident, failed_us = inquiry.incident, inquiry.trouble.time_us
+    incident, failed_us, lines = inquiry.incident, inquiry.trouble.time_us, service_lines(inquiry)
     stay = last_good_stay(incident, inquiry.resource, None, None) if lines else None
     if stay is None or failed_us is None:
         return

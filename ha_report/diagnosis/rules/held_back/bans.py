@@ -173,8 +173,8 @@ def _effect_of(name: str, rows: list[Constraint], *, is_banned: bool) -> str:
     words = {"constraints": listed(row.id or row.text for row in rows), "name": name}
     if is_banned:
         return Phrase.counted(
-            "{constraints} remains until someone removes it. If no other node is up, {name} is not started.",
-            "{constraints} remain until someone removes them. If no other node is up, {name} is not started.",
+            "{constraints} remains until someone removes it. If no other node can run {name}, it stays stopped.",
+            "{constraints} remain until someone removes them. If no other node can run {name}, it stays stopped.",
             len(rows),
             **words,
         )

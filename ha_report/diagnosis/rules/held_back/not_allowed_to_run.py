@@ -165,10 +165,12 @@ def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[Tie]) ->
                     Phrase("{name} was stopped by hand: {why}.", name=name, why=setting.why),
                     *(
                         Phrase(
-                            "The constraint {constraint} keeps it from starting.",
-                            constraint=constraint.id or constraint.text,
+                            "The constraint {constraint} keeps {resource} from starting without it.",
+                            constraint=tie.constraint.id or tie.constraint.text,
+                            resource=tie.dependent,
                         )
-                        for constraint in constraints
+                        for tie in dependents
+                        if tie.constraint
                     ),
                 ]
             ),

@@ -226,8 +226,9 @@ def _service(incident: Incident, failures: list[Failure]) -> Finding:
     request = request_to_end(incident, trouble)
     command = _command_to_end(incident, trouble)
     how = _how(lines) or (_TOLD if request or command else None)
+    is_open = how == _CRASHED or (how in (_STOPPED, _TOLD) and not command)  # why it crashed, or who stopped it
     return Finding(
-        confidence="likely" if how is None or not of_service else OPEN_CAUSE if how == _CRASHED else "certain",
+        confidence="likely" if how is None or not of_service else OPEN_CAUSE if is_open else "certain",
         title=Phrase(
             "{resource} failed its monitor{where}: it was no longer running",
             resource=first.resource,
@@ -237,13 +238,13 @@ def _service(incident: Incident, failures: list[Failure]) -> Finding:
         cause=Phrase.joined(
             [
                 Phrase("The cluster had started it and did not stop it{since}.", since=_since(last)),
-                *(_also_ended(failure) for failure in failures[1:] if failure.node != first.node and failure.time_us),
                 Phrase("At that time the log says: {line}.", line=words_of(lines[0]))
                 if lines
                 else ""
                 if request or command or leads_of(incident, trouble)
                 else Phrase("The service's own log should show why it stopped."),
                 *(_ended_by_itself(first) if not lines else ()),
+                *(_also_ended(failure) for failure in failures[1:] if failure.node != first.node and failure.time_us),
             ]
         ),
         parts=(quotation(incident, trouble, request),) if request else (),
@@ -305,10 +306,10 @@ def _who_stopped(incident: Incident, failures: list[Failure]) -> Iterator[str]:
     first = failures[0]
     yield Phrase(
         "Find out who stopped it on {node} before {time}: an administrator, a package upgrade or a configuration tool:",
-        node=listed(failure.node or Phrase("its node") for failure in failures),
+        node=first.node or Phrase("its node"),
         time=clock(first.time_us),
     )
-    yield journal(incident, first.time_us, words=("sudo", "session", "systemctl", "reloading", "stopping"))
+    yield journal(incident, first.time_us, words=("sudo", "session", "systemctl", "reloading", "starting", "stopping"))
 
 
 _STOPPED = Phrase("stopped by systemd")
