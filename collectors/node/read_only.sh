@@ -13,6 +13,9 @@ loaded() {
     done
 }
 
+# Says whether the kernel cannot load modules.  It then may have no list of what is built in.
+monolithic() { [ -d /proc/sys/kernel ] && [ ! -e /proc/sys/kernel/modprobe ]; }
+
 # Prints the sockets.  Without its kernel modules, ss is to read /proc, as it does with PROC_ROOT; netstat always does.
 sockets() {
     if loaded tcp_diag udp_diag; then ss -a -n -p -t -u; else PROC_ROOT=/proc ss -a -n -p -t -u; fi ||
@@ -132,7 +135,7 @@ uidgid_has() {
 # Prints the rules of the firewall.  nft and iptables-save load kernel modules: without these there are no rules.
 firewall() {
     firewall_rc=127
-    if loaded nf_tables && have nft; then nft list ruleset; firewall_rc=$?; fi
+    if { loaded nf_tables || monolithic; } && have nft; then nft list ruleset; firewall_rc=$?; fi
     for firewall_program in iptables ip6tables; do
         firewall_tables=
         { read -r firewall_tables <"/proc/net/${firewall_program%tables}_tables_names"; } 2>/dev/null

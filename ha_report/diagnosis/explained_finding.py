@@ -192,6 +192,8 @@ def quotation(incident: Incident, trouble: Trouble, line: Statement, sentence: s
 def _speaker(trouble: Trouble, line: Statement) -> str | None:
     if line.words in ("inactive", "activating", "deactivating") and unit_name(trouble.agent):
         return "systemd"  # the executor gives the state of a unit as its reason
+    if line.origin is Origin.AGENT and (trouble.agent or "").startswith("systemd:"):
+        return "Pacemaker"  # a unit has no agent: the executor words its exit reasons
     return _agent_name(trouble) if line.origin is Origin.AGENT else PurePosixPath(line.speaker).name or None
 
 
@@ -238,7 +240,8 @@ def _facts(incident: Incident, explanation: Explanation) -> Iterator[Part]:
         )
         yield from (fact for each in still_open for fact in each.parts)
     trouble = explanation.trouble
-    if trouble.failure and trouble.timed_out and cause.basis is not Basis.RULE and not cause.time_helps:
+    has_waited = trouble.timed_out and trouble.operation != "stop"
+    if trouble.failure and has_waited and cause.basis is not Basis.RULE and not cause.time_helps:
         at = Phrase(" at {time}", time=clock(trouble.time_us)) if is_logged(incident, trouble.failure) else ""
         words = {"resource": trouble.resource, "operation": trouble.operation, "at": at}
         yield Part(Aspect.IMPACT, Phrase("{resource} kept waiting until its {operation} timed out{at}.", **words))

@@ -19,10 +19,10 @@ from ha_report.incident.history.last_state import is_down_now
 from ha_report.incident.history.listing import last_status
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_form import Weight, is_mentioned
-from ha_report.incident.model import base_name
+from ha_report.incident.model import MEMBER, base_name
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.partitions import needs_quorum
-from ha_report.incident.phrases import clock
+from ha_report.incident.phrases import clock, listed
 from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
@@ -148,6 +148,9 @@ def _with_cause(effect: Finding, cause: Finding | None) -> Finding:
         return effect
     linked = as_deep_as(cause, effect)._replace(evidence=(*effect.evidence, *cause.evidence[:_QUOTED]))
     sentence = Phrase("Most likely cause: {why}.", why=cause.title)
+    if effect.rule == "fenced-alive":  # it has a cause of its own, and both need their steps
+        sentence = Phrase("Most likely reason for the fencing: {why}.", why=cause.title)
+        return linked._replace(cause=Phrase.joined([effect.cause, sentence]), remedy=(*effect.remedy, *cause.remedy))
     if effect.claim.depth != Depth.STATE:
         return linked._replace(cause=Phrase.joined([effect.cause, sentence]))
     return linked._replace(
@@ -191,9 +194,11 @@ def _with_lost_quorum(incident: Incident, finding: Finding) -> Finding | None:
         return finding
     if finding.claim.topic not in _OF_NETWORK or not needs_quorum(incident):
         return None
+    status = last_status(incident)
+    members = listed(node for node, state in status.node_states.items() if state.startswith(MEMBER)) if status else ""
     sentence = (
-        Phrase("Only one side has quorum. Without it, nodes run no resources by default.")
-        if (status := last_status(incident)) and status.snapshot.cluster.quorum
+        Phrase("Only the side of {nodes} has quorum. Without it, nodes run no resources by default.", nodes=members)
+        if status and status.snapshot.cluster.quorum
         else Phrase("Quorum is also lost. Without it, nodes run no resources by default.")
     )
     return finding._replace(parts=(*finding.parts, Part(Aspect.IMPACT, sentence)))

@@ -48,13 +48,18 @@ def test_every_item_says_what_it_may_touch():
 def test_programs_that_load_kernel_modules_run_only_where_these_are_loaded(shell, loaded, node):
     asked = "\n".join(f"({COMMANDS[file]})" for file in ("firewall.txt", "disks.txt", "ocfs2.txt", "sockets.txt"))
     programs = dict.fromkeys(["nft", "multipath", "mounted.ocfs2", "ss"], RECORDS)
-    _, calls = node(shell, f"loaded() {{ {str(loaded).lower()}; }}\n{asked}", programs)
+    _, calls = node(shell, f"monolithic() {{ false; }}\nloaded() {{ {str(loaded).lower()}; }}\n{asked}", programs)
     sockets = "ss -a -n -p -t -u PROC_ROOT="
     if loaded:
         assert [call.split()[0] for call in calls] == ["nft", "multipath", "mounted.ocfs2", "ss"]
         assert sockets in calls
     else:
         assert calls == [f"{sockets}/proc"]  # so it reads files
+
+
+def test_a_kernel_without_modules_is_asked_for_its_firewall(node):
+    _, calls = node(["dash"], "loaded() { false; }\nmonolithic() { true; }\nfirewall", {"nft": RECORDS})
+    assert calls == ["nft list ruleset PROC_ROOT="]
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)

@@ -49,7 +49,6 @@ from ha_report.diagnosis.advice.logs_and_checks import (
 from ha_report.diagnosis.advice.nodes import (
     CHECK_CONFIGURATION,
     COROSYNC_FILES,
-    EDIT_COROSYNC_UNIT,
     LINKS,
     QUORUM,
     SHOW_TICKETS,

@@ -22,6 +22,7 @@ from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.members_left import name_of
+from ha_report.incident.phrases import listed
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
 
@@ -31,7 +32,6 @@ QUORUM = cluster.QUORUM
 LINKS = cluster.LINKS
 COROSYNC_FILES = cluster.COROSYNC_FILES
 SHOW_TICKETS = cluster.SHOW_TICKETS
-EDIT_COROSYNC_UNIT = cluster.EDIT_COROSYNC_UNIT
 CHECK_CONFIGURATION = cluster.CHECK_CONFIGURATION
 
 
@@ -67,13 +67,13 @@ def show_utilization(incident: Incident) -> Command:
     return Command("ptest -LU" if is_1_0(incident) else "crm_simulate --live-check --show-utilization")
 
 
-def copy_corosync_files(_incident: Incident, source: str, target: str) -> Iterator[str]:
+def copy_corosync_files(_incident: Incident, source: str, target: str, *, only_key: bool = False) -> Iterator[str]:
     """Yield how to copy corosync's key and configuration to another node."""
-    yield Phrase("This interrupts everything that runs on {target}. Stop the cluster there:", target=target)
+    yield Phrase("Stop the cluster on {target}. If resources run there, this interrupts them:", target=target)
     yield Command("systemctl stop pacemaker corosync", "interrupts", target)
-    yield Phrase("On {target}, copy both files from {source}:", source=source, target=target)
-    host = quote(source)
-    files = f"{host}:/etc/corosync/authkey {host}:/etc/corosync/corosync.conf"
+    names = ["authkey"] if only_key else ["authkey", "corosync.conf"]
+    yield Phrase("On {target}, copy {files} from {source}:", source=source, target=target, files=listed(names))
+    files = " ".join(f"{quote(source)}:/etc/corosync/{name}" for name in names)
     yield Command(f"scp -p {files} /etc/corosync/", "changes", target)
     yield Phrase("Start the cluster again on {target}:", target=target)
     yield Command("systemctl start corosync pacemaker", "changes", target)

@@ -1,8 +1,9 @@
 """What was done on a node in the seconds before the others lost it."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
+from ha_report.diagnosis.advice import networking
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.change import COMMAND, PACKAGE
 from ha_report.incident.changes.listing import changes_of
@@ -19,6 +20,7 @@ from ha_report.translation import Phrase
 _NOTICED = 30 * SECOND  # until corosync calls a link down
 _TOGETHER = 10 * SECOND  # between the reports of two nodes on a link
 _OF_NETWORK = when_used(r"\b(?:eth|en[ospx]\w*|em|bond|team|br|vlan|ib)\d+\b|\b(?:iptables|nftables|firewalld?)\b")
+_FIREWALL = when_used(r"\b(?:ip6?tables|nft(?:ables)?|firewalld?|ufw|netfilter)\b")
 _DISRUPTIVE = when_used(
     r"ip|if(?:down|up|config)|nmcli|netplan|networkctl|ethtool|ip6?tables\S*|nft|firewall-cmd|ufw|tc|modprobe|rmmod|sysctl"
     r"|systemctl|service|p?kill(?:all)?|dpkg|apt(?:-get)?|dnf|yum|rpm|zypper|ansible\S*|puppet|salt\S*|\S+\.(?:sh|py)"
@@ -30,7 +32,8 @@ class Suspect(NamedTuple):
 
     clause: Phrase  # the end of a title
     parts: tuple[Part, ...]
-    step: Phrase
+    steps: tuple[str, ...]
+    is_firewall: bool
 
 
 def links_down_us(incident: Incident, time_us: int) -> int:
@@ -53,9 +56,24 @@ def suspect_of_loss(incident: Incident, nodes: Iterable[str], time_us: int) -> S
     for _, line in lines_between(incident, change.node, change.time_us, down_us):
         fields = incident.fields_of(line.text)
         if fields.program not in (*CLUSTER_DAEMONS, "sudo") and _OF_NETWORK.search(fields.message) and len(parts) == 1:
-            parts.append(Part(Aspect.CAUSE, Phrase("At that time the log says: {line}.", line=words_of(line)), (line,)))
-    step = Phrase(
-        "Check what that change does to {node} and its network. Before it is repeated or completed, stop the cluster there.",
-        node=change.node,
-    )
-    return Suspect(Phrase("; just before, {change}", change=change.sentence), tuple(parts), step)
+            parts.append(
+                Part(Aspect.CAUSE, Phrase("After that change the log says: {line}.", line=words_of(line)), (line,))
+            )
+    is_firewall = _FIREWALL.search(change.command or change.subject) is not None
+    steps = tuple(_steps(change.node, is_firewall=is_firewall))
+    return Suspect(Phrase("; just before, {change}", change=change.sentence), tuple(parts), steps, is_firewall)
+
+
+def _steps(node: str | None, *, is_firewall: bool) -> Iterator[str]:
+    if is_firewall:
+        yield Phrase(
+            "The firewall on {node} must let corosync through (by default UDP 5404 to 5412), also with the rules that"
+            " it loads at boot. List its rules:",
+            node=node,
+        )
+        yield from (networking.NFTABLES_RULES.on(node), networking.IPTABLES_RULES.on(node))
+    else:
+        yield Phrase(
+            "Check what that change does to {node} and its network. Before the next such change, stop the cluster there.",
+            node=node,
+        )

@@ -15,7 +15,7 @@ from ha_report.incident.history.statuses import statuses
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import MEMBER, Event, Source
 from ha_report.incident.nodes.boots import Boot, boots_by_node, is_without_pacemaker
-from ha_report.incident.nodes.fencing import fencings
+from ha_report.incident.nodes.fencing import fencings, fencings_while_away
 from ha_report.incident.nodes.node_views import separate_memberships
 from ha_report.incident.nodes.partitions import departures_from_cluster, partitions
 from ha_report.times import SECOND
@@ -147,7 +147,8 @@ def _next_state(before: NodePeriod | None, sighting: _Sighting) -> Membership:
     elif sighting.witness == _OWN_OUTPUT:
         stays = old not in AWAY
     elif sighting.witness == _MEMBER:
-        stays = old in AWAY - _UNWATCHED
+        has_joined = old == Membership.UNCLEAN and not before.is_exact and age_us > _LAG  # it had not been seen yet
+        stays = old in AWAY - _UNWATCHED and not has_joined
     else:
         is_again = new == Membership.LOST and age_us > _LAST_LINES  # it was back, though no line shows that
         stays = (_is_explained_by(old, new) and not is_again) or (
@@ -242,7 +243,9 @@ def _cut_off_among(incident: Incident, members: set[str], time_us: int) -> set[s
     for partition in reversed(partitions(incident)):
         if partition.begin_us <= time_us <= (partition.end_us or END_OF_TIME):
             is_one_side = sum(not members.isdisjoint(side) for side in partition.sides) == 1
-            cut_off = set(partition.cut_off) or {left.node for left in partition.departures}
+            lost = {left.node for left in partition.departures}
+            fenced = {each.node for each in fencings_while_away(incident, partition.begin_us, time_us) if each.done}
+            cut_off = set(partition.cut_off) or lost & fenced or lost
             return members & cut_off if is_one_side else set()
     return set()
 

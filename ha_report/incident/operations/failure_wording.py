@@ -36,6 +36,7 @@ _RESTATING = when_used(
 )
 _WORD = when_used(r"[^\W\d_]{2}")  # numbers and signs alone are no reason
 _EMPTY = ("[findif] failed", "environment is invalid, resource considered stopped")
+_OF_TIMEOUT = when_used("did not complete within|Investigate reason for timeout")
 
 
 def attempted(failure: Failure) -> str:
@@ -80,7 +81,7 @@ def names_cause(text: str) -> bool:
 
 def _is_empty(text: str) -> bool:
     """Say whether a reason only repeats that the operation failed, as the executor's reason for a timeout does."""
-    return text in _EMPTY or "did not complete within" in text or _WORD.search(text) is None
+    return text in _EMPTY or _OF_TIMEOUT.search(text) is not None or _WORD.search(text) is None
 
 
 def answer_text(failure: Failure) -> str:

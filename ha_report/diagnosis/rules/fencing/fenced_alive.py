@@ -8,13 +8,15 @@ agents/mpath/fence_mpath.py of fence-agents, which remove a node's key from the 
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import (
-    EDIT_COROSYNC_UNIT,
     fencing_history,
+    node_command,
     start_cluster,
     system,
     try_fence_device,
+    units,
     watch,
 )
+from ha_report.diagnosis.checks.cluster import corosync_number, token_ms
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.configuration_lookups import agent_of, agent_type
 from ha_report.incident.event_lookups import between, distinct_events, events_of, logged_by, quotes
@@ -24,11 +26,13 @@ from ha_report.incident.model import Event
 from ha_report.incident.nodes.boots import Boot, next_boot
 from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS, device_for
 from ha_report.incident.nodes.fencing import Fencing, fencings, worked
+from ha_report.incident.nodes.stalls import DEFAULT_MS
 from ha_report.incident.phrases import clock
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
 _NEAR = 600 * SECOND  # until the notification reaches a node that was restarted
+_MARGIN_S, _START_TIMEOUT_S = 10, 90  # the second is systemd's default
 _RESET = 30 * SECOND  # a machine can boot this long before the first result of its fencing
 
 
@@ -75,13 +79,30 @@ def _back_too_early(incident: Incident, event: Event, boot: Boot) -> Finding:
         remedy=(
             Phrase("Start the cluster again on {node}:", **words),
             start_cluster(incident).on(boot.node),
+            *_end_standby(incident, boot.node),
             Phrase(
                 "The other nodes must first declare the node lost (timeouts token and consensus). Add a delay before corosync starts:"
             ),
-            EDIT_COROSYNC_UNIT,
+            *_delay_corosync(incident),
         ),
         verify=(watch(incident),),
     )
+
+
+def _end_standby(incident: Incident, node: str) -> Iterator[str]:
+    if any(each.name == node and "standby" in (each.state or "").lower() for each in incident.nodes):
+        yield Phrase("Take {node} out of standby when it is ready:", node=node)
+        yield from node_command(incident, "unstandby", node)
+
+
+def _delay_corosync(incident: Incident) -> Iterator[str]:
+    """Yield the commands for a delay that outlasts both timeouts; by default, consensus is 1.2 times token."""
+    token = token_ms(incident) or DEFAULT_MS
+    seconds = round((token + (corosync_number(incident, "totem.consensus") or 1.2 * token)) / 1000) + _MARGIN_S
+    longer = [f"TimeoutStartSec={2 * seconds}"] if seconds + _MARGIN_S > _START_TIMEOUT_S else []
+    for setting in (f"ExecStartPre=/bin/sleep {seconds}", *longer):
+        command = units.ADD_SETTING.given(folder="/etc/systemd/system/corosync.service.d", setting=setting)
+        yield command.on(Phrase("each node"))
 
 
 def _ran_before(incident: Incident, event: Event, fencing: Fencing | None) -> Event | None:
@@ -140,7 +161,7 @@ def _finding(incident: Incident, event: Event, fencing: Fencing | None) -> Findi
         node=event.writer,
         time=utc(event.time_us),
         evidence=quotes(incident, [before, event, next(filter(worked, fencing.results), None) if fencing else None]),
-        remedy=(*_remedy(incident, node, storage), *start) if before else (*start, *_not_again()),
+        remedy=(*_remedy(incident, node, storage), *start) if before else (*start, *_not_again(incident)),
         verify=(*(uptime if before else ()), watch(incident)),
     )
 
@@ -185,7 +206,7 @@ def _remedy(incident: Incident, node: str, storage: str | None) -> Iterator[str]
         yield from try_fence_device(incident, device, node)
 
 
-def _not_again() -> Iterator[str]:
+def _not_again(incident: Incident) -> Iterator[str]:
     """Yield how to avoid a repeat, for each way in which the device may work."""
     yield Phrase("Check when the node last booted:")
     yield system.UPTIME
@@ -197,4 +218,4 @@ def _not_again() -> Iterator[str]:
         "If it was rebooted, corosync started too early. The other nodes must first declare the node lost (timeouts"
         " token and consensus). Add a delay before corosync starts:"
     )
-    yield EDIT_COROSYNC_UNIT
+    yield from _delay_corosync(incident)

@@ -300,7 +300,7 @@ def _for_others(incident: Incident, name: str, node: str) -> UnusableDevice | No
     hosts = listed_hosts(device.parameters)
     if not hosts or node.lower() in map(str.lower, hosts):
         return None
-    correction = (
+    correction: tuple[str, ...] = (
         Phrase(
             "Correct {parameter} of {device}: it needs the names that the cluster uses. The cluster can then fence"
             " {node} at once. Check its current value:",
@@ -310,6 +310,13 @@ def _for_others(incident: Incident, name: str, node: str) -> UnusableDevice | No
         ),
         show_resource(incident, name),
     )
+    by_short_name = {known.partition(".")[0].lower(): known for known in known_nodes(incident)}
+    meant = [by_short_name.get(host.partition(".")[0].lower(), host) for host in hosts]
+    if lists == ["pcmk_host_list"] and node in meant:
+        step = Phrase(
+            "Give {device} the names that the cluster uses. It can then fence {node} at once:", device=name, node=node
+        )
+        correction = step, *set_parameter(incident, name, lists[0], " ".join(meant))
     return UnusableDevice(
         Phrase("{parameter} of {device} lists only {hosts}", parameter=listed(lists), device=name, hosts=listed(hosts)),
         quotes(incident, [device.parameter_sources.get(parameter) for parameter in lists]),

@@ -138,9 +138,13 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
         ),
         remedy=(
             *(look_at_stall(incident, still, milliseconds(frozen[still]) / SECOND_MS) if still else ()),
-            *([suspect.step] if suspect else ()),
+            *(suspect.steps if suspect else ()),
             *(card.remedy if card else ()),
-            *(() if still and not card else _look_at_network(nodes if sides else ())),
+            *(
+                ()
+                if (still or (suspect and suspect.is_firewall)) and not card
+                else _look_at_network(nodes if sides else ())
+            ),
         ),
         verify=(Phrase("Check that all links are connected and all nodes are members:"), LINKS, QUORUM),
         references=("corosync.conf(5): interface, link_mode, token",),
@@ -180,7 +184,14 @@ def _cut_off_impact(
         yield Part(
             Aspect.IMPACT, Phrase("Without quorum, it stopped its resources at {time}.", time=clock(gaps[0].begin_us))
         )
-    yield from (was_fenced(incident, fencing) for fencing in fenced)
+    separated = separated_nodes(incident) if partition == partitions(incident)[-1] else None
+    for fencing in fenced:
+        yield was_fenced(incident, fencing)
+        boot = next_boot(incident, fencing.node, fencing.begin_us)
+        if boot and separated and boot.node in separated.nodes and boot.time_us < (separated.time_us or 0):
+            words = {"node": boot.node, "time": clock(boot.time_us)}
+            sentence = Phrase("{node} booted at {time}, but is still outside: it cannot see the other nodes.", **words)
+            yield Part(Aspect.IMPACT, sentence, separated.lines)
     if moved := listed(gap.resource for gap in gaps if gap.end_us is not None):
         yield Part(Aspect.IMPACT, Phrase("{resources} moved.", resources=moved))
 

@@ -38,6 +38,7 @@ from ha_report.incident.history.stays import doubles_during
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Source, base_name
 from ha_report.incident.nodes.fence_devices import fencing_is_off
+from ha_report.incident.nodes.node_paths import status_of
 from ha_report.incident.nodes.node_views import last_views
 from ha_report.incident.nodes.partitions import Partition, links_lost, partitions, stops_without_quorum
 from ha_report.incident.nodes.separated_nodes import (
@@ -276,7 +277,7 @@ def separate_clusters(incident: Incident, separated: SeparatedNodes) -> Finding:
             if separated.loopbacks
             else ""
         ),
-        cause=Phrase.joined(_separation(separated)),
+        cause=Phrase.joined(_separation(incident, separated)),
         parts=(
             Part(Aspect.OPEN, "" if separated.loopbacks or separated.refused else _NETWORK_OR_KEYS),
             Part(Aspect.IMPACT, _on_both_sides(incident, separated)),
@@ -297,26 +298,33 @@ def _first_complaints(incident: Incident, separated: SeparatedNodes) -> list[Eve
     return [each.events[0] for each in problems if each.symptom.id == "corosync-keys-differ"]
 
 
-def _separation(separated: SeparatedNodes) -> Iterator[str]:
+def _keys_differ(incident: Incident, separated: SeparatedNodes) -> bool:
+    keys = (status_of(incident, node, "/etc/corosync/authkey") for node in separated.nodes)
+    return len({key.checksum for key in keys if key and key.checksum}) > 1
+
+
+def _separation(incident: Incident, separated: SeparatedNodes) -> Iterator[str]:
     nodes = {"one": separated.nodes[0], "other": separated.nodes[1]}
-    if separated.by_members:
-        yield Phrase(
-            "corosync is running on both nodes, but {one} and {other} do not list each other as members.", **nodes
-        )
-    else:
-        yield Phrase("Both nodes are up, but crm_mon on {one} and crm_mon on {other} contradict each other.", **nodes)
     if separated.loopbacks:
         yield Phrase(
             "corosync on {nodes} uses a loopback address, which other machines cannot reach. Most likely /etc/hosts"
             " maps the node's name to that address.",
             nodes=listed(event.writer or "?" for event in separated.loopbacks),
         )
+    elif separated.refused and _keys_differ(incident, separated):
+        yield Phrase("/etc/corosync/authkey differs between {one} and {other}.", **nodes)
     elif separated.refused:
         yield Phrase(
             "Since {time}, corosync has been unable to decrypt the packets from the other node. The key"
             " /etc/corosync/authkey or the crypto settings in corosync.conf differ.",
             time=clock(separated.refused[0].time_us),
         )
+    if separated.by_members:
+        yield Phrase(
+            "corosync is running on both nodes, but {one} and {other} do not list each other as members.", **nodes
+        )
+    else:
+        yield Phrase("Both nodes are up, but crm_mon on {one} and crm_mon on {other} contradict each other.", **nodes)
 
 
 def _on_both_sides(incident: Incident, separated: SeparatedNodes) -> str:
@@ -343,7 +351,6 @@ def _not_started(down: list[str]) -> str:
 
 
 def _end_separation(incident: Incident, separated: SeparatedNodes) -> Iterator[str]:
-    first, other = separated.nodes
     if separated.loopbacks:
         names = [event.writer or "" for event in separated.loopbacks]
         yield Phrase(
@@ -352,9 +359,12 @@ def _end_separation(incident: Incident, separated: SeparatedNodes) -> Iterator[s
         )
         yield from filter(None, (networking.ADDRESSES_OF_NAME.filled({"name": node}) for node in separated.nodes))
     elif separated.refused:
-        yield Phrase("Compare the keys and the settings; they must be the same on all nodes:")
-        yield COROSYNC_FILES
-        yield from copy_corosync_files(incident, first, other)
+        if not (only_key := _keys_differ(incident, separated)):
+            yield Phrase("Compare the keys and the settings; they must be the same on all nodes:")
+            yield COROSYNC_FILES
+        quorate = {view.node for view in last_views(incident) if view.snapshot.cluster.quorum}
+        kept, other = sorted(separated.nodes, key=lambda node: node not in quorate)
+        yield from copy_corosync_files(incident, kept, other, only_key=only_key)
     else:
         yield Phrase(
             "On each node, check which links are down, and which address corosync uses. If that is a loopback address"
@@ -364,4 +374,5 @@ def _end_separation(incident: Incident, separated: SeparatedNodes) -> Iterator[s
         yield from filter(None, (networking.ADDRESSES_OF_NAME.filled({"name": node}) for node in separated.nodes))
         yield Phrase("Check whether a firewall drops UDP 5404 to 5412:")
         yield from (networking.NFTABLES_RULES, networking.IPTABLES_RULES)
-    yield Phrase("Check what ran on both sides: data may have been written twice.")
+    if both_run_resources(incident, separated):
+        yield Phrase("Check what ran on both sides: data may have been written twice.")

@@ -161,7 +161,7 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
     )
     finding = explained(incident, draft, explanation, Frame(partial(_lost_title, incident, departure), steps))
     if not (frozen or blind) and (suspect := suspect_of_loss(incident, [departure.node], departure.time_us)):
-        parts, remedy = (*finding.parts, *suspect.parts), (suspect.step, *finding.remedy)
+        parts, remedy = (*finding.parts, *suspect.parts), (*suspect.steps, *finding.remedy)
         finding = finding._replace(title=finding.title + suspect.clause, parts=parts, remedy=remedy)
     return finding if sure else finding._replace(confidence="likely")
 

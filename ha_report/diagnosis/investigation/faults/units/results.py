@@ -5,7 +5,7 @@ Sources: src/core/service.c, unit.c and job.c of systemd 219 to 256; mm/oom_kill
 
 import re
 
-from ha_report.diagnosis.advice import system, units
+from ha_report.diagnosis.advice import set_timeout, system, units
 from ha_report.diagnosis.investigation.before import job_before
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
@@ -250,16 +250,14 @@ def slow_stop(case: UnitInquiry) -> Fault | None:
     theirs_s = sum(int(number) * _SECONDS[unit] for number, unit in re.findall(_SPAN, shown.value))
     if own_s is None or 0 < theirs_s < own_s or case.said(r"^Stopped |timed out"):
         return None
-    words = {"own": str(own_s), "theirs": shown.value, "resource": inquiry.resource}
+    words = {"own": str(own_s), "theirs": shown.value}
     title = Phrase("it did not exit within {own} s, and systemd kills it only after TimeoutStopSec={theirs}", **words)
     why = inquiry.fact(Phrase("The cluster gave up before systemd did."), said[1].source, shown.source)
     setting = case.suspect("ExecStop", "KillSignal", "KillMode", "TimeoutStopSec", "TimeoutSec")
-    step = Phrase(
-        "If it needs that time, raise the stop timeout of {resource} above {theirs}. Otherwise have systemd kill it sooner.",
-        **words,
-    )
+    longer = set_timeout(inquiry.incident, resource.id, "stop", None, max(round(theirs_s), 2 * own_s) + _LAST_RESORT_S)
+    step = Phrase("Otherwise have systemd kill it sooner.")
     sooner = case.override(f"TimeoutStopSec={max(own_s - _LAST_RESORT_S, own_s // 2, 1)}")
-    fix = case.undo(setting) if setting and not setting.name.startswith("Timeout") else (step, *sooner)
+    fix = case.undo(setting) if setting and not setting.name.startswith("Timeout") else (*longer, step, *sooner)
     return case.fault(
         Bearing.PROVED, title, setting or case.unit.get("TimeoutStopSec", "TimeoutSec"), fix, [why], OF_RUN
     )
