@@ -11,7 +11,7 @@ from tests.conftest import ROOT
 
 # The end of the first finding's title, and words of its first step.
 CAUSES = {
-    "binlog-owner": ("files in /var/lib/beanstalkd belong to root instead of beanstalkd", "Give these entries to"),
+    "binlog-owner": ("files in /var/lib/beanstalkd belong to root instead of beanstalkd", "the owner of these files"),
     "full-spool-hung-stop": ("as the file system of /var/spool/shop/journal was full", "/var/spool/shop"),
     "logrotate-signal": ("each failure came just after the scheduled job logrotate ran", "/etc/logrotate.d/shop"),
     "maintenance-forgotten": ("the cluster is in maintenance and monitors nothing", "turn off maintenance mode"),

@@ -79,7 +79,7 @@ def _add_bans_from_nodes(incident: Incident, failures: list[Failure], names: set
         node for node in nodes if node not in restarts and (node in recorded or _is_banned(incident, names, node))
     ]
     if lifted := [node for node in nodes if node not in (*restarts, *banned)]:
-        aftermath.sentences.append(Phrase("It was banned from {nodes}, but no longer is.", nodes=listed(lifted)))
+        aftermath.sentences.append(Phrase("Its ban from {nodes} has since been lifted.", nodes=listed(lifted)))
     expiry = failure_timeout_of(incident, failures[0].resource)
     if banned:
         aftermath.sentences.append(

@@ -71,7 +71,7 @@ def job_before(incident: Incident, trouble: Trouble) -> Hypothesis | None:
         sentence = Phrase("The scheduled job {job} ran on {node} just before. That may be a coincidence.", **words)
         return Hypothesis(Basis.COINCIDENCE, "possible", "", parts=(Part(Aspect.OPEN, sentence, proof),))
     sentence = Phrase(
-        "The scheduled job {job} ran on {node} seconds before each of {count} failures. Only the times link the two.",
+        "The scheduled job {job} ran on {node} seconds before each of {count} failures. Only the timing suggests a connection.",
         **words,
     )
     step = Phrase(

@@ -108,7 +108,7 @@ def foreign_entries(inquiry: Inquiry) -> Fault | None:
                 count=sum(each.number for each in rows if (each.folder, each.owner) == (row.folder, row.owner)),
                 **words,
             )
-            step = Phrase("Give these entries to {account} on {node}:", **words)
+            step = Phrase("Make {account} the owner of these files on {node}:", **words)
             parts, fix = [inquiry.fact(fact, row.source)], (step, repairs.GIVE_ALL_TO.given(**words))
             if unlike := _other_uid(inquiry, account, row.folder):
                 return Fault(

@@ -166,7 +166,7 @@ def _firewall(inquiry: Inquiry, word: str) -> Fault | None:
     else:
         return None
     fix = inquiry.here(
-        Phrase("Give {node} the firewall rules of {peer}. List them:", **words), networking.NFTABLES_RULES
+        Phrase("Copy the firewall rules of {peer} to {node}. List them:", **words), networking.NFTABLES_RULES
     )
     differs = inquiry.difference(sentence, rule.source, *(row.source for row in accepts[:1]))
     return Fault(Bearing.NEARBY, rule.name, "", (differs,), fix, kind="firewall")

@@ -162,7 +162,7 @@ def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[Tie]) ->
             Phrase("{name}, which must run first, is stopped", name=name),
             Phrase.joined(
                 [
-                    Phrase("{name} was stopped by hand: {why}.", name=name, why=setting.why),
+                    Phrase("{name} is disabled: {why}.", name=name, why=setting.why),
                     *(
                         Phrase(
                             "The constraint {constraint} keeps {resource} from starting without it.",

@@ -135,10 +135,12 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
         ),
         remedy=(*steps, *(card.remedy if card else ())),
         verify=(
-            Phrase("The node must be online again, and fencing must work before this happens again:"),
+            Phrase("Check that the node is online again, and that fencing works:"),
             watch(incident),
         ),
-        references=('corosync: "Failed to receive the leave message" means that the node did not say that it leaves',),
+        references=(
+            'corosync: "Failed to receive the leave message" means that the node disappeared without shutting down',
+        ),
         parts=(
             *(Part(Aspect.CAUSE, sentence) for sentence in _signs(incident, departure, None if end or own else last)),
             *(_before_fencing(incident, end, fence) if end and not own and _is_silent(departure, end) else ()),
