@@ -139,7 +139,7 @@ class Manifest:
         """Return a sentence for each slow node on which items were skipped that no report needs."""
         names = {node.name: [item.name for item in node.items if item.is_spared] for node in self.nodes}
         return [
-            f"{node}: skipped {some_of(names[node])}, as the node is slow; no report needs that, and --retry adds it"
+            f"{node}: skipped {some_of(names[node])}, as the node is slow; a report rarely needs that, and --retry adds it"
             for node in names
             if names[node]
         ]
