@@ -33,6 +33,8 @@ ADMINS_PATH = os.pathsep.join([os.environ.get("PATH", os.defpath), "/usr/sbin", 
 ALL_CASES = bool(os.environ.get("HA_REPORT_ALL_CASES"))
 
 # The tests start the program hundreds of times: it is compiled once, as an installed one is.
+os.environ["COLUMNS"] = ""  # readline sets it for the workers, and the program obeys it in a pipe, too
+del os.environ["COLUMNS"]
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 sys.dont_write_bytecode = False
 

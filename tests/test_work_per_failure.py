@@ -18,7 +18,7 @@ from tests.incident.test_failed_operations import BASE, SYSLOG
 from tests.rules.incidents import incident_of
 
 OURS = tuple(f"{Path(__file__).parents[1] / name}/" for name in ("ha_report", "parsers", "reports"))
-LESS_WHEN_SMALL = ("clock_of", "merge_bars", "merge_marks")
+LESS_WHEN_SMALL = ("clock_of", "last_lines", "merge_bars", "merge_marks")
 READING = ("/parsers/logs/", "/knowledge/", "/return_codes.py")  # equal messages are parsed once
 BAN_AND_SHUTDOWN = (
     "00:00+00:00 red pacemaker-controld[950]:  notice: Result of start operation for web on red: error",

@@ -74,4 +74,4 @@ def test_each_form_of_command_works_and_the_fault_is_gone(shell, tmp_path):
         )
         wrong |= {command: wrong.get(command, "it is still advised") for command in commands if command in left}
     assert len(tried) > 5
-    assert wrong == {}
+    assert wrong == {}, "\n".join(f"{command}\n{said}" for command, said in wrong.items())

@@ -64,7 +64,7 @@ def test_cause_remedy_verification_and_proof_stand_in_the_first_screen(browser, 
     screen(browser, 1400, 900)
     browser.get(pages["demo nic"])
     cards = found(browser, "#verdict .card")
-    assert [card.text.split()[0].lower() for card in cards] == ["cause", "remedy", "proof"]
+    assert [card.text.split()[0].lower() for card in cards] == ["cause", "to", "proof"]  # "To fix the cause"
     wanted = [cards[0], found(browser, ".remedy .command")[0], found(browser, ".evidence mark")[0]]
     assert max(element.rect["y"] + element.rect["height"] for element in wanted) < 900
 

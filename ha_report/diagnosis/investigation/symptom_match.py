@@ -17,6 +17,7 @@ from ha_report.translation import Phrase
 SEARCHED = 2048  # characters of a message: longer than a stack trace; only a crafted line is longer
 # An error of the shell begins with the script that it runs: an OCF agent, or one of haresources or init.d.
 _SHELL_ERROR = when_used(r"/(?:resource\.d/+(?:[\w.-]+/+)?|init\.d/+)([\w.-]+): (?:line )?\d+: ")
+_ANY_FAILURE = when_used(r"(?i)\W*(?:(?:operation )?timed? ?out|(?:operation|authentication) failed)\W*")
 _WILDCARD = when_used(r"[*?]|\[.*\]")
 _SHORTEST_MATCH = 10  # characters: if the agent is not known, less can be the words of any program
 _STEM = when_used(r"[A-Za-z]+")
@@ -115,7 +116,7 @@ def _can_be_of(row: Symptom, match: re.Match[str], resource: str | None) -> bool
 
 
 def _is_of_any_program(match: re.Match[str]) -> bool:
-    return is_general(match[0]) and not any(match.groupdict().values())
+    return bool(is_general(match[0]) or _ANY_FAILURE.fullmatch(match[0])) and not any(match.groupdict().values())
 
 
 @cached_by_site()
