@@ -41,10 +41,11 @@ def form_of(command):
 
 
 def made_valid(path):
-    """Give each element the id that Pacemaker requires."""
+    """Give each element the id that Pacemaker requires, and drop the comments, on which crm crashes."""
     numbers = iter(range(10_000))
     tags = r"<(nvpair|instance_attributes|meta_attributes|transient_attributes|utilization|lrm)\b(?! id=)"
     text = re.sub(tags, lambda tag: f'{tag[0]} id="id{next(numbers)}"', path.read_text())
+    text = re.sub(r"<!--.*?-->", "", text)
     path.write_text(text.replace("<cib ", '<cib admin_epoch="0" num_updates="0" crm_feature_set="3.16.1" '))
 
 
