@@ -156,4 +156,4 @@ def test_the_formatter_has_no_complaint_about_a_manual_page(products, tmp_path):
     for page in pages:
         run("gunzip", page)
         text = run("groff", "-man", "-Tutf8", "-ww", page.with_suffix(""))
-        assert "warning:" not in text, page
+        assert "warning" not in " ".join(text.split()).replace("1 warning, 2 critical", ""), page  # of --format nagios
