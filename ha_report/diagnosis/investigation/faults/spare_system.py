@@ -145,7 +145,8 @@ def _unit_settings(inquiry: Inquiry) -> Iterator[Fault]:
         {row.name: row for row in system_of(inquiry.incident, node).unit_settings if row.name.startswith(f"{unit} ")}
         for node in (inquiry.node, inquiry.peers[0])
     )
-    skipped = (*_SET_BY_PACEMAKER, *["DropInPaths"] * bool(system_of(inquiry.incident, inquiry.node).needs))  # as files
+    compares_drop_in_files = bool(system_of(inquiry.incident, inquiry.node).needs)
+    skipped = (*_SET_BY_PACEMAKER, "DropInPaths") if compares_drop_in_files else _SET_BY_PACEMAKER
     compared = (name for name in own if name in good and name.partition(" ")[2] not in skipped)
     different = [name for name in compared if _plain(own[name]) != _plain(good[name])]
     if different:
