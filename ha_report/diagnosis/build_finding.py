@@ -2,30 +2,32 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator
+from functools import partial
 
 from ha_report.diagnosis.advice import cleanup, watch
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.advice.resources import CLEAN_UP
+from ha_report.diagnosis.equal_failures import cause_of, first_and_latest
 from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
 from ha_report.diagnosis.impact.consequences import aftermath_of
 from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Status
 from ha_report.incident import troubles
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.finding import Aspect, Finding, Part, Tested
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.present import end_of_failures, is_forgotten, may_still_run
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Evidence
 from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import NO_RESULT, failure_title, where
 from ha_report.incident.operations.failures import failures, lines_of_agent, result_lines
-from ha_report.incident.phrases import listed
-from ha_report.times import utc
+from ha_report.incident.phrases import date_and_clock, listed
+from ha_report.times import microseconds, utc
 from ha_report.translation import Phrase
 
 _MOST_EVIDENCE = 12
@@ -62,17 +64,60 @@ def _is_long_after(before: Failure, after: Failure) -> bool:
 def findings_on(
     incident: Incident,
     failures: list[Failure],
-    conclude: Callable[[list[Failure]], Finding],
+    conclude: partial[Finding],
     following: Callable[[list[Failure]], Iterable[Failure]] = lambda _failures: (),
-) -> Iterator[Finding]:
-    """Yield a finding for each explanation among the failures.
+) -> list[Finding]:
+    """Return a finding for each explanation among the failures.
 
     `conclude` says what the rule sees in failures with the same explanation, and `following` which others followed from them.
     """
+    between = first_and_latest(incident)
+    if all(failure in between for failure in failures):
+        ends = tuple(tuple(dict.fromkeys(end)) for end in zip(*(between[each] for each in failures), strict=True))
+        known, key = _findings_on_ends(incident), (conclude.func, *conclude.keywords.items(), ends)
+        if key not in known:
+            known[key] = [each for end in ends for each in _explained(incident, [*end], conclude, following)]
+        if len(known[key]) == len(ends) and len({(each.confidence, cause_of(each)) for each in known[key]}) == 1:
+            return [_draft(incident, failures, _as_before(incident, failures, known[key][0]), following(failures))]
+    return list(_explained(incident, failures, conclude, following))
+
+
+@per_incident
+def _findings_on_ends(_incident: Incident) -> dict[Hashable, list[Finding]]:
+    """Return where the findings of each rule on the first and the latest of equal failures are kept."""
+    return {}
+
+
+def _as_before(incident: Incident, failures: list[Failure], first: Finding) -> Finding:
+    """Return the claim on failures that were only compared.  It has no words of the first, but counts as a recurrence."""
+    clause = Phrase(
+        "its result and messages are the same as at {time}",
+        time=date_and_clock(first.time and microseconds(first.time)),
+    )
+    chosen = (each for each in first.claim.tested if each.is_chosen)
+    tested = (Tested(Basis.COMPARED.value, Status.INFERRED.name, clause, is_chosen=True), *chosen)
+    return Finding(
+        severity=first.severity,
+        confidence=first.confidence,
+        title=failure_title(failures, clause),
+        remedy=_still_needed(incident, failures, clean_up(incident, failures)),
+        symptom=first.symptom,
+        claim=first.claim._replace(tested=tested, over_us=end_of_failures(incident, failures)),
+        parts=tuple(Part(part.aspect, "", words=part.words) for part in first.parts if part.words),
+    )
+
+
+def _explained(
+    incident: Incident,
+    failures: list[Failure],
+    conclude: Callable[[list[Failure]], Finding],
+    following: Callable[[list[Failure]], Iterable[Failure]],
+) -> Iterator[Finding]:
     draft = _draft(incident, failures, conclude(failures), following(failures))
     explanations = [explain(incident, troubles.of_failure(incident, each), hypothesis_of(draft)) for each in failures]
     for alike in _grouped(explanations):
-        same = [failure for failure in failures if any(each.trouble.failure is failure for each in alike)]
+        members = {each.trouble.failure for each in alike}
+        same = [failure for failure in failures if failure in members]
         own = draft if same == failures else _draft(incident, same, conclude(same), following(same))
         best = min(alike, key=lambda each: (each.cause.basis is not Basis.FAULT, each.known is None, each.cause.status))
         if len(failures) > 1:

@@ -6,11 +6,12 @@ from datetime import timedelta
 
 from ha_report.diagnosis.advice import CLEAN_UP
 from ha_report.diagnosis.build_finding import LONGEST_PAUSE_US, cleanups
+from ha_report.diagnosis.equal_failures import cause_of
 from ha_report.diagnosis.graph import Claims, Edge, Relation
+from ha_report.diagnosis.investigation.hypothesis import Basis
 from ha_report.diagnosis.subjects import failures_of_each
 from ha_report.incident.finding import Aspect, Finding, Part, Topic
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.message_form import shape_of
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import date_and_clock, listed
@@ -42,17 +43,16 @@ def _failures_again(incident: Incident, claims: Claims) -> Iterator[Merged]:
     for *earlier, latest in groups.values():
         if earlier:
             every = list(dict.fromkeys(failure for number in (*earlier, latest) for failure in failed[number]))
-            finding = _with_earlier(incident, claims[latest], claims[earlier[0]], every)
+            finding = _with_earlier(incident, claims[latest], [claims[number] for number in earlier], every)
             yield finding, [Edge(latest, Relation.RECURS, number) for number in earlier]
 
 
 def _fault_of(finding: Finding, failed: Sequence[Failure]) -> tuple[object, ...]:
-    said = next((shape_of(part.words) for part in finding.parts if part.words), None)
     results = frozenset((failure.operation, failure.rc) for failure in failed)
-    return finding.rule, finding.resource, finding.symptom, finding.claim.faulty, said, results
+    return finding.rule, finding.resource, cause_of(finding), results
 
 
-def _with_earlier(incident: Incident, latest: Finding, first: Finding, every: Sequence[Failure]) -> Finding:
+def _with_earlier(incident: Incident, latest: Finding, earlier: Sequence[Finding], every: Sequence[Failure]) -> Finding:
     """Return a claim with the count of all its failures, and the clean-ups that the earlier ones still need."""
     own = [failure for failure in every if failure.resource == every[-1].resource]
     times = [microseconds(each.time) for failure in own for each in failure.operations if each.time]
@@ -63,12 +63,15 @@ def _with_earlier(incident: Incident, latest: Finding, first: Finding, every: Se
         time=date_and_clock(min(times, default=None)),
         end=date_and_clock(max(times, default=None)),
     )
+    if any(tested.basis == Basis.COMPARED.value for each in earlier for tested in each.claim.tested):
+        compared = Phrase("The first and the latest were investigated; the others have the same result and messages.")
+        sentence = Phrase.joined([sentence, compared])
     remedy = list(latest.remedy)
     if CLEAN_UP in remedy:
         place = remedy.index(CLEAN_UP) + 1
         remedy[place:place] = [command for command in cleanups(incident, own) if command not in remedy]
     return latest._replace(
-        parts=(*latest.parts, Part(Aspect.IMPACT, sentence, first.evidence[:1])), remedy=tuple(remedy)
+        parts=(*latest.parts, Part(Aspect.IMPACT, sentence, earlier[0].evidence[:1])), remedy=tuple(remedy)
     )
 
 

@@ -39,6 +39,7 @@ class Basis(Enum):
     FAULT = "fault"  # in the facts of a node
     EARLIER = "earlier"  # the cause of the trouble before it
     COINCIDENCE = "coincidence"  # something that happened at that time
+    COMPARED = "compared"  # that of an earlier and a later trouble with the same messages
     LEAD = "lead"  # a line of unknown meaning
 
 

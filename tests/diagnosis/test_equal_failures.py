@@ -1,0 +1,66 @@
+"""Of many failures with the same message, the first and the latest are explained and the rest is compared."""
+
+from datetime import timedelta
+
+import pytest
+
+from benchmarks.growing import Cluster
+from ha_report.diagnosis import equal_failures
+from ha_report.diagnosis.engine import diagnosis_of
+from tests.rules.incidents import incident_of
+
+DAY = timedelta(days=1)
+COMPARED = " The first and the latest were investigated; the others have the same result and messages."
+KILLED = "Out of memory: Killed process 4711 (r_0) total-vm:912044kB, anon-rss:801220kB"
+
+
+def diagnosis_after(folder, times, lines=None):
+    """Let a resource fail once a day; `lines` has for some days what a program logs just before."""
+    cluster = Cluster(folder)
+    for day in range(times):
+        if lines and day in lines:
+            cluster.log("node01", *lines[day], after_ms=DAY // timedelta(milliseconds=1) - 2000)
+        cluster.fail(1, DAY)
+    cluster.write()
+    with incident_of(folder) as incident:
+        return diagnosis_of(incident)
+
+
+def compared_days(diagnosis):
+    claims = (each for each in diagnosis.claims if any(tested.basis == "compared" for tested in each.claim.tested))
+    return sorted(each.time.day - 2 for each in claims)
+
+
+def test_the_failures_in_between_are_only_compared_and_the_finding_says_so(tmp_path):
+    diagnosis = diagnosis_after(tmp_path, 9)
+    assert compared_days(diagnosis) == [1, 2, 3, 4, 5, 6, 7]
+    [finding] = diagnosis.findings
+    assert "failed this way 9 times" in finding.cause
+    assert COMPARED in finding.cause
+
+
+def test_the_finding_is_the_same_as_if_each_had_been_explained(tmp_path, monkeypatch):
+    [quick] = diagnosis_after(tmp_path / "quick", 9).findings
+    monkeypatch.setattr(equal_failures, "FEW", 9)
+    [thorough] = diagnosis_after(tmp_path / "thorough", 9).findings
+    assert quick._replace(cause=quick.cause.replace(COMPARED, ""), parts=()) == thorough._replace(parts=())
+
+
+def test_a_few_are_each_explained(tmp_path):
+    diagnosis = diagnosis_after(tmp_path, equal_failures.FEW)
+    assert compared_days(diagnosis) == []
+    assert COMPARED not in diagnosis.findings[0].cause
+
+
+def test_one_with_a_message_of_the_kernel_is_explained_by_itself(tmp_path):
+    diagnosis = diagnosis_after(tmp_path, 9, {4: ("kernel", KILLED)})
+    assert compared_days(diagnosis) == [1, 2, 3, 5, 6, 7]
+    assert any("memory" in finding.title and finding.time.day == 6 for finding in diagnosis.findings)
+
+
+@pytest.mark.parametrize("day", [0, 8])
+def test_all_are_explained_if_the_first_and_the_latest_have_different_causes(tmp_path, day):
+    diagnosis = diagnosis_after(
+        tmp_path, 9, {day: ("r_0[77]", "FATAL: cannot write /srv/r_0/state: Read-only file system")}
+    )
+    assert compared_days(diagnosis) == []
