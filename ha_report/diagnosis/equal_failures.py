@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable
 
+from ha_report.diagnosis.investigation.hypothesis import Basis
 from ha_report.incident.event_lookups import OF_MACHINE, between
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident, per_incident
@@ -28,12 +29,10 @@ def first_and_latest(incident: Incident) -> dict[Failure, tuple[Failure, Failure
 
 
 def cause_of(finding: Finding) -> tuple[str | None, ...]:
-    """Return what is equal in the findings on failures with the same cause."""
-    return (
-        finding.symptom,
-        finding.claim.faulty,
-        next((shape_of(part.words) for part in finding.parts if part.words), None),
-    )
+    """Return what is equal in the findings on failures with the same cause; a rule's title names that after the place."""
+    of_rule = (each.clause for each in finding.claim.tested if each.is_chosen and each.basis == Basis.RULE.value)
+    said = next((part.words for part in finding.parts if part.words), "")
+    return finding.symptom, finding.claim.faulty, shape_of(next(of_rule, "").partition(": ")[2]), shape_of(said)
 
 
 def _many(candidates: Iterable[Failure], key: Callable[[Failure], Hashable]) -> list[list[Failure]]:

@@ -55,7 +55,7 @@ def test_a_few_are_each_explained(tmp_path):
 def test_one_with_a_message_of_the_kernel_is_explained_by_itself(tmp_path):
     diagnosis = diagnosis_after(tmp_path, 9, {4: ("kernel", KILLED)})
     assert compared_days(diagnosis) == [1, 2, 3, 5, 6, 7]
-    assert any("memory" in finding.title and finding.time.day == 6 for finding in diagnosis.findings)
+    assert {(finding.time.day, "memory" in finding.title) for finding in diagnosis.findings} == {(6, True), (10, False)}
 
 
 @pytest.mark.parametrize("day", [0, 8])

@@ -13,6 +13,7 @@ from ha_report.times import SECOND, instant
 
 DAY_S = 86400
 _HEAD = 80  # characters
+_DATE_LENGTH = 16  # characters that hold the date of a system log, also after the day of the week
 _CLOCK = when_used(r"(?<![\d:])(\d{1,2}):(\d\d):(\d\d)(?![\d:])")
 _EPOCH = when_used(r"\[?(1\d{9})(?:\.\d+)?[\]: ]")
 _TIME_OF_DAY = when_used(r"(?<!\d)\d\d:\d\d:\d\d(?!\d)")
@@ -44,6 +45,19 @@ def stamp_of(text: str) -> Stamp | None:
     month = _MONTHS.get(name, 0) if name else int(date["month"]) if date else 0
     day = int(date["day"] or date["day_2"] or date["day_3"]) if date else 0
     return Stamp(int(found[1]) * 3600 + int(found[2]) * 60 + int(found[3]), (month, day) if month else None)
+
+
+def are_days_apart(one: str, other: str) -> bool:
+    """Say whether two lines with nearly the same time of day have dates that differ, as those of a nightly job do."""
+    if one[:_DATE_LENGTH] == other[:_DATE_LENGTH]:
+        return False
+    both = stamp_of(one), stamp_of(other)
+    stamps = sorted((stamp.second, stamp.day) for stamp in both if stamp and stamp.day)
+    if len(stamps) < len(both):
+        return False
+    (early_s, morning), (late_s, (month, day)) = stamps
+    has_midnight_between = late_s - early_s > DAY_S // 2
+    return morning not in (((month, day + 1), (month % 12 + 1, 1)) if has_midnight_between else ((month, day),))
 
 
 def stamps_of(incident: Incident, trouble: Trouble) -> list[Stamp]:

@@ -12,7 +12,7 @@ from itertools import groupby
 
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.quotes import NEARBY_LINES
-from ha_report.incident.lines.stamps import DAY_S, clock_of
+from ha_report.incident.lines.stamps import DAY_S, are_days_apart, clock_of
 from ha_report.incident.model import Event, Evidence, InputFile, Source
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.node_system import denials_near
@@ -53,7 +53,8 @@ def _lines_in(incident: Incident, event: Event, seconds: range) -> Iterator[tupl
     anchor = Source(event.file, event.line)
     if incident.quotes.only_from_the_beginning(anchor.file, [_stretch(anchor)]):
         _read_ahead(incident)
-    if (known := clock_of(incident.quotes.evidence(anchor).text)) is None:
+    text = incident.quotes.evidence(anchor).text
+    if (known := clock_of(text)) is None:
         return
     own = (event.time_us or 0) // SECOND
     reached = range(min(own, seconds.start), max(own + 1, seconds.stop))
@@ -65,7 +66,7 @@ def _lines_in(incident: Incident, event: Event, seconds: range) -> Iterator[tupl
     for line in incident.quotes.around(
         anchor, NEARBY_LINES, NEARBY_LINES, lambda line: (second_of(line) or own) in reached
     ):
-        if (second := second_of(line)) is not None and second in seconds:
+        if (second := second_of(line)) is not None and second in seconds and not are_days_apart(text, line.text):
             yield line, second * SECOND
 
 
@@ -117,14 +118,16 @@ def _is_mixed(file: InputFile) -> bool:
 
 
 def _near(incident: Incident, anchor: Source, pattern: re.Pattern[str]) -> Iterator[Evidence]:
-    """Yield the matching lines around `anchor` with nearly the same time of day."""
+    """Yield the matching lines around `anchor` from nearly the same time."""
     quotes = incident.quotes
     if quotes.only_from_the_beginning(anchor.file, [_stretch(anchor)]):
         _read_ahead(incident)
-    begin = clock_of(quotes.evidence(anchor).text)
+    text = quotes.evidence(anchor).text
+    begin = clock_of(text)
     for line in quotes.matching(anchor, NEARBY_LINES, pattern):
         now = clock_of(line.text)
-        if begin is not None and now is not None and min(abs(now - begin), DAY_S - abs(now - begin)) <= _SECONDS:
+        is_near = begin is not None and now is not None and min(abs(now - begin), DAY_S - abs(now - begin)) <= _SECONDS
+        if is_near and not are_days_apart(text, line.text):
             yield line
 
 
