@@ -25,7 +25,7 @@ from statistics import median
 import generate
 from measure import ROOT, Took, as_text, medians_of, peak_mib, seconds
 
-from collectors.redaction.compressed_files import zstd
+from ha_report.files.zstandard import zstd
 from ha_report.processes import cores
 from parsers.logs.message_matching import pattern_table
 from parsers.logs.window import ReadWindow, find_section

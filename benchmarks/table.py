@@ -29,8 +29,8 @@ FAST = ("ahocorasick_rs", "hyperscan", "indexed_bzip2", "isal", "lzma_mt", "stri
 PROGRAM = "import sys; sys.modules.update(dict.fromkeys({})); from ha_report.__main__ import main; main()"
 ANCHORS = "from parsers.logs.message_matching import pattern_table; print(b'\\n'.join(pattern_table()[0]).decode())"
 PACK = """
-import shutil, sys
-from ha_report.files.compression import bz2, gzip, lzma, zstd
+import bz2, gzip, lzma, shutil, sys
+from ha_report.files.zstandard import zstd
 packer, options = {
     "gz": (gzip, {"compresslevel": 6}), "zst": (zstd, {}), "xz": (lzma, {"preset": 1}), "bz2": (bz2, {})
 }[sys.argv[2].rpartition(".")[2]]

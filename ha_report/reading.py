@@ -3,12 +3,10 @@
 import os
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
-from dataclasses import replace
 from datetime import tzinfo
 from pathlib import Path
 
 from collectors.archives.limits import Limits
-from collectors.archives.unpack import LIMITS
 from ha_report.diagnosis.chosen_cluster import of_one_cluster
 from ha_report.diagnosis.investigation.row_search import has_error
 from ha_report.errors import NothingToRead, ReversedWindow
@@ -28,8 +26,8 @@ from parsers.logs.parallel import OnRead, ignore_progress
 from parsers.logs.rotated_logs import OUTSIDE_WINDOW
 from parsers.logs.window import MIN_SIZE
 from parsers.read import ReadOptions, read
+from parsers.readers import SYSTEM_READERS
 from parsers.recognise import MANIFEST, NOT_READ
-from parsers.system.formats import SYSTEM_READERS
 from parsers.text.file_head import NESTED_ARCHIVE
 from parsers.text.journal_file import NOT_CONVERTED
 
@@ -41,6 +39,8 @@ _DISPENSABLE = ("/dmesg.txt", "/resolv.conf")
 _REMOVED = f"{NOT_IN_BUNDLE}; the report can do without it"
 _LEFT_FOR_LATER = (BEYOND_LIMIT, NOT_CONVERTED)  # sound input that needs another step: the result is incomplete
 _MOST_UNOPENED = 100  # files and folders that a note names; supportconfig has some 60
+# The name of a manifest, its content, and the files of its bundle by their paths in that.
+_OfBundle = tuple[str, bundle.Manifest, dict[str, InputFile]]
 
 
 @contextmanager
@@ -68,7 +68,7 @@ def read_incident(
     """
     problems: list[str] = []
     with _scratch(sources) as folder:
-        opener = Opener(folder or Path(os.devnull), progress, limits or LIMITS)
+        opener = Opener(folder or Path(os.devnull), progress, limits or Limits())
         opened = list(opener.sources(sources, problems))
         opened += opener.nested(opened) if folder else ()
         alone = sum(not source.inside for source in opened) == 1 and opened[0].root.is_dir()
@@ -81,9 +81,10 @@ def read_incident(
             readings.inputs += _refused(source, alone)
             readings.notes += _unopened(source)
             problems += source.problems
-        problems += _compare_manifests(readings)
+        manifests = list(_manifests(readings))
+        problems += _absent_files(manifests, readings)
         readings.notes += _cut_documents(readings)
-        problems += _changed_files(readings)
+        problems += _changed_files(manifests, readings)
         _mark_cut_statuses(readings)
         problems += _unread(readings.inputs, given={source.given for source in opened if not source.inside})
         silent = [f"{name}: {_UNKNOWN}" for name in _silent_sources(opened, alone, readings.inputs)]
@@ -103,7 +104,7 @@ def _read_window(
 ) -> tuple[Readings, Window]:
     """Return the content of the files and the window, which depends on their period if a time has no date."""
     guess = asked if isinstance(asked, Window) else asked.today()
-    readings = read(named, zone, local_zone(), replace(options, window=guess))
+    readings = read(named, zone, local_zone(), options._replace(window=guess))
     if isinstance(asked, Window) or not asked.depends_on_logs:
         return readings, guess
     window = asked.for_logs(period_of(readings.inputs, []), zone_of(readings))
@@ -112,7 +113,7 @@ def _read_window(
     is_partial = any(entry.bytes >= MIN_SIZE or entry.skipped == OUTSIDE_WINDOW for entry in readings.inputs)
     if window != guess and is_partial:
         scratch = options.scratch and options.scratch.with_name("texts-of-window")
-        readings = read(named, zone, local_zone(), replace(options, window=window, scratch=scratch))
+        readings = read(named, zone, local_zone(), options._replace(window=window, scratch=scratch))
     return readings, window
 
 
@@ -197,8 +198,7 @@ def _mark_cut_statuses(readings: Readings) -> None:
         snapshot.is_cut_off |= snapshot.file in cut and snapshot.format == "crm_mon-text"
 
 
-def _manifests(readings: Readings) -> Iterator[tuple[str, bundle.Manifest, dict[str, InputFile]]]:
-    """Yield the name of each manifest, its content, and the files of its bundle by their paths in that."""
+def _manifests(readings: Readings) -> Iterator[_OfBundle]:
     for file in [entry.path for entry in readings.inputs if entry.format == MANIFEST]:
         folder = file.removesuffix(bundle.MANIFEST)
         present = {entry.path.removeprefix(folder): entry for entry in readings.inputs if entry.path.startswith(folder)}
@@ -206,9 +206,9 @@ def _manifests(readings: Readings) -> Iterator[tuple[str, bundle.Manifest, dict[
             yield file, bundle.load(readings.paths[file].parent), present
 
 
-def _compare_manifests(readings: Readings) -> Iterator[str]:
+def _absent_files(manifests: list[_OfBundle], readings: Readings) -> Iterator[str]:
     """Add the files that a manifest lists and its bundle lacks to the inputs, and yield a line for each such bundle."""
-    for file, manifest, present in _manifests(readings):
+    for file, manifest, present in manifests:
         absent = manifest.absent(present) if len(present) > 1 else []  # else it was given by itself
         needed = dict.fromkeys(name for name in absent if not name.endswith(_DISPENSABLE))
         readings.inputs += [
@@ -221,9 +221,9 @@ def _compare_manifests(readings: Readings) -> Iterator[str]:
             yield f"{file} lists files that are not in the bundle: {some_of([*needed])}"
 
 
-def _changed_files(readings: Readings) -> Iterator[str]:
+def _changed_files(manifests: list[_OfBundle], readings: Readings) -> Iterator[str]:
     """Note the files that differ from their manifest; yield a line on the shorter ones, which may lack something."""
-    for file, manifest, present in _manifests(readings):
+    for file, manifest, present in manifests:
         shorter, edited = manifest.changed(readings.paths[file].parent, present)
         for name in shorter:
             present[name].is_cut_off |= present[name].format not in ("cib", "crm_mon-xml")

@@ -1,4 +1,9 @@
-"""Opens the sources that a user names: keeps what pipes bring, joins split archives, and unpacks archives."""
+"""Opens the sources that a user names: keeps what pipes bring, joins split archives, and unpacks archives.
+
+The modules for archives are imported where one is met: they load tarfile and zipfile.
+"""
+
+from __future__ import annotations
 
 import errno
 import os
@@ -9,23 +14,25 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import BinaryIO
+from typing import TYPE_CHECKING, BinaryIO, NamedTuple
 
 from collectors.archives.limits import Limits
-from collectors.archives.safe_members import Unpacked
-from collectors.archives.split_parts import Parts, join, parts_of
-from collectors.archives.unpack import HEAD_BYTES, is_archive, unpack
 from ha_report.errors import UserError
 from ha_report.files.bundle import some_of
 from ha_report.files.compression import compression_of
 from ha_report.incident.model import InputFile
 from parsers.bundles import MemberChoice, files_of
 
+if TYPE_CHECKING:
+    from collectors.archives.safe_members import Unpacked
+    from collectors.archives.split_parts import Parts
+
 MOST_NESTED = 100  # archives inside the sources that are unpacked
 DEEPEST_NESTED = 3  # of them, inside one another
 STDIN = "-"  # the source that is standard input
 BEYOND_LIMIT = "an archive that is not unpacked"
 _BLOCK = 512  # bytes of a tar's header
+_FIRST_PARTS = ("00", "01", "aa")  # how their names end
 
 
 @dataclass
@@ -42,8 +49,7 @@ class Opened:
     cut: str | None = None  # the file in which a damaged archive ends
 
 
-@dataclass(frozen=True)
-class Opener:
+class Opener(NamedTuple):
     """Opens sources; what it writes is in `scratch`."""
 
     scratch: Path
@@ -57,11 +63,11 @@ class Opener:
         for number, source in enumerate(sources):
             try:
                 if Path(source) not in later:
-                    yield self._source(source, split.get(source), self.scratch / str(number))
+                    yield self._open(source, split.get(source), self.scratch / str(number))
             except OSError as problem:
                 problems.append(f"{shown(source)}: {_words(problem)}")
 
-    def _source(self, source: str, parts: Parts | None, into: Path) -> Opened:
+    def _open(self, source: str, parts: Parts | None, into: Path) -> Opened:
         path, given = Path(source), shown(source)
         if source == STDIN or path.is_fifo():
             self.progress(f"Reading {given}")
@@ -97,11 +103,11 @@ class Opener:
 
     def _archive(self, given: str, files: Path | Parts, into: Path) -> Opened:
         """Unpack what is worth reading of an archive."""
-        path = _joined(given, files, into.with_suffix(".joined")) if isinstance(files, Parts) else files
+        path = files if isinstance(files, Path) else _joined(given, files, into.with_suffix(".joined"))
         archive, unopened = _chosen(path, into, self.limits)
         refused = [InputFile(member.name, skipped=f"left in the archive: {member.why}") for member in archive.refused]
         problems = [f"{given}: {archive.damage}"] if archive.damage else []
-        if isinstance(files, Parts) and files.after_gap:
+        if not isinstance(files, Path) and files.after_gap:
             problems.append(
                 f"{given}: the part after {files.paths[-1].name} is missing, so the later ones are not read"
             )
@@ -111,6 +117,8 @@ class Opener:
 
 def _chosen(path: Path, into: Path, limits: Limits) -> tuple[Unpacked, Counter[str]]:
     """Unpack the members that the layout does not show as unrelated, and count the others."""
+    from collectors.archives.unpack import unpack  # noqa: PLC0415
+
     choice = MemberChoice()
     archive = unpack(path, into, limits, choice.wants)
     if not choice.was_right(into):
@@ -145,17 +153,24 @@ def _archives_in(holder: Opened) -> Iterator[tuple[str, Path | Parts]]:
             for path in (*parts.paths[1:], *parts.after_gap):
                 holder.archives[str(path.relative_to(holder.root))] = f"a part of {file.path.name}"
             yield file.name, parts
-        elif _may_be_archive(file.path):
-            yield file.name, file.path
+            continue
+        with suppress(OSError):  # it is named when it is read
+            if _is_archive(file.path):
+                yield file.name, file.path
 
 
 def _parts(path: Path) -> Parts | None:
-    with suppress(OSError):  # what cannot be read is named when it is opened
-        return parts_of(path)
+    if path.name.endswith(_FIRST_PARTS):
+        from collectors.archives.split_parts import parts_of  # noqa: PLC0415
+
+        with suppress(OSError):  # what cannot be read is named when it is opened
+            return parts_of(path)
     return None
 
 
 def _joined(given: str, parts: Parts, into: Path) -> Path:
+    from collectors.archives.split_parts import join  # noqa: PLC0415
+
     try:
         return join(parts, into)
     except OSError as problem:
@@ -176,16 +191,6 @@ def needs_scratch(source: str) -> bool:
         return source == STDIN or path.is_fifo() or (path.is_file() and _is_archive(path))
     except OSError:
         return False  # it cannot be read, which is said of it later
-
-
-def _may_be_archive(path: Path) -> bool:
-    try:
-        with path.open("rb") as file:
-            head = file.read(_BLOCK)
-            may_be = compression_of(head) is not None or head[257:262] == b"ustar" or head.startswith(b"PK\x03\x04")
-            return may_be and _begins_archive(head, file)
-    except OSError:
-        return False
 
 
 def _kept(source: str, into: Path) -> Path:
@@ -210,12 +215,11 @@ def _piped(source: str) -> BinaryIO:
 def _is_archive(path: Path) -> bool:
     with path.open("rb") as file:
         head = file.read(_BLOCK)
-        # The header of a tar is filled up with zeros, which text has none of.
-        return (compression_of(head) is not None or b"\0" in head) and _begins_archive(head, file)
+        if compression_of(head) is None and b"\0" not in head:  # the headers of tar and zip have zeros, text has none
+            return False
+        from collectors.archives.unpack import HEAD_BYTES, is_archive  # noqa: PLC0415
 
-
-def _begins_archive(head: bytes, file: BinaryIO) -> bool:
-    return is_archive(head + file.read(HEAD_BYTES - len(head)))
+        return is_archive(head + file.read(HEAD_BYTES - len(head)))
 
 
 def _words(problem: OSError) -> str:

@@ -15,8 +15,9 @@ from parsers.logs.clock import SECOND
 from parsers.logs.gathering import answers_among
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.year_and_zone import Clues
-from parsers.membership import cluster_conf
+from parsers.readers import SYSTEM_READERS, TITLE, system_format
 from parsers.recognise import (
+    CLUSTER_CONF,
     MANIFEST,
     OWN_FILES,
     formats_in,
@@ -29,7 +30,6 @@ from parsers.recognise import (
     xml_format,
 )
 from parsers.status.recognise import looks_like
-from parsers.system.formats import SYSTEM_READERS, TITLE, system_format
 from parsers.text import journal_file
 from parsers.text.dates import end_of_journal, latest_date, utc_offset
 from parsers.text.file_head import BINARY, read_head
@@ -44,7 +44,7 @@ _LINE = when_used(r"(?:(?<=^not read to its end: line )|(?<=the rest begins on l
 _ABOUT_ITS_HOST = {"ip-addr", "ip-route", "ip-neigh", "ifconfig", "ping", "date", "versions"}  # formats
 
 
-@dataclass
+@dataclass(eq=False)
 class BundleFile:
     """A file that is being read, and what is known of it so far."""
 
@@ -75,8 +75,13 @@ class BundleFile:
     @property
     def has_viewer_times(self) -> bool:
         """Whether the times of its lines are in the zone of a log viewer, or in the journal's UTC."""
-        text = self.restored
-        return text is not None and (text.export.has_viewer_times or any("journal-" in form for form in text.forms))
+        return self.restored is not None and (self.restored.export.has_viewer_times or bool(self.journal_form))
+
+    @property
+    def journal_form(self) -> str | None:
+        """The output format of journalctl from which its text was restored, if it was."""
+        forms = self.restored.forms if self.restored else ()
+        return next((form for form in forms if form.startswith("journal-")), None)
 
     def modified_us(self) -> int:
         """Return when the file was last written, in naive local time; the present if that is unknown."""
@@ -108,22 +113,14 @@ def _read_head(file: BundleFile, scratch: Path | None) -> str | None:
         text, reason = journal_file.convert(path, scratch)
         if text is None:
             return reason
-        file.found, file.is_journal, file.journal_damage = (
-            file.found._replace(path=text, kind=layouts.LOG),
-            True,
-            reason,
-        )
+        file.found = file.found._replace(path=text, kind=layouts.LOG)
+        file.is_journal, file.journal_damage = True, reason
         file.head = read_head(text)[0].decode("utf-8", "replace")
         return None
     reason = OWN_REPORT if reason is None and is_own_report(head) else reason
-    is_as_written = head.startswith(TITLE)  # the pages and JSON in a service's configuration are not its form
-    if (
-        scratch
-        and head
-        and not is_as_written
-        and reason in (None, BINARY)
-        and (restored := restore(path, head, scratch))
-    ):
+    # The pages and JSON in a service's configuration, which our collector gives a title, are not its form.
+    may_have_form = head and reason in (None, BINARY) and not head.startswith(TITLE)
+    if scratch and may_have_form and (restored := restore(path, head, scratch)):
         file.restored, file.found = restored, file.found._replace(path=restored.path)
         head, reason = read_head(restored.path)
         reason = reason if head else "contains only NUL bytes"
@@ -149,7 +146,7 @@ def _recognise(file: BundleFile) -> None:
     if file.input.format == "html":
         file.input.skipped = HTML
     elif file.input.format is not None:
-        file.has_snapshot = file.input.format != cluster_conf.FORMAT
+        file.has_snapshot = file.input.format != CLUSTER_CONF
     elif is_json(file.head) and formats_in(file.head, (MANIFEST,)):
         file.input.format = MANIFEST  # it quotes the errors of commands, which are no lines of a log
     elif is_json(file.head):
@@ -217,11 +214,8 @@ def drop_answers(file: BundleFile, log: ParsedLog) -> None:
 def name_log_format(file: BundleFile) -> None:
     """Name the format of a file that was read as a log, which it may not be."""
     entry = file.input
-    journal = (
-        next((form for form in file.restored.forms if form.startswith("journal-")), None) if file.restored else None
-    )
-    if journal is not None:
-        entry.format = journal
+    if file.journal_form:
+        entry.format = file.journal_form
     elif file.has_snapshot:
         entry.format = "crm_mon-text" if entry.format in (None, "dated") else f"crm_mon-text, {entry.format}"
     elif entry.format in (None, "dated", "headless") and not entry.events:

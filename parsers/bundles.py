@@ -7,9 +7,9 @@ import os
 import re
 from collections import Counter
 from collections.abc import Collection, Iterator
-from dataclasses import dataclass, field
 from functools import lru_cache
 from pathlib import Path
+from stat import S_ISREG
 from typing import NamedTuple
 
 from parsers.layouts import BY_CONTENT, LAYOUTS, UNRELATED, Layout, layout_of
@@ -85,13 +85,12 @@ def _walk(source: Path) -> Iterator[tuple[str, tuple[Bundle, ...]]]:
 def _found(path: Path, name: str, root: Path | None, seen: dict[tuple[int, int], str]) -> FoundFile:
     """Return a file with its earlier name if it was found before, or the reason if it cannot be opened."""
     try:
-        real = path.resolve(strict=True)
-        if root and path.is_symlink() and root not in real.parents:
+        if root and path.is_symlink() and root not in path.resolve(strict=True).parents:
             return FoundFile(path, name, unreadable="a link that points outside the bundle")
-        if not real.is_file():
+        status = path.stat()
+        if not S_ISREG(status.st_mode):
             return FoundFile(path, name, unreadable="not a regular file")
-        status = real.stat()
-        if not os.access(real, os.R_OK):
+        if not os.access(path, os.R_OK):
             return FoundFile(path, name, unreadable="permission denied")
     except (OSError, RuntimeError) as problem:  # RuntimeError: a link that leads to itself, before Python 3.13
         return FoundFile(path, name, unreadable=getattr(problem, "strerror", None) or "a broken link")
@@ -99,18 +98,18 @@ def _found(path: Path, name: str, root: Path | None, seen: dict[tuple[int, int],
     return FoundFile(path, name, same_as=None if first == name else first)
 
 
-@dataclass
 class MemberChoice:
     """Chooses the members of an archive that are worth unpacking.
 
     A tar archive has no directory, so a layout is guessed from the names so far, and checked afterwards.
     """
 
-    needed: Collection[str] = ()  # unrelated files to which links lead that are not
-    unopened: Counter[str] = field(default_factory=Counter)  # as `files_of` counts them, by paths within the archive
-    _guessed: dict[str, Bundle] = field(default_factory=dict)  # by their folders
-    _used: set[Bundle] = field(default_factory=set)  # those of which something was left
-    _latest: tuple[str, Bundle | None] = ("", None)  # a folder and its bundle: members come folder by folder
+    def __init__(self, needed: Collection[str] = ()) -> None:
+        self.needed = needed  # unrelated files to which links lead that are not
+        self.unopened: Counter[str] = Counter()  # as `files_of` counts them, by paths within the archive
+        self._guessed: dict[str, Bundle] = {}  # by their folders
+        self._used: set[Bundle] = set()  # those of which something was left
+        self._latest: tuple[str, Bundle | None] = ("", None)  # a folder and its bundle: members come folder by folder
 
     def wants(self, path: str) -> bool:
         """Return whether to unpack a member; the path of a folder ends with a slash."""

@@ -5,33 +5,25 @@ lines replace the text before each section, so that line numbers are those of th
 """
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import tzinfo
-from functools import lru_cache
+from functools import lru_cache, partial
 from pathlib import Path
-from typing import NamedTuple
 
 from ha_report.incident.configuration import Configuration, MachineFacts, NetworkFacts, StackFacts, VersionFacts
+from ha_report.incident.incident import FileFacts, Readings
 from ha_report.incident.model import CLUSTER_STOPPED, Evidence, InputFile, Snapshot, Source
 from ha_report.incident.system_facts import SystemFacts
 from ha_report.placement.cluster_model import Moment
-from parsers.configuration import cib_configuration
-from parsers.configuration import text as configuration_text
+from parsers.configuration import cib_tree
 from parsers.layouts import UNRELATED, kind_of_section
 from parsers.logs.log_file import EXAMPLE_LENGTH, EXAMPLES
-from parsers.machine import disks, drbd, firewall, manifest, open_files, processes, sbd, sockets, units
-from parsers.membership import cluster_conf, versions
-from parsers.membership import reader as membership
-from parsers.network import reader as network
-from parsers.pasted_outputs import pasted_outputs
-from parsers.recognise import HEAD, HEADING, has_sections, text_format, xml_format
-from parsers.status import hana
+from parsers.readers import READERS, SYSTEM_READERS, UNITS, WITH_TIMES, pasted_outputs, reader_of
+from parsers.recognise import CLUSTER_CONF, HEAD, HEADING, has_sections, text_format, xml_format
 from parsers.status import text as crm_mon_text
 from parsers.status import xml as crm_mon_xml
 from parsers.status.recognise import looks_like
 from parsers.system import tables
-from parsers.system.formats import SYSTEM_READERS, UNITS
 from parsers.system.local_times import NodeTime
 from parsers.text import xml_tree
 from parsers.text.file_head import read_beginning
@@ -40,51 +32,22 @@ _MOST_EMPTY = 5_000_000  # empty lines before all sections of one file; a real o
 # Characters of a line of crm_mon that are read, as some regexes take quadratic time.  The beginning of a line is enough to
 # show which operation failed.  Lines of configurations are not shortened, since half a value would be a wrong one.
 LONGEST = 8192
+LARGEST = 64 << 20  # bytes that are read; real ones have some kilobytes
 
 Facts = NetworkFacts | Configuration | StackFacts | VersionFacts | MachineFacts | SystemFacts
 
-# By the format that parsers.recognise finds.
-READERS: dict[str, Callable[[Sequence[str], str], Facts]] = {
-    "ip-addr": network.read,
-    "ip-route": network.read,
-    "ip-neigh": network.read,
-    "ifconfig": network.read,
-    "ping": network.read,
-    "crm-configure": configuration_text.read,
-    "pcs-config": configuration_text.read,
-    "corosync.conf": membership.read,
-    "ha.cf": membership.read,
-    "quorum": membership.read,
-    "cfgtool": membership.read,
-    "cl_status": membership.read,
-    "members": membership.read,
-    CLUSTER_STOPPED: membership.read,
-    "versions": versions.read,
-    "sockets": sockets.read,
-    "open-files": open_files.read,
-    "processes": processes.read,
-    "firewall": firewall.read,
-    "disks": disks.read,
-    "sbd-slots": sbd.read_slots,
-    "sbd-settings": sbd.read_settings,
-    "drbd": drbd.read_state,
-    "drbd.conf": drbd.read_conf,
-    units.FORMAT: units.read,
-    "manifest": manifest.read,
-    "hosts": tables.hosts,
-}
-XML_READ = ("cib", "crm_mon-xml", cluster_conf.FORMAT)
+XML_READ = ("cib", "crm_mon-xml", CLUSTER_CONF)
 
 
-@dataclass
 class Document:
     """The content of a document."""
 
-    snapshots: list[Snapshot] = field(default_factory=list)
-    facts: list[Facts] = field(default_factory=list)
-    undecoded: list[Source] = field(default_factory=list)
-    damage: str | None = None  # why it was not read to its end
-    is_cut_off: bool = False  # its last lines show that more followed
+    def __init__(self) -> None:
+        self.snapshots: list[Snapshot] = []
+        self.facts: list[Facts] = []
+        self.undecoded: list[Source] = []
+        self.damage: str | None = None  # why it was not read to its end
+        self.is_cut_off = False  # its last lines show that more followed
 
 
 def read_document(data: bytes, known_format: str | None, file: str, zone: tzinfo, collected_us: int = 0) -> Document:
@@ -104,9 +67,16 @@ def read_document(data: bytes, known_format: str | None, file: str, zone: tzinfo
             _read_section(section, kind, file, time, document)
     else:
         _read_section(text, known_format, file, time, document)
-        is_continued = known_format == "crm-configure" and text.rstrip().endswith("\\")
-        document.is_cut_off = is_continued or (known_format == "ip-addr" and network.is_cut(text))
+        document.is_cut_off = _is_cut_off(text, known_format)
     return document
+
+
+def _is_cut_off(text: str, known_format: str | None) -> bool:
+    if known_format == "ip-addr":
+        from parsers.network.reader import is_cut  # noqa: PLC0415 - readers are loaded at their first use
+
+        return is_cut(text)
+    return known_format == "crm-configure" and text.rstrip().endswith("\\")
 
 
 def _sections(text: str, document: Document) -> Iterator[tuple[str, str]]:
@@ -132,7 +102,8 @@ def _sections(text: str, document: Document) -> Iterator[tuple[str, str]]:
 
 def _read_section(text: str, kind: str | None, file: str, time: NodeTime, document: Document) -> None:
     if kind in SYSTEM_READERS:
-        document.facts.append(SYSTEM_READERS[kind](text.split("\n"), file, time))
+        arguments = (file, time) if kind in WITH_TIMES else (file,)
+        document.facts.append(reader_of(kind)(text.split("\n"), *arguments) if SYSTEM_READERS[kind] else SystemFacts())
         return
     zone = time.zone
     head = text.lstrip("\n")[:HEAD]
@@ -147,11 +118,10 @@ def _read_section(text: str, kind: str | None, file: str, time: NodeTime, docume
         document.snapshots += crm_mon_text.read_all([line[:LONGEST] for line in lines], file, zone)
         document.undecoded += document.snapshots[-1].undecoded
     known_format = kind if kind in READERS else text_format(body) or ""
-    if known_format == hana.FORMAT:
-        document.snapshots.append(hana.read(lines, file))
-    reader = READERS.get(known_format)
-    if reader is not None:
-        facts = reader(lines, file)
+    facts = reader_of(known_format)(lines, file) if known_format in READERS else None
+    if isinstance(facts, Snapshot):
+        document.snapshots.append(facts)
+    elif facts is not None:
         document.facts.append(facts)
         # If the text also contains status output, that is unknown to the reader, but not undecoded.
         if not has_status and not isinstance(facts, VersionFacts):
@@ -180,11 +150,13 @@ def _read_xml(data: bytes, known_format: str, file: str, zone: tzinfo, document:
     document.damage = tree.error
     if tree.root is None:
         return
-    if known_format == cluster_conf.FORMAT:
+    if known_format == CLUSTER_CONF:
+        from parsers.membership import cluster_conf  # noqa: PLC0415 - as above
+
         document.facts.append(cluster_conf.read(tree.root, file))
         return
     if known_format == "cib":
-        from parsers.configuration import cib_snapshot  # noqa: PLC0415 - a report without a CIB needs no scheduler
+        from parsers.configuration import cib_configuration, cib_snapshot  # noqa: PLC0415 - they load the scheduler
 
         configuration = cib_configuration.read(tree.root, file)
         document.snapshots.append(cib_snapshot.with_settings(cib_snapshot.read(tree.root, file, moment), configuration))
@@ -202,27 +174,25 @@ def _parsed_cib(data: bytes) -> tuple[xml_tree.Document, Moment | None]:
     return tree, cib_snapshot.moment_of(tree.root) if tree.root else None
 
 
-LARGEST = 64 << 20  # bytes that are read; real ones have some kilobytes
-
-
-class DocumentFile(NamedTuple):
-    """The content of a file."""
-
-    bytes: int
-    lines: int
-    damage: str | None  # why it was not read to its end
-    document: Document
-    examples: list[Evidence]  # of undecoded lines
-
-
-def read_file(path: Path, entry: InputFile, zone: tzinfo, collected_us: int = 0) -> DocumentFile:
-    """Return the content of a file, whose entry in the report is `entry`; times without a zone are in `zone`."""
+def add_document(path: Path, entry: InputFile, zone: tzinfo, collected_us: int, readings: Readings) -> None:
+    """Add the content of a file to `readings` and to its `entry` there; times without a zone are in `zone`."""
     data, damage = read_beginning(path, LARGEST)
     document = read_document(data, entry.format, entry.path, zone, collected_us)
-    return DocumentFile(
-        len(data), data.count(b"\n") + (not data.endswith(b"\n")), damage or document.damage, document,
-        list(_examples(data, document.undecoded)),
-    )  # fmt: skip
+    entry.bytes, entry.lines = len(data), data.count(b"\n") + (not data.endswith(b"\n"))
+    entry.is_cut_off = document.is_cut_off
+    if damage := damage or document.damage:
+        entry.skipped = f"not read to its end: {damage}"
+    for snapshot in document.snapshots:
+        entry.events += len(snapshot.operations) + len(snapshot.fencings)
+        entry.first_time_us = entry.first_time_us or snapshot.time_us
+        entry.last_time_us = entry.last_time_us or snapshot.time_us
+        readings.records += snapshot.operations
+        if snapshot.format == "cib":
+            readings.cibs[entry.path] = partial(cib_tree.read, path)
+    readings.snapshots += document.snapshots
+    readings.facts += [FileFacts(entry.path, entry.node, None, facts) for facts in document.facts]
+    entry.undecoded_count += len(document.undecoded)
+    entry.undecoded += _examples(data, document.undecoded)
 
 
 def _examples(data: bytes, places: list[Source]) -> Iterable[Evidence]:

@@ -9,8 +9,6 @@ supportutils; tools/crm_report.in and tools/report.collector.in of Pacemaker; cr
 cluster-glue.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -31,7 +29,7 @@ NO_FORMATS = (BY_CONTENT, LOG, OUTPUT, HOST, UNAME, UTC_DATE, UNRELATED)
 Rows = tuple[tuple[str, str], ...]  # a regex for the whole path, and what that is; the first row that matches counts
 
 
-@dataclass(frozen=True)
+@dataclass(eq=False)
 class Layout:
     """The layout of a collector's bundles."""
 
@@ -39,9 +37,8 @@ class Layout:
     marker: str  # regex for a name in the bundle's folder, or in that of a node, that only this collector writes
     example: str  # a path with such a name
     paths: Rows = ()
-    node: tuple[str, str] | None = (
-        None  # if it gathers one node: regexes for the file that names it, and the name in it
-    )
+    # If it gathers one node: regexes for the file that names it, and the name in it.
+    node: tuple[str, str] | None = None
     folder: str | None = None  # regex for the name that it gives its folder
     signs: tuple[str, ...] = ()  # other folders in its folder, which in an archive can come before the marker
 

@@ -5,10 +5,9 @@ Logs are read first, since they show the zone and the nodes' names, which the ot
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
 from datetime import timedelta, tzinfo
-from functools import partial
 from pathlib import Path
+from typing import Any, NamedTuple
 
 from ha_report.files.compression import is_compressed
 from ha_report.files.rotation import file_order, unrotated
@@ -27,7 +26,6 @@ from parsers.bundle_file import (
     skip_own_reports,
 )
 from parsers.bundles import files_of
-from parsers.configuration import cib_tree
 from parsers.dating import BundleDates, DatedFile
 from parsers.layouts import OUTPUT
 from parsers.logs import event_limit
@@ -39,7 +37,7 @@ from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.rotated_logs import OUTSIDE_WINDOW, LogHead, logs_outside, remove_overlap, remove_quoted
 from parsers.logs.window import LogSection, ReadWindow, find_section
 from parsers.logs.year_and_zone import DatedLog, LogCalendar, clues_of
-from parsers.pasted_outputs import pasted_outputs
+from parsers.readers import pasted_outputs
 from parsers.recognise import has_sections
 from parsers.system import sudo_lines
 from parsers.system.local_times import NodeTime
@@ -47,8 +45,7 @@ from parsers.system.local_times import NodeTime
 _WHOLE_LOG = ReadWindow(None, None, None)
 
 
-@dataclass(frozen=True)
-class ReadOptions:
+class ReadOptions(NamedTuple):
     """What to read, and how."""
 
     window: Window = ALL_TIMES  # the times that the report covers
@@ -57,11 +54,14 @@ class ReadOptions:
     on_read: OnRead = ignore_progress
 
 
+_USUAL = ReadOptions()
+
+
 def read(
     sources: Sequence[tuple[Path, str]],
     zone: tzinfo | None,
     local: tzinfo,
-    options: ReadOptions = ReadOptions(),
+    options: ReadOptions = _USUAL,
 ) -> Readings:
     """Return the content of all `sources`: pairs of a folder or file, and the name to put before its files.
 
@@ -253,38 +253,18 @@ def _line_counter(path: Path, log: ParsedLog, calendar: LogCalendar) -> LineCoun
 
 def _add_document(file: BundleFile, zone: tzinfo, collected_us: int, readings: Readings) -> None:
     """Add the snapshots and facts in a file to `readings`."""
+    entry, found = file.input, list[Any]()
     if not file.is_document and not has_sections(file.head):
-        _add_pasted(file, readings)
-        return
-    from parsers.documents import read_document, read_file  # noqa: PLC0415 - logs alone need none of its 35 modules
+        # People paste outputs into a log, and `systemctl status` prints the end of a log itself.
+        found = pasted_outputs(file.head.split("\n"), file.head, entry.path)
+    else:
+        from parsers.documents import add_document, read_document  # noqa: PLC0415 - logs alone need none of its modules
 
-    if not file.is_document:  # a log of supportconfig, which may list the boots before its lines
-        head = read_document(file.head.encode(), None, file.input.path, zone, collected_us)
-        readings.facts += [FileFacts(file.input.path, file.input.node, None, facts) for facts in head.facts]
-        return
-    content = read_file(file.found.path, file.input, zone, collected_us)
-    entry, document = file.input, content.document
-    entry.bytes, entry.lines = content.bytes, content.lines
-    entry.is_cut_off = document.is_cut_off
-    if content.damage is not None:
-        entry.skipped = f"not read to its end: {content.damage}"
-    for snapshot in document.snapshots:
-        entry.events += len(snapshot.operations) + len(snapshot.fencings)
-        entry.first_time_us = entry.first_time_us or snapshot.time_us
-        entry.last_time_us = entry.last_time_us or snapshot.time_us
-        readings.records += snapshot.operations
-    readings.snapshots += document.snapshots
-    if any(snapshot.format == "cib" for snapshot in document.snapshots):
-        readings.cibs[entry.path] = partial(cib_tree.read, file.found.path)
-    readings.facts += [FileFacts(entry.path, entry.node, None, facts) for facts in document.facts]
-    entry.undecoded_count += len(document.undecoded)
-    entry.undecoded += content.examples
-
-
-def _add_pasted(file: BundleFile, readings: Readings) -> None:
-    """Add the facts of outputs in a log: people paste them there, and `systemctl status` prints the end of a log itself."""
-    found = pasted_outputs(file.head.split("\n"), file.head, file.input.path)
-    readings.facts += [FileFacts(file.input.path, file.input.node, None, facts) for facts in found]
+        if file.is_document:
+            add_document(file.found.path, entry, zone, collected_us, readings)
+        else:  # a log of supportconfig, which may list the boots before its lines
+            found = read_document(file.head.encode(), None, entry.path, zone, collected_us).facts
+    readings.facts += [FileFacts(entry.path, entry.node, None, facts) for facts in found]
 
 
 def _date_facts(files: Iterable[BundleFile], readings: Readings) -> None:

@@ -1,18 +1,17 @@
 """Recognises the format of a file by its content.
 
-Rows are tried in order.  A new format needs a row here, and its reader in `READERS` of parsers.documents.
+Rows are tried in order.  A new format needs a row here, which names its reader.
 """
 
 import re
 from collections.abc import Container
-from dataclasses import dataclass
-from functools import cached_property, lru_cache
+from functools import lru_cache
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import CLUSTER_STOPPED
-from parsers.machine import open_files, processes
-from parsers.network.ifconfig import OLD_HEADS
 
+CLUSTER_CONF = "cluster.conf"
 MANIFEST = "manifest"  # of ha-report's own bundles
 HEAD = 1 << 16  # bytes at the beginning of a file that are searched
 
@@ -22,8 +21,7 @@ _CONTROL_BYTES = bytes([*range(0x01, 0x08), *range(0x0E, 0x1B), *range(0x1C, 0x2
 _MOSTLY_TEXT = 0.02  # share of control characters up to which a file is text: a crash may leave NULs in a log
 
 
-@dataclass(frozen=True)
-class ContentRow:
+class ContentRow(NamedTuple):
     """A format that a regex recognises in the first 64 KiB of a file; ^ matches at each line.
 
     Every match contains one of `words`.  Most files contain none, and the regex takes a hundred times as long.
@@ -33,15 +31,11 @@ class ContentRow:
     regex: str
     example: str
     words: tuple[str, ...]
-
-    @cached_property
-    def compiled(self) -> re.Pattern[str]:
-        """`regex`, compiled."""
-        return re.compile(self.regex, re.MULTILINE)
+    reader: str = ""  # of a text: a function in this package, which parsers.readers loads
 
     def is_in(self, head: str) -> bool:
         """Return whether the beginning of a file has this format."""
-        return any(word in head for word in self.words) and self.compiled.search(head) is not None
+        return any(map(head.__contains__, self.words)) and re.search(self.regex, head, re.MULTILINE) is not None
 
 
 XML = (
@@ -53,7 +47,7 @@ XML = (
     ),
     ContentRow("cib", r"<cib\b", '<cib validate-with="pacemaker-1.2" epoch="7">', ("<cib",)),
     ContentRow(
-        "cluster.conf", r"<cluster\s[^>]*\bconfig_version=", '<cluster config_version="8" name="alpha">', ("<cluster",)
+        CLUSTER_CONF, r"<cluster\s[^>]*\bconfig_version=", '<cluster config_version="8" name="alpha">', ("<cluster",)
     ),
     ContentRow("html", r"(?i)<!doctype html|<html\b", "<html><head><title>Cluster status</title>", ("<",)),
 )
@@ -66,35 +60,51 @@ _NOT_RUNNING = (
 # A time, a process or the level of a routine message: the commands that print this error have none of them.
 _OF_A_LOG = when_used(r"\d\d:\d\d:\d\d|\[\d+\]:|\b(?:info|notice): ")
 
+_LSOF_ROW = r"\S+ +\d{1,9} .{0,99}?(?:cwd|rtd|txt|mem|DEL|\d{1,9}[a-zA-Z]{0,2}) +(?:REG|DIR|BLK|CHR) "
+_FUSER_HEAD = r" *USER +PID +ACCESS +COMMAND"
+PS_HEAD = r" *(?:[A-Z%:+]{1,9} +){0,20}PID +(?!ACCESS)(?:[A-Z%:+]{1,9} +){0,20}(?:COMMAND|CMD)"
+TTY, _STATE = r"(?:\?|pts/\d+|tty\w+)", r"[DRSTtWXZI][<NLsl+]*"
+# Rows of `ps aux`, `ps -ef` and `ps ax`, which grep leaves without their heading.
+PS_ROW = (
+    rf"(?:\S+ +\d+ +\d+\.\d +\d+\.\d +\d+ +\d+ +{TTY} +{_STATE} +\S+ +\d+:\d\d"
+    rf"|\S+ +\d+ +\d+ +\d+ +\w+(?::\d\d)? +{TTY} +(?:\d+-)?\d\d:\d\d:\d\d"
+    rf"| *\d+ +{TTY} +{_STATE} +\d+:\d\d) +\S"
+)
+PS_TREE = r"(?:systemd|init)(?:\(\d+\))?(?:─┬─|-\+-)"
+_PS_CALL = r"[^\n]{0,255}[#$] *(?:sudo +)?(?:pstree\b|pgrep +-\w*[al])"
+# "Link encap" of the older ifconfig, in its languages.
+IFCONFIG_HEADS = (
+    "Link encap", "Protokoll", "Lien encap", "Encapsulamento do Link", "Zapouzdření", "kapseldus", "Länkenkaps", "リンク方法",
+)  # fmt: skip
 TEXTS = (
-    ContentRow("ip-addr", r"^\d+: [^\s:]+: <[A-Z][A-Z0-9_,-]*>", "2: eth0: <BROADCAST,UP,LOWER_UP> mtu 1500", (": <",)),
-    ContentRow("ifconfig", rf"^\S+ +(?:{'|'.join(OLD_HEADS)}):|^\S+: flags=\d+<", "eth0      Link encap:Ethernet  HWaddr 52:54:00:1A:2B:00", (*(f" {head}:" for head in OLD_HEADS), ": flags=")),
-    ContentRow("ip-neigh", r"^[0-9a-f.:]+ dev \S+ (?:lladdr \S+ )?(?:[A-Z]+|router [A-Z]+) *$", "192.168.100.102 dev eth0 lladdr 9a:0c:31:5b:1a:02 REACHABLE", (" dev ",)),
-    ContentRow("ip-route", r"^(?:default|\d+\.\d+\.\d+\.\d+(?:/\d+)?) (?:via \S+ )?dev \S+", "192.168.100.0/24 dev eth0 proto kernel", ("dev ",)),
-    ContentRow("ping", r"^PING \S+ .*bytes of data|icmp_(?:seq|req)=\d+ ttl=", "PING 192.168.0.1 (192.168.0.1) 56(84) bytes of data.", ("PING ", "icmp_")),
-    ContentRow("corosync.conf", r"^[ \t]*(?:totem|nodelist|quorum) *\{", "totem {", ("{",)),
-    ContentRow("ha.cf", r"^(?:keepalive|deadtime|initdead|udpport) +\d|^crm (?:yes|respawn|on)", "keepalive 1", ("keepalive ", "deadtime ", "initdead ", "udpport ", "crm ")),
-    ContentRow("crm-configure", r"^(?:primitive|property|rsc_defaults|location|colocation|order|group|clone|ms)\b.*(?:\\$|=|:)|^[ \t]+primitive \S+ (?:[\w-]+:)+[\w-]+", "primitive r_ip IPaddr2 \\", ("primitive", "property", "rsc_defaults", "location", "order", "group", "clone", "ms")),
-    ContentRow("pcs-config", r"^Cluster Name:|^ ?Resource: \S+ \(class=|^(?:Location|Ordering|Colocation|Ticket) Constraints:", "Cluster Name: alpha", ("Cluster Name:", "Resource: ", " Constraints:")),
-    ContentRow("quorum", r"^Quorum information$|^Quorum provider:", "Quorum information", ("Quorum ",)),
-    ContentRow("cfgtool", r"^Printing (?:ring|link) status|^Local node ID \d+", "Local node ID 1, transport knet", ("Printing ", "Local node ID ")),
-    ContentRow("cl_status", r"^Heartbeat is running on this machine", "Heartbeat is running on this machine.", ("Heartbeat is running",)),
-    ContentRow(CLUSTER_STOPPED, _NOT_RUNNING, "Error: cluster is not currently running on this node", ("luster ", "to the CIB", "to CIB failed")),
-    ContentRow("versions", r"^(?:ii +)?(?:pacemaker|corosync|heartbeat|resource-agents|cluster-glue)[\w.:-]*(?:[\t =:]+|-)\d", "corosync\t3.1.7-1+deb12u2", ("pacemaker", "corosync", "heartbeat", "resource-agents", "cluster-glue")),
-    ContentRow("hana-attributes", r"^[ \t]*Hosts +.*\b(?:roles|sync_state)\b", "Hosts  clone_state lpa_ha1_lpt roles site sync_state", ("Hosts ",)),
-    ContentRow("sbd-slots", r"^\d{1,3}[ \t]+\S+[ \t]+(?:clear|reset|off|crashdump)(?:[ \t]+\S+)?[ \t]*$|^Timeout \(msgwait\) +:|^/dev/watchdog\d+ identity: ", "0\tnode01\tclear", ("(msgwait)", " identity: ", "clear", "reset", " off", "\toff", "crashdump")),
-    ContentRow("drbd", r"^ *\d+: cs:[A-Z]\w+|^[^\s:]+ (?:node-id:\d+ )?role:(?:Primary|Secondary|Unknown)\b", " 0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----", (": cs:", " role:")),
-    ContentRow("units", r"^\W{0,3}(?i:corosync|pacemaker|sbd|heartbeat|pcsd|booth)[\w@.-]*\.service(?: - .*)?\n\s+Loaded: ", "● pacemaker.service - Pacemaker High Availability Cluster Manager\n   Loaded: loaded", ("Loaded: ",)),
-    ContentRow("sockets", r"^Netid +State +|^Active Internet connections", "Netid State  Recv-Q Send-Q   Local Address:Port", ("Netid ", "Active Internet")),
-    ContentRow("open-files", rf"^(?:{open_files.LSOF_ROW}|{open_files.FUSER_HEAD} *$)", "bash    6127 root cwd   DIR  254,3     4096 1048617 /srv/data", (" REG ", " DIR ", " BLK ", " CHR ", "ACCESS ")),
-    ContentRow("processes", rf"^(?:{processes.HEAD} *$|{processes.ROW}|{processes.TREE}|{processes.CALL})", "UID        PID  PPID  C STIME TTY          TIME CMD", ("PID ", " ? ", " pts/", " tty", "systemd", "init", "pstree", "pgrep ")),
-    ContentRow("firewall", r"^table (?:ip6?|inet) \S+ \{|^-A (?:INPUT|OUTPUT) ", "table inet filter {", ("table i", "-A INPUT ", "-A OUTPUT ")),
-    ContentRow("disks", r"^Filesystem +\S.* (?:Use|IUse|Capacity)% +Mounted on", "Filesystem      Size  Used Avail Use% Mounted on", ("Mounted on",)),
-    ContentRow("members", r"^ *Nodeid +(?:Votes +)?(?:Qdevice +)?Name$|^runtime\.(?:totem\.pg\.mrp\.srp\.)?members\.\d+\.|[#$] *crm_node +(?:-p|--partition)\b|^\d+ [\w.-]+ (?:member|lost)$", "Nodeid      Votes Name", ("Nodeid ", "runtime.", "crm_node ", " member", " lost")),
-    ContentRow("sbd-settings", r"^[ \t]*(?:export +)?SBD_[A-Z_]+=", "SBD_STARTMODE=always", ("SBD_",)),
-    ContentRow("drbd.conf", r'^(?:resource +"?[\w.-]+"?|common)\s*\{', "resource r0 {", ("resource ", "common")),
-    ContentRow(MANIFEST, r'^ *"schema": "ha-report-bundle/', ' "schema": "ha-report-bundle/1",', ("ha-report-bundle/",)),
-    ContentRow("hosts", r"^(?:127\.0\.0\.1|::1)\s+\S*localhost", "127.0.0.1\tlocalhost", ("localhost",)),
+    ContentRow("ip-addr", r"^\d+: [^\s:]+: <[A-Z][A-Z0-9_,-]*>", "2: eth0: <BROADCAST,UP,LOWER_UP> mtu 1500", (": <",), "network.reader.read"),
+    ContentRow("ifconfig", rf"^\S+ +(?:{'|'.join(IFCONFIG_HEADS)}):|^\S+: flags=\d+<", "eth0      Link encap:Ethernet  HWaddr 52:54:00:1A:2B:00", (*(f" {head}:" for head in IFCONFIG_HEADS), ": flags="), "network.reader.read"),
+    ContentRow("ip-neigh", r"^[0-9a-f.:]+ dev \S+ (?:lladdr \S+ )?(?:[A-Z]+|router [A-Z]+) *$", "192.168.100.102 dev eth0 lladdr 9a:0c:31:5b:1a:02 REACHABLE", (" dev ",), "network.reader.read"),
+    ContentRow("ip-route", r"^(?:default|\d+\.\d+\.\d+\.\d+(?:/\d+)?) (?:via \S+ )?dev \S+", "192.168.100.0/24 dev eth0 proto kernel", ("dev ",), "network.reader.read"),
+    ContentRow("ping", r"^PING \S+ .*bytes of data|icmp_(?:seq|req)=\d+ ttl=", "PING 192.168.0.1 (192.168.0.1) 56(84) bytes of data.", ("PING ", "icmp_"), "network.reader.read"),
+    ContentRow("corosync.conf", r"^[ \t]*(?:totem|nodelist|quorum) *\{", "totem {", ("{",), "membership.reader.read"),
+    ContentRow("ha.cf", r"^(?:keepalive|deadtime|initdead|udpport) +\d|^crm (?:yes|respawn|on)", "keepalive 1", ("keepalive ", "deadtime ", "initdead ", "udpport ", "crm "), "membership.reader.read"),
+    ContentRow("crm-configure", r"^(?:primitive|property|rsc_defaults|location|colocation|order|group|clone|ms)\b.*(?:\\$|=|:)|^[ \t]+primitive \S+ (?:[\w-]+:)+[\w-]+", "primitive r_ip IPaddr2 \\", ("primitive", "property", "rsc_defaults", "location", "order", "group", "clone", "ms"), "configuration.text.read"),
+    ContentRow("pcs-config", r"^Cluster Name:|^ ?Resource: \S+ \(class=|^(?:Location|Ordering|Colocation|Ticket) Constraints:", "Cluster Name: alpha", ("Cluster Name:", "Resource: ", " Constraints:"), "configuration.text.read"),
+    ContentRow("quorum", r"^Quorum information$|^Quorum provider:", "Quorum information", ("Quorum ",), "membership.reader.read"),
+    ContentRow("cfgtool", r"^Printing (?:ring|link) status|^Local node ID \d+", "Local node ID 1, transport knet", ("Printing ", "Local node ID "), "membership.reader.read"),
+    ContentRow("cl_status", r"^Heartbeat is running on this machine", "Heartbeat is running on this machine.", ("Heartbeat is running",), "membership.reader.read"),
+    ContentRow(CLUSTER_STOPPED, _NOT_RUNNING, "Error: cluster is not currently running on this node", ("luster ", "to the CIB", "to CIB failed"), "membership.reader.read"),
+    ContentRow("versions", r"^(?:ii +)?(?:pacemaker|corosync|heartbeat|resource-agents|cluster-glue)[\w.:-]*(?:[\t =:]+|-)\d", "corosync\t3.1.7-1+deb12u2", ("pacemaker", "corosync", "heartbeat", "resource-agents", "cluster-glue"), "membership.versions.read"),
+    ContentRow("hana-attributes", r"^[ \t]*Hosts +.*\b(?:roles|sync_state)\b", "Hosts  clone_state lpa_ha1_lpt roles site sync_state", ("Hosts ",), "status.hana.read"),
+    ContentRow("sbd-slots", r"^\d{1,3}[ \t]+\S+[ \t]+(?:clear|reset|off|crashdump)(?:[ \t]+\S+)?[ \t]*$|^Timeout \(msgwait\) +:|^/dev/watchdog\d+ identity: ", "0\tnode01\tclear", ("(msgwait)", " identity: ", "clear", "reset", " off", "\toff", "crashdump"), "machine.sbd.read_slots"),
+    ContentRow("drbd", r"^ *\d+: cs:[A-Z]\w+|^[^\s:]+ (?:node-id:\d+ )?role:(?:Primary|Secondary|Unknown)\b", " 0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----", (": cs:", " role:"), "machine.drbd.read_state"),
+    ContentRow("units", r"^\W{0,3}(?i:corosync|pacemaker|sbd|heartbeat|pcsd|booth)[\w@.-]*\.service(?: - .*)?\n\s+Loaded: ", "● pacemaker.service - Pacemaker High Availability Cluster Manager\n   Loaded: loaded", ("Loaded: ",), "machine.units.read"),
+    ContentRow("sockets", r"^Netid +State +|^Active Internet connections", "Netid State  Recv-Q Send-Q   Local Address:Port", ("Netid ", "Active Internet"), "machine.sockets.read"),
+    ContentRow("open-files", rf"^(?:{_LSOF_ROW}|{_FUSER_HEAD} *$)", "bash    6127 root cwd   DIR  254,3     4096 1048617 /srv/data", (" REG ", " DIR ", " BLK ", " CHR ", "ACCESS "), "machine.open_files.read"),
+    ContentRow("processes", rf"^(?:{PS_HEAD} *$|{PS_ROW}|{PS_TREE}|{_PS_CALL})", "UID        PID  PPID  C STIME TTY          TIME CMD", ("PID ", " ? ", " pts/", " tty", "systemd", "init", "pstree", "pgrep "), "machine.processes.read"),
+    ContentRow("firewall", r"^table (?:ip6?|inet) \S+ \{|^-A (?:INPUT|OUTPUT) ", "table inet filter {", ("table i", "-A INPUT ", "-A OUTPUT "), "machine.firewall.read"),
+    ContentRow("disks", r"^Filesystem +\S.* (?:Use|IUse|Capacity)% +Mounted on", "Filesystem      Size  Used Avail Use% Mounted on", ("Mounted on",), "machine.disks.read"),
+    ContentRow("members", r"^ *Nodeid +(?:Votes +)?(?:Qdevice +)?Name$|^runtime\.(?:totem\.pg\.mrp\.srp\.)?members\.\d+\.|[#$] *crm_node +(?:-p|--partition)\b|^\d+ [\w.-]+ (?:member|lost)$", "Nodeid      Votes Name", ("Nodeid ", "runtime.", "crm_node ", " member", " lost"), "membership.reader.read"),
+    ContentRow("sbd-settings", r"^[ \t]*(?:export +)?SBD_[A-Z_]+=", "SBD_STARTMODE=always", ("SBD_",), "machine.sbd.read_settings"),
+    ContentRow("drbd.conf", r'^(?:resource +"?[\w.-]+"?|common)\s*\{', "resource r0 {", ("resource ", "common"), "machine.drbd.read_conf"),
+    ContentRow(MANIFEST, r'^ *"schema": "ha-report-bundle/', ' "schema": "ha-report-bundle/1",', ("ha-report-bundle/",), "machine.manifest.read"),
+    ContentRow("hosts", r"^(?:127\.0\.0\.1|::1)\s+\S*localhost", "127.0.0.1\tlocalhost", ("localhost",), "system.tables.hosts"),
 )  # fmt: skip
 
 
@@ -160,7 +170,7 @@ def is_own_report(head: bytes) -> bool:
 
 def is_binary(head: bytes) -> bool:
     """Return whether `head` is not text."""
-    text = _HOLE.sub(b"\n", head)
+    text = _HOLE.sub(b"\n", head) if b"\0" in head else head
     controls = len(text) - len(text.translate(None, _CONTROL_BYTES))
     return controls > len(text) * _MOSTLY_TEXT or text.count(b"\0") > len(text) // 2
 
@@ -191,7 +201,7 @@ def is_document(head: str, known_format: str | None) -> bool:
 
 def has_sections(head: str) -> bool:
     """Return whether a file consists of sections, like those of supportconfig."""
-    return HEADING.search(head) is not None
+    return "#==[ " in head and HEADING.search(head) is not None
 
 
 def _first(rows: tuple[ContentRow, ...], head: str) -> str | None:

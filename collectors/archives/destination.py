@@ -14,8 +14,8 @@ from pathlib import Path
 
 from ha_report.errors import DestinationInTheWay, UserError
 from ha_report.files import bundle
-from ha_report.files.compression import zstd
 from ha_report.files.destination import exchange, refuse_links
+from ha_report.files.zstandard import zstd
 
 REPORT = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
 

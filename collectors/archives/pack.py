@@ -14,8 +14,8 @@ from threading import Event
 from collectors.archives.destination import REPORT, cannot_write
 from ha_report.errors import UserError
 from ha_report.files import bundle
-from ha_report.files.compression import zstd
 from ha_report.files.destination import drafted
+from ha_report.files.zstandard import zstd
 
 XZ_PRESET = 2  # of logs, 9 saves a tenth and takes five times as long
 

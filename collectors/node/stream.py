@@ -17,8 +17,8 @@ from dataclasses import dataclass
 from functools import partial
 from typing import IO, Any, Protocol, cast
 
-from ha_report.files.compression import zstd
 from ha_report.files.safe_regex import when_used
+from ha_report.files.zstandard import zstd
 
 FIRST_LINE = re.compile(
     rb"ha-report-stream 1 (?P<compressor>[a-z]+) (?P<time>\d{1,12})(?P<fraction>\.\d{1,12})?\S* (?P<node>\S+)(?: (?P<user_id>\d{1,10}))?\n"

@@ -22,8 +22,9 @@ from typing import TYPE_CHECKING, BinaryIO, cast
 from collectors.archives.limits import Limits
 from collectors.redaction.hold_until_masked import BlockStore, HeldFile, reader
 from collectors.redaction.mask_file import BLOCK, Redactor
-from ha_report.files.compression import DAMAGE, MAGIC_BYTES, compression_of, decompressed, zstd
+from ha_report.files.compression import DAMAGE, MAGIC_BYTES, compression_of, decompressed
 from ha_report.files.destination import new_private
+from ha_report.files.zstandard import zstd
 
 if TYPE_CHECKING:
     from typing_extensions import Buffer

@@ -15,7 +15,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import BinaryIO
 
-from ha_report.files.compression import zstd
+from ha_report.files.zstandard import zstd
 
 MEMORY_BYTES = 128 << 20  # compressed: some 2 GB of logs
 LEVEL = 1

@@ -10,7 +10,6 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import asdict, dataclass, field, fields
 from datetime import datetime
-from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
@@ -161,7 +160,7 @@ class Manifest:
             with suppress(OSError, TypeError):
                 if item.sha256 and name in present and (path := folder / name).is_file():
                     size = path.stat().st_size
-                    if size != item.bytes or (size <= _HASHED and sha256(path.read_bytes()).hexdigest() != item.sha256):
+                    if size != item.bytes or (size <= _HASHED and sha256_of([path]) != item.sha256):
                         (shorter if size < item.bytes * _EDITED else edited).append(name)
         return shorter, edited
 
@@ -250,16 +249,13 @@ def _manifest(content: dict[str, Any]) -> Manifest:
         end=datetime.fromisoformat(content["window"]["to"]),
         created=datetime.fromisoformat(content["created"]),
         asked=content["asked"],
-        nodes=[
-            NodeRecord(
-                **{
-                    **_known(NodeRecord, node),
-                    "items": [ItemRecord(**_known(ItemRecord, item)) for item in node["items"]],
-                }
-            )
-            for node in content["nodes"]
-        ],
+        nodes=[_node_record(node) for node in content["nodes"]],
     )
+
+
+def _node_record(row: dict[str, Any]) -> NodeRecord:
+    items = [ItemRecord(**_known(ItemRecord, item)) for item in row["items"]]
+    return NodeRecord(**_known(NodeRecord, row) | {"items": items})
 
 
 def _known(row_type: type, row: dict[str, Any]) -> dict[str, Any]:
@@ -270,6 +266,8 @@ def _known(row_type: type, row: dict[str, Any]) -> dict[str, Any]:
 
 def sha256_of(paths: Iterable[Path]) -> str:
     """Return the hash of the files, one behind the other."""
+    from hashlib import sha256  # noqa: PLC0415 - it loads OpenSSL, and only our own bundles need it
+
     digest = sha256()
     for path in paths:
         with path.open("rb") as file:

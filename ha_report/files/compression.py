@@ -11,46 +11,18 @@ import gzip
 import io
 import lzma
 import os
-import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, BinaryIO, cast
 
 from ha_report.processes import cores
 
-if sys.version_info >= (3, 14):
-    from compression import zstd as zstd  # noqa: PLC0414 - for the other modules, too
-else:
-    from backports import zstd as zstd  # noqa: PLC0414
-
-_STANDARD: dict[str, Callable[[BinaryIO], Any]] = {
-    "gzip": gzip.open,
-    "bzip2": bz2.BZ2File,
-    "xz": lzma.LZMAFile,
-    "zstd": zstd.ZstdFile,
-}
-# Besides this one, those of the extra `fast` that are installed.
-_FAST: dict[str, Callable[[BinaryIO], Any]] = {"zstd": lambda file: _Zstd(file)}  # noqa: PLW0108 - the class stands below
-with suppress(ImportError):
-    from isal import igzip
-
-    _FAST["gzip"] = lambda file: igzip.IGzipFile(fileobj=file)  # type: ignore[no-untyped-call]
-with suppress(ImportError):
-    from indexed_bzip2 import IndexedBzip2FileRaw
-
-    _FAST["bzip2"] = lambda file: _Bzip2(file)  # noqa: PLW0108 - the class stands below
-with suppress(ImportError):
-    from lzma_mt import LZMAFile
-
-    _FAST["xz"] = LZMAFile  # on one thread: of several each holds a block, which may call itself any size
-
 _MAGIC = {b"\x1f\x8b": "gzip", b"BZh": "bzip2", b"\xfd7zXZ\x00": "xz", b"\x28\xb5\x2f\xfd": "zstd"}
 _SKIPPABLE_FRAME = b"\x2a\x4d\x18"  # pzstd puts one first; the byte before it varies
 _LARGE = 1 << 18  # bytes of a packed file, from which on the fast decoder is worth starting
 _BUFFER = 1 << 15  # bytes; who asks for more is given it without a copy
 _SKIPPED = 1 << 17  # bytes at a time
-_ZSTD_STEP = 1 << 17  # bytes of a packed file at a time
 AT_ONCE = 1 << 16  # bytes to ask a standard decoder for: of a file that is cut off so many may be lost
 # Of bzip2.  Two at least, as a single one gives blocks before it has proved their sums; of a bomb each holds up to 100 MB.
 _THREADS = 2, 4
@@ -124,13 +96,37 @@ def opened(path: Path, *, whole: bool = True) -> Iterator[io.BufferedReader]:
         yield plain
 
 
+def _standard_decoder(kind: str, file: BinaryIO) -> Any:
+    if kind != "zstd":
+        return {"gzip": gzip.open, "bzip2": bz2.BZ2File, "xz": lzma.LZMAFile}[kind](file)
+    from ha_report.files.zstandard import zstd  # noqa: PLC0415 - few files need it
+
+    return zstd.ZstdFile(file)
+
+
+def _fast_decoder(kind: str, file: BinaryIO) -> Any:
+    """Return the fast decoder of a format; raises ImportError if it is in the extra `fast`, and not installed."""
+    if kind == "gzip":
+        from isal import igzip  # noqa: PLC0415 - each only for a large file of its format
+
+        return igzip.IGzipFile(fileobj=file)  # type: ignore[no-untyped-call]
+    if kind == "xz":
+        from lzma_mt import LZMAFile  # noqa: PLC0415
+
+        return LZMAFile(file)  # on one thread: of several each holds a block, which may call itself any size
+    if kind == "zstd":
+        from ha_report.files.zstandard import FastReader  # noqa: PLC0415
+
+        return FastReader(file)
+    return _Bzip2(file)
+
+
 class _Decoding(io.RawIOBase):
     """What decoders give, one after the other: the fast one, if there is one, and the standard one."""
 
     def __init__(self, file: BinaryIO, kind: str, *, fast: bool) -> None:
         super().__init__()
-        self._file, self._kind = file, kind
-        self._fast = _FAST.get(kind) if fast else None
+        self._file, self._kind, self._fast = file, kind, fast
         # Made by the first reading: it may have threads, and those do not go along into another process.
         self._decoder: Any = None
         self._given = 0  # bytes
@@ -143,7 +139,7 @@ class _Decoding(io.RawIOBase):
 
     def readinto(self, room: Any, /) -> int:
         """Fill `room` as far as one step of the decoder goes; 0 at the end."""
-        size = self._fast_or_none(self._fast, room) if self._fast else None
+        size = self._fast_or_none(room) if self._fast else None
         if size is None:
             size = self._standard(room)
         self._given += size
@@ -169,15 +165,15 @@ class _Decoding(io.RawIOBase):
         self._close_decoder()
         super().close()
 
-    def _fast_or_none(self, make: Callable[[BinaryIO], Any], room: Any) -> int | None:
+    def _fast_or_none(self, room: Any) -> int | None:
         """Return what the fast decoder gives; None where the standard one has taken its place."""
         try:
-            self._decoder = self._decoder or make(self._file)
+            self._decoder = self._decoder or _fast_decoder(self._kind, self._file)
             size: int = self._decoder.readinto1(room)
             if not size and not self._given:
                 raise EOFError  # noqa: TRY301 - nothing at all may be a defect
-        except Exception:  # noqa: BLE001 - a defect, which the standard one names
-            self._fast, place = None, self._given
+        except Exception:  # noqa: BLE001 - it is missing, or met a defect, which the standard one names
+            self._fast, place = False, self._given
             self._begin_again()
             self.seek(place)
             return None
@@ -185,7 +181,7 @@ class _Decoding(io.RawIOBase):
 
     def _standard(self, room: Any) -> int:
         try:
-            self._decoder = self._decoder or _STANDARD[self._kind](self._file)
+            self._decoder = self._decoder or _standard_decoder(self._kind, self._file)
             return cast("int", self._decoder.readinto1(memoryview(room)[:AT_ONCE]))
         except (*DAMAGE, MemoryError):
             raise
@@ -207,6 +203,8 @@ class _Bzip2(io.BufferedReader):
     """The decoder of several threads, which read elsewhere than their file stands."""
 
     def __init__(self, file: BinaryIO) -> None:
+        from indexed_bzip2 import IndexedBzip2FileRaw  # noqa: PLC0415
+
         fewest, most = _THREADS
         raw = IndexedBzip2FileRaw(file, max(fewest, min(cores(), most)))
         super().__init__(raw, _BUFFER)
@@ -215,25 +213,3 @@ class _Bzip2(io.BufferedReader):
     def packed(self) -> int:
         """Return where in the file the latest block begins."""
         return self._bit() // 8 or (os.fstat(self._file.fileno()).st_size if self.tell() else 0)  # 0 is the end, too
-
-
-class _Zstd(io.BufferedIOBase):
-    """Decodes in larger steps than ZstdFile, and so waits less for Python's lock: a large log takes a fifth less."""
-
-    def __init__(self, file: BinaryIO) -> None:
-        super().__init__()
-        self._file, self._frame = file, zstd.ZstdDecompressor()
-
-    def readinto1(self, room: Any, /) -> int:
-        data = b""
-        while not data:
-            packed = b""
-            if self._frame.eof:
-                if not (packed := self._frame.unused_data or self._file.read(_ZSTD_STEP)):
-                    return 0
-                self._frame = zstd.ZstdDecompressor()
-            elif self._frame.needs_input and not (packed := self._file.read(_ZSTD_STEP)):
-                raise EOFError
-            data = self._frame.decompress(packed, len(room))
-        room[: len(data)] = data
-        return len(data)

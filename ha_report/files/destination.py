@@ -1,6 +1,5 @@
 """Where results go: never through a link, whole or not at all, and for their owner alone."""
 
-import ctypes
 import errno
 import os
 from collections.abc import Iterable, Iterator
@@ -106,6 +105,8 @@ def exchange(new: Path, old: Path) -> None:
 
 
 def _exchanged_at_once(new: Path, old: Path) -> bool:
+    import ctypes  # noqa: PLC0415 - only where an earlier result is replaced
+
     library = ctypes.CDLL(None, use_errno=True)
     if not hasattr(library, "renameat2"):
         return False

@@ -11,7 +11,9 @@ _FLAGS = re.compile(r"\(\?[a-zA-Z]+\)")
 _OPENING = re.compile(r"\((?:\?:|\?P<\w+>|(?!\?))")  # of a group, and not of a look-around or flags
 _OPTIONAL = re.compile(r"[?*]|\{0*[,}]")
 # An escape, a set of characters, a run of those that stand for themselves, or one that means something.
-_PIECES = re.compile(r"\\.|\[\^?\]?(?:[^\]\\]|\\.)*\]|[^\\\[(){}|?*+.^$]+|.", re.DOTALL)
+_PIECES = re.compile(
+    r"\\(?:x..|u.{4}|U.{8}|N\{.*?\}|\d{1,3}|.)|\[\^?\]?(?:[^\]\\]|\\.)*\]|[^\\\[(){}|?*+.^$]+|.", re.DOTALL
+)
 
 
 def from_run_start(regex: str) -> str:
@@ -28,6 +30,8 @@ def from_run_start(regex: str) -> str:
 
 def _alternatives(regex: str) -> list[str]:
     """Return what stands between the bars that are in no parenthesis."""
+    if "|" not in regex:
+        return [regex]
     found, depth = [""], 0
     for piece in _PIECES.findall(regex):
         depth += (piece == "(") - (piece == ")")

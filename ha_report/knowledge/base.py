@@ -4,8 +4,6 @@ A site's own rows count within `using`.  They are a context and no argument, as 
 for rows; whatever caches something made of symptoms does so with `cached_by_site`.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterator, Mapping
@@ -15,13 +13,13 @@ from dataclasses import dataclass
 from functools import cache, lru_cache, wraps
 from typing import Any, TypeVar, cast
 
-from ha_report.knowledge.index import INDEX
 from ha_report.knowledge.model import Affected, KnownIssue, Link, Pattern, Shell, Symptom, symptom_from
+from ha_report.knowledge.toml_files import INDEX
 
 Function = TypeVar("Function", bound=Callable[..., Any])
 
 
-@dataclass(frozen=True, eq=False)
+@dataclass(eq=False)  # it is the key of caches
 class Site:
     """A site's own symptoms, with the names and contents of their files."""
 

@@ -6,12 +6,9 @@ To parse all TOML files takes about 100 times as long as to read the index.  It 
 import json
 import re
 from collections.abc import Iterable
-from pathlib import Path
 
 from ha_report.knowledge.model import INDEXED
-from ha_report.knowledge.toml_files import DATA, Table, built_in, built_in_rows
-
-INDEX = Path(__file__).with_name("index.json")
+from ha_report.knowledge.toml_files import DATA, INDEX, Table, built_in, built_in_rows
 
 
 def symptom_files() -> list[str]:

@@ -3,8 +3,6 @@
 `schema.json` describes each key of a symptom for those who write one.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, fields
@@ -73,7 +71,7 @@ class Pattern:
 
     def match(self, text: str) -> dict[str, str] | None:
         """Return the named groups of `text` that are not empty; None if this is another message."""
-        if self.anchor not in text or not any(literal in text for literal in self.needed):
+        if self.anchor not in text or not any(map(text.__contains__, self.needed)):
             return None
         match = self.compiled.search(text)
         return {name: value for name, value in match.groupdict().items() if value not in _EMPTY} if match else None
@@ -102,7 +100,7 @@ class Advice(NamedTuple):
 Step = str | Run | Shell | Advice  # a `str` is a sentence
 
 
-@dataclass(frozen=True)
+@dataclass(eq=False)
 class Candidate:
     """A possible cause of a symptom, which `words` or a `test` can confirm."""
 
@@ -257,7 +255,7 @@ class Symptom:
 
     def search(self, text: str) -> re.Match[str] | None:
         """Return the match of `regex` in a text; the expression is compiled only if an anchor is in the text."""
-        return self.pattern.search(text) if any(anchor in text for anchor in self.anchors) else None
+        return self.pattern.search(text) if any(map(text.__contains__, self.anchors)) else None
 
     def confidence_with(self, names: Mapping[str, str]) -> str:
         """Return the confidence in the cause for a message with the groups `names`."""
@@ -278,7 +276,7 @@ class Symptom:
         names = frozenset(_NAME.findall(self.title))
         return names | {"nodeid"} if "peer" in names else names
 
-    def follows_from(self, other: Symptom) -> bool:
+    def follows_from(self, other: "Symptom") -> bool:
         """Say whether this row names `other` as its cause."""
         return other.id != self.id and any(fnmatchcase(other.id, pattern) for pattern in self.follows)
 

@@ -1,6 +1,5 @@
 """The agents of the provider heartbeat in all releases of resource-agents: their names, parameters and programs."""
 
-from difflib import get_close_matches
 from functools import cache
 
 from ha_report.knowledge.toml_files import DATA, Table, built_in
@@ -29,6 +28,8 @@ def is_unknown_agent(agent: str | None) -> bool:
 
 def nearest_agent(agent: str) -> str | None:
     """Return the agent whose name is most like that of `agent`, whatever the case of the letters."""
+    from difflib import get_close_matches  # noqa: PLC0415 - only for unknown agents
+
     names = {name.lower(): name for name in _names()}
     found = get_close_matches(agent.rpartition(":")[2].lower(), names, n=1, cutoff=0.75)
     return _HEARTBEAT + names[found[0]] if found else None

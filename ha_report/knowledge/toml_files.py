@@ -10,6 +10,7 @@ from typing import Any
 from ha_report.files.safe_regex import when_used
 
 DATA = Path(__file__).with_name("data")
+INDEX = DATA.with_name("index.json")
 Table = Mapping[str, Any]
 _FOR_ALL_ROWS = ("agents", "programs")  # keys that a file can have once, at its top
 _POSITION = when_used(r" \(at line (\d+), column (\d+)\)$")

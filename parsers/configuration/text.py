@@ -4,7 +4,6 @@ from collections.abc import Sequence
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Configuration
-from parsers.configuration import crm, pcs
 
 _PCS = when_used(
     r"\s*(?:(?:Resource|Group|Clone|Master|Bundle): \S+(?: \(.*\))?|Cluster Name:.*|Stonith Devices:"
@@ -14,4 +13,10 @@ _PCS = when_used(
 
 def read(lines: Sequence[str], file: str) -> Configuration:
     """Return the configuration in the lines; an empty one for any other text."""
-    return pcs.read(lines, file) if any(_PCS.fullmatch(line) for line in lines) else crm.read(lines, file)
+    if any(_PCS.fullmatch(line) for line in lines):
+        from parsers.configuration import pcs  # noqa: PLC0415 - a cluster has one of the two shells
+
+        return pcs.read(lines, file)
+    from parsers.configuration import crm  # noqa: PLC0415
+
+    return crm.read(lines, file)

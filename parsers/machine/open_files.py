@@ -20,8 +20,6 @@ from ha_report.incident.model import Source
 from parsers.text.plain_text import plain
 
 # FD is a number with the access and the lock, or a word such as cwd; columns before it vary with the options.
-LSOF_ROW = r"\S+ +\d{1,9} .{0,99}?(?:cwd|rtd|txt|mem|DEL|\d{1,9}[a-zA-Z]{0,2}) +(?:REG|DIR|BLK|CHR) "
-FUSER_HEAD = r" *USER +PID +ACCESS +COMMAND"
 _LSOF = when_used(
     r"(?P<process>\S+)\s+(?P<pid>\d{1,9})\s.{0,99}?(?:cwd|rtd|txt|mem|DEL|\d{1,9}[a-zA-Z]{0,2})\s+(?P<type>REG|DIR|BLK|CHR)\s"
     r"[^/]*?(?P<path>/.*)"

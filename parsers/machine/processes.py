@@ -17,24 +17,15 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import MachineFacts, RunningProcess
 from ha_report.incident.lines.shell_prompt import LONGEST, command_in
 from ha_report.incident.model import Source
+from parsers.recognise import PS_HEAD, PS_ROW, PS_TREE, TTY
 from parsers.text.plain_text import plain
 
-HEAD = r" *(?:[A-Z%:+]{1,9} +){0,20}PID +(?!ACCESS)(?:[A-Z%:+]{1,9} +){0,20}(?:COMMAND|CMD)"
-_TTY, _STATE = r"(?:\?|pts/\d+|tty\w+)", r"[DRSTtWXZI][<NLsl+]*"
-# Rows of `ps aux`, `ps -ef` and `ps ax`, which grep leaves without their heading.
-ROW = (
-    rf"(?:\S+ +\d+ +\d+\.\d +\d+\.\d +\d+ +\d+ +{_TTY} +{_STATE} +\S+ +\d+:\d\d"
-    rf"|\S+ +\d+ +\d+ +\d+ +\w+(?::\d\d)? +{_TTY} +(?:\d+-)?\d\d:\d\d:\d\d"
-    rf"| *\d+ +{_TTY} +{_STATE} +\d+:\d\d) +\S"
-)
-TREE = r"(?:systemd|init)(?:\(\d+\))?(?:─┬─|-\+-)"
-CALL = r"[^\n]{0,255}[#$] *(?:sudo +)?(?:pstree\b|pgrep +-\w*[al])"
 _CALLED = when_used(r"(?:sudo +)?(?:/\S*/)?(?P<program>pstree|pgrep)\b")
-_HEAD, _ROW = when_used(HEAD), when_used(ROW)
+_HEAD, _ROW = when_used(PS_HEAD), when_used(PS_ROW)
 _PID = when_used(r"\d{1,9}")
 # The command follows the time that the process has used; the time of its start comes before the year, the terminal or that.
 _TIME = r"(?:\d+-)?\d+:\d\d(?::\d\d|\.\d\d)?"
-_AFTER_TIME = when_used(rf"\s{_TIME}\s+(?!(?:\d{{4}}|{_TTY}|{_TIME})\s)(?P<command>\S.*)")
+_AFTER_TIME = when_used(rf"\s{_TIME}\s+(?!(?:\d{{4}}|{TTY}|{_TIME})\s)(?P<command>\S.*)")
 _OF_PGREP = when_used(r"(?P<pid>\d{1,9}) (?P<command>\S.*)")
 _BRANCHES = when_used(r"^[\s│|]*(?:[├└]─|[|`]-)?|─[┬─]─|-[+-]-")
 _IN_TREE = when_used(r"(?:\d+\*\[)*(?P<name>[^\s{}()\[\]]+)(?:\((?P<pid>\d+)?[^)]*\))?\]*(?:\s.*)?")
@@ -58,7 +49,7 @@ class _Reader:
             self.head = text.split()
         elif not text.strip():
             self.head = []
-        elif self.program == "pstree" or re.match(TREE, text):
+        elif self.program == "pstree" or re.match(PS_TREE, text):
             self.program = "pstree"
             self._take_tree(text, source)
         elif self.program == "pgrep":

@@ -9,7 +9,6 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import EndedUnit, MachineFacts
 from ha_report.incident.model import Source
 
-FORMAT = "units"
 _UNIT = when_used(r"^\W{0,3}(?P<unit>[\w@.:\\-]+\.service)(?: - .*)?$")
 _ACTIVE = when_used(r"^\s+Active: (?P<state>[\w-]+)")
 _ENDED = when_used(r"^\s+Main PID: \d+ \(code=(?P<code>\w+), (?:status|signal)=(?P<status>[^)\s]+)\)")

@@ -13,7 +13,6 @@ from ha_report.incident.configuration import Member, StackFacts
 from parsers.membership.builder import FactsBuilder, StrippedLine, boolean, number
 from parsers.text.xml_tree import Element
 
-FORMAT = "cluster.conf"
 # Elements and their attributes, with the field of the facts that each gives.
 _TEXTS = {("cluster", "name"): "cluster_name", ("cman", "transport"): "transport", ("logging", "logfile"): "logfile"}
 _NUMBERS = {("totem", "token"): "token_ms", ("cman", "expected_votes"): "expected_votes"}

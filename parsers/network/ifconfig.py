@@ -10,12 +10,10 @@ from dataclasses import dataclass
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Address, Interface
 from ha_report.incident.model import Source
+from parsers.recognise import IFCONFIG_HEADS
 
 _MAC = r"[0-9A-Fa-f]{2}(?::[0-9A-Fa-f]{2}){5,}"
-OLD_HEADS = (
-    "Link encap", "Protokoll", "Lien encap", "Encapsulamento do Link", "Zapouzdření", "kapseldus", "Länkenkaps", "リンク方法",
-)  # fmt: skip
-_OLD_HEAD = when_used(rf"(?P<name>\S+)\s+(?:{'|'.join(OLD_HEADS)}):.*")
+_OLD_HEAD = when_used(rf"(?P<name>\S+)\s+(?:{'|'.join(IFCONFIG_HEADS)}):.*")
 _OLD_MAC = when_used(rf"\s(?P<mac>{_MAC})")
 _OLD_INET = when_used(r"inet(?![6\d])[^:\d]{0,20}:\s*(?P<address>[\d.]+).*")
 _OLD_MASK = when_used(r":(?P<mask>(?:255|254|252|248|240|224|192|128|0)(?:\.\d{1,3}){3})\s*$")  # it is the last field

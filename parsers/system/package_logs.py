@@ -25,12 +25,6 @@ from parsers.system.local_times import NodeTime
 _LONGEST = 500  # characters of a line about one package
 _TIME = r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d"
 _YUM_TIME = r"[A-Z][a-z]{2} \d\d \d\d:\d\d:\d\d"
-# How these logs begin.
-FIRST_LINE = (
-    rf"{_TIME} (?:startup (?:archives|packages) |status [a-z-]+ \S+ \S+$|(?:install|upgrade|remove|purge|configure|trigproc) \S+ \S+ \S+$)"
-    rf"|Start-Date: \d{{4}}-|{_TIME}\S* (?:INFO --- logging initialized|SUBDEBUG (?:Installed|Upgraded?|Erase): )"
-    rf"|{_YUM_TIME} (?:Installed|Updated|Erased): \S+$|{_TIME}\|(?:command|install|remove|radd|patch) *\|"
-)
 _DPKG = when_used(rf"({_TIME}) (install|upgrade|remove|purge) ([^\s:]+)\S* (\S+) (\S+)$")
 _DNF = when_used(
     rf"({_TIME})(Z|[+-]\d{{4}}) [A-Z]+ (Installed|Reinstall|Upgraded?|Downgraded?|Erase|Obsoleted): (\S+)$"

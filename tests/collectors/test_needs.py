@@ -14,7 +14,7 @@ from collectors.node.program import Window, assembled, for_paths
 from collectors.redaction.mask_file import Redactor
 from ha_report.incident.lines.named_things import _PATH
 from parsers.documents import read_document
-from parsers.system.formats import system_format
+from parsers.readers import system_format
 from tests.collectors.conftest import ALL_SHELLS
 
 KEY = "0f" * 32

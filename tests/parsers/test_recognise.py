@@ -1,11 +1,14 @@
 """What a file is, told by what stands in it."""
 
+import inspect
+import re
+
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from parsers import layouts
-from parsers.documents import READERS
+from parsers.readers import READERS, SYSTEM_READERS, WITH_TIMES, reader_of
 from parsers.recognise import (
     TEXTS,
     XML,
@@ -16,8 +19,6 @@ from parsers.recognise import (
     text_format,
     xml_format,
 )
-from parsers.status import hana
-from parsers.system.formats import SYSTEM_READERS
 from tests.conftest import ALL_CASES
 
 
@@ -31,7 +32,7 @@ def test_a_text_is_known_by_its_example_and_no_earlier_row_claims_it(row):
 @settings(max_examples=40 if ALL_CASES else 10, deadline=None)
 @pytest.mark.long
 def test_every_text_of_a_format_has_one_of_its_words(row, data):
-    assert row.is_in(data.draw(st.from_regex(row.compiled)))
+    assert row.is_in(data.draw(st.from_regex(re.compile(row.regex, re.MULTILINE))))
 
 
 @pytest.mark.parametrize("row", XML, ids=lambda row: row.format)
@@ -39,8 +40,14 @@ def test_a_document_is_known_by_its_example(row):
     assert xml_format(f"\ufeff\n{row.example}") == row.format
 
 
-def test_every_reader_has_a_format_that_is_recognised():
-    assert {*READERS, hana.FORMAT} == {row.format for row in TEXTS if is_document("", row.format)}
+@pytest.mark.parametrize("name", [name for name, reader in (READERS | SYSTEM_READERS).items() if reader])
+def test_each_reader_exists_and_takes_what_it_is_given(name):
+    wanted = ["lines", "file", "time"] if name in WITH_TIMES else ["lines", "file"]
+    assert [*inspect.signature(reader_of(name)).parameters] == wanted
+
+
+def test_every_text_has_a_reader():
+    assert all(row.reader and is_document("", row.format) for row in TEXTS)
 
 
 @pytest.mark.parametrize("text", ["", "Dear colleague,\nall is well.\n", "a = 1\n"])

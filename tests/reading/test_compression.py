@@ -5,13 +5,14 @@ import gzip
 import io
 import lzma
 import random
+import sys
 from functools import partial
 
 import pytest
 
-from collectors.redaction.compressed_files import zstd
 from ha_report.files import compression
 from ha_report.files.compression import DAMAGE, Contents, compression_of, decompressed, is_compressed, opened
+from ha_report.files.zstandard import zstd
 from parsers.recognise import HEAD
 from parsers.text.file_head import read_beginning
 
@@ -54,13 +55,13 @@ def test_the_contents_come_whole(kind, tmp_path):
 @pytest.mark.parametrize("kind", FAST)
 def test_a_fast_decoder_reads_where_there_is_one(kind, monkeypatch):
     pytest.importorskip(FAST[kind])
-    monkeypatch.setattr(compression, "_STANDARD", {})
+    monkeypatch.delattr(compression, "_standard_decoder")
     assert read(PACK[kind](TEXT), kind, fast=True) == (TEXT, None)
 
 
 @pytest.mark.parametrize("kind", FAST)
 def test_the_standard_one_takes_its_place_where_there_is_none(kind, monkeypatch):
-    monkeypatch.delitem(compression._FAST, kind, raising=False)  # noqa: SLF001 - as if it were not installed
+    monkeypatch.setitem(sys.modules, FAST[kind], None)  # as if it were not installed
     assert read(PACK[kind](TEXT), kind, fast=True) == (TEXT, None)
 
 
@@ -111,7 +112,7 @@ def test_it_tells_how_far_the_file_was_read(kind, tmp_path):
 def test_to_look_at_its_head_begins_no_fast_decoder(kind, tmp_path, monkeypatch):
     (tmp_path / "log").write_bytes(PACK[kind](TEXT))
     begun = []
-    monkeypatch.setitem(compression._FAST, kind, begun.append)  # noqa: SLF001 - it is asked for nothing else
+    monkeypatch.setattr(compression, "_fast_decoder", lambda kind, _file: begun.append(kind))
     assert read_beginning(tmp_path / "log", HEAD) == (TEXT[:HEAD], None)
     assert begun == []
     with opened(tmp_path / "log") as stream:
@@ -137,7 +138,7 @@ def test_its_contents_tell_whether_a_file_is_compressed(tmp_path, name, data, is
 
 
 def test_the_fast_decoder_of_zstd_reads_every_frame(monkeypatch):
-    monkeypatch.setattr(compression, "_STANDARD", {})
+    monkeypatch.delattr(compression, "_standard_decoder")
     skipped = b"\x50\x2a\x4d\x18\x03\x00\x00\x00abc"
     packed = skipped + zstd.compress(TEXT) + skipped + zstd.compress(b"") + zstd.compress(TEXT)
     assert read(packed, "zstd", fast=True) == (TEXT + TEXT, None)

@@ -22,19 +22,19 @@ from pathlib import Path
 from collectors.archives.limits import Limits
 from collectors.archives.unpack import is_archive, unpack
 from collectors.node import stream
-from collectors.redaction.compressed_files import zstd
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.files import bundle
 from ha_report.files.compression import DAMAGE, Contents, compression_of, opened
+from ha_report.files.zstandard import zstd
 from ha_report.incident.incident import Window
 from ha_report.incident.model import InputFile
 from ha_report.knowledge.base import patterns
 from ha_report.reading import read_incident
 from parsers.configuration import cib_configuration, cib_snapshot
-from parsers.documents import READERS, read_document
+from parsers.documents import read_document
 from parsers.logs.log_file import read_blocks
 from parsers.logs.message_matching import LONGEST
 from parsers.logs.parsed_log import ParsedLog
@@ -42,6 +42,7 @@ from parsers.logs.scan import blocks_of
 from parsers.logs.year_and_zone import DatedLog, Dating, clues_of
 from parsers.logs.years import quoted_year, years_of
 from parsers.read import ReadOptions, read
+from parsers.readers import READERS, reader_of
 from parsers.recognise import is_binary, is_json, text_format, xml_format
 from parsers.status import text as crm_mon_text
 from parsers.status import xml as crm_mon_xml
@@ -61,7 +62,7 @@ from mangling import mangled, seeds
 FILE = "node01/file"
 UTC = timezone.utc
 LOOKED_AT_US = 1_795_392_000_000_000
-DOCUMENT_READERS = sorted(set(READERS.values()), key=lambda reader: reader.__module__)
+DOCUMENT_READERS = list(dict.fromkeys(map(reader_of, READERS)))
 PATTERNS = patterns()
 PACKERS = (gzip.compress, bz2.compress, lzma.compress, zstd.compress)
 WINDOWS = (Window(), Window(LOOKED_AT_US - 10**11, LOOKED_AT_US))

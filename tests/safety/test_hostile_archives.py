@@ -14,7 +14,7 @@ import pytest
 
 from collectors.archives.limits import Limits
 from collectors.archives.unpack import unpack
-from collectors.redaction.compressed_files import zstd
+from ha_report.files.zstandard import zstd
 from tests.archives import link, member
 from tests.archives import tar_of as gnu_tar_of
 

@@ -137,6 +137,7 @@ def test_every_alternative_is_tried_from_the_start_of_its_run(regex, started):
         (r"ab?c{2}d", ("a",)),
         (r"\d+|x", ("", "x")),
         (r"(?i)failed", ("",)),
+        (r"\x1b\[0m\u00a0ok\012", ("[0m",)),
     ],
 )
 def test_what_a_regex_needs_is_the_longest_text_of_each_alternative(regex, texts):

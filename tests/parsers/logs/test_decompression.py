@@ -9,8 +9,8 @@ from functools import partial
 
 import pytest
 
-from collectors.redaction.compressed_files import zstd
 from ha_report.files.compression import AT_ONCE, DAMAGE, opened
+from ha_report.files.zstandard import zstd
 from parsers.logs.decompression import blocks_ahead
 from parsers.logs.scan import BLOCK
 

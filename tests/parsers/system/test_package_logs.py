@@ -5,8 +5,8 @@ from shutil import which
 
 import pytest
 
+from parsers.readers import PACKAGE_LOG, system_format
 from parsers.system import package_logs
-from parsers.system.formats import PACKAGE_LOG, system_format
 from parsers.system.local_times import NodeTime
 
 TOKYO = timezone(timedelta(hours=9))

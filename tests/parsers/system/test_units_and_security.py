@@ -9,7 +9,7 @@ from ha_report.incident.node_differences import differences_of
 from ha_report.incident.nodes.node_system import denials_near
 from parsers.documents import read_document
 from parsers.layouts import LAYOUTS, kind_of_section
-from parsers.system.formats import SYSTEM_READERS
+from parsers.readers import SYSTEM_READERS
 from tests.parsers.system.test_system_of_a_node import AT_US, CLUSTER, read, sections  # noqa: F401 - read is a fixture
 
 # ruff: noqa: F811 - the fixture is an argument

@@ -4,7 +4,7 @@ from binascii import b2a_uu
 
 import pytest
 
-from parsers.text.forms.html_page import shown_lines
+from parsers.text.forms.page_text import shown_lines
 from tests.parsers.text.saved_texts import LINES, LOG, restored_in
 
 MAIL = ("a saved mail",)
