@@ -66,8 +66,8 @@ def findings_on(
     failures: list[Failure],
     conclude: partial[Finding],
     following: Callable[[list[Failure]], Iterable[Failure]] = lambda _failures: (),
-) -> list[Finding]:
-    """Return a finding for each explanation among the failures.
+) -> Iterator[Finding]:
+    """Yield a finding for each explanation among the failures.
 
     `conclude` says what the rule sees in failures with the same explanation, and `following` which others followed from them.
     """
@@ -78,8 +78,9 @@ def findings_on(
         if key not in known:
             known[key] = [each for end in ends for each in _explained(incident, [*end], conclude, following)]
         if len(known[key]) == len(ends) and len({(each.confidence, cause_of(each)) for each in known[key]}) == 1:
-            return [_draft(incident, failures, _as_before(incident, failures, known[key][0]), following(failures))]
-    return list(_explained(incident, failures, conclude, following))
+            yield _draft(incident, failures, _as_before(incident, failures, known[key][0]), following(failures))
+            return
+    yield from _explained(incident, failures, conclude, following)
 
 
 @per_incident
@@ -90,9 +91,10 @@ def _findings_on_ends(_incident: Incident) -> dict[Hashable, list[Finding]]:
 
 def _as_before(incident: Incident, failures: list[Failure], first: Finding) -> Finding:
     """Return the claim on failures that were only compared.  It has no words of the first, but counts as a recurrence."""
+    time_us = microseconds(first.time) if first.time else None
     clause = Phrase(
         "its result and messages are the same as at {time}",
-        time=date_and_clock(first.time and microseconds(first.time)),
+        time=date_and_clock(time_us),
     )
     chosen = (each for each in first.claim.tested if each.is_chosen)
     tested = (Tested(Basis.COMPARED.value, Status.INFERRED.name, clause, is_chosen=True), *chosen)
@@ -206,7 +208,7 @@ def _with_aftermath(incident: Incident, failures: list[Failure], finding: Findin
         title=finding.title + _and_fenced(followed.fenced),
         evidence=joined(finding.evidence, quotes(incident, followed.sources)),
         remedy=(*_still_needed(incident, failures, finding.remedy), *followed.remedy),
-        workaround=tuple(followed.remedy),
+        workaround=followed.remedy,
         parts=(*finding.parts, *unknown, *(Part(Aspect.IMPACT, sentence) for sentence in followed.sentences)),
         claim=finding.claim._replace(over_us=end_of_failures(incident, failures)),
     )

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import Command, agent_log, look_closer, watch
 from ha_report.diagnosis.advice.logs_and_checks import has_log
+from ha_report.diagnosis.investigation.faults.paths import correction
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis, Status
 from ha_report.diagnosis.investigation.statements import Origin, Statement
 from ha_report.incident.config_differences import config_files
@@ -14,10 +15,9 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Depth, Finding, Part, Tested
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_form import Weight, is_mentioned, shape_of
-from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.lines.whole_messages import advice_in
 from ha_report.incident.model import Evidence, Source
-from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_program
+from ha_report.incident.nodes.node_paths import is_below
 from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.operations.failures import is_logged
 from ha_report.incident.phrases import clock, listed
@@ -297,14 +297,8 @@ def _advice(explanation: Explanation) -> tuple[str, ...]:
 
 def _about(incident: Incident, trouble: Trouble, reason: Statement) -> tuple[str, ...]:
     """Return the step for a reason of which the files show no more."""
-    message = Message.of(reason.words.rstrip("!"))
-    words = {"node": trouble.node or Phrase("the node"), "words": message.words}
-    paths = [path for path in message.paths if has_fixed_content(path) and not is_program(path)]
-    if paths and Error.EXHAUSTED not in message.errors:
-        return (Phrase('On {node}, correct {paths}. The error is "{words}".', paths=listed(paths), **words),)
-    if files := [file.path for file in _own_files(incident, trouble)]:
-        return (Phrase('On {node}, look in {paths} for the setting behind "{words}".', paths=listed(files), **words),)
-    return (Phrase('On {node}, correct the setting or file behind "{words}".', **words),)
+    files = [file.path for file in _own_files(incident, trouble)]
+    return (correction(trouble.node or Phrase("the node"), reason.words.rstrip("!"), files),)
 
 
 def _own_files(incident: Incident, trouble: Trouble, *, only_protected: bool = False) -> list[ConfigFile]:

@@ -26,6 +26,7 @@ _STATUS = "crm_mon-text"
 _PACKAGES: tuple[tuple[str, Shell], ...] = (("crmsh", "crm"), ("pcs", "pcs"))
 
 
+@per_incident
 def shells(incident: Incident) -> tuple[Shell, ...]:
     """Return the shells that this cluster has, "crm" or "pcs"; both if it is not known."""
     formats = {configuration.source_format for configuration in configurations(incident)}
@@ -75,6 +76,7 @@ def package_manager(incident: Incident) -> str | None:
     return next((name for name, family in families.items() if family.search(_releases(incident))), None)
 
 
+@per_incident
 def has_systemd(incident: Incident) -> bool:
     """Say whether the nodes run systemd; True unless the distribution or the cluster's software is older than that."""
     corosync = _numbers(incident.cluster.versions.get("corosync") or "") or package_version(incident, "corosync")
@@ -89,6 +91,7 @@ def has_systemd(incident: Incident) -> bool:
     )
 
 
+@per_incident
 def runs_pacemaker(incident: Incident) -> bool | None:
     """Say whether the cluster runs Pacemaker; None if the files show corosync alone, which is also part of other clusters."""
     if pacemaker_version(incident) or incident.snapshots or incident.failed_operations or any(configurations(incident)):

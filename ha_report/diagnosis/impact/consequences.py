@@ -3,10 +3,10 @@
 The sentences are added to the cause of the finding, and the lines that prove them to its evidence.
 """
 
-from collections.abc import Collection, Iterator
-from dataclasses import dataclass, field
+from collections.abc import Collection, Iterator, Mapping
+from typing import NamedTuple
 
-from ha_report.diagnosis.impact.fenced_nodes import HAVE_OUTCOME, fenced_for
+from ha_report.diagnosis.impact.fenced_nodes import HAVE_OUTCOME, ClusterResponse, fenced_for
 from ha_report.diagnosis.impact.scheduler_reasons import fail_counts_of, obstacles, why_no_failover
 from ha_report.diagnosis.impact.spare_nodes import end_of_ban, end_of_standby, without_spare
 from ha_report.incident.configuration_lookups import (
@@ -28,7 +28,7 @@ from ha_report.incident.history.present import is_forgotten
 from ha_report.incident.history.stays import next_start, stays_of
 from ha_report.incident.history.waiting import waiting_for
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import PROMOTED, UNPROMOTED, Event, OcfRc, Source
+from ha_report.incident.model import PROMOTED, UNPROMOTED, Event, FailCount, OcfRc, Source
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.old_records import may_all_be_recovered
@@ -38,98 +38,122 @@ from ha_report.translation import Phrase
 
 _INFINITY = {"INFINITY", "+INFINITY", "1000000"}
 _LEAVES_RUNNING = ("stop", "migrate_to", "migrate_from", "monitor")
+_Told = Iterator[str | Source | Event | None]  # sentences, each followed by the lines that prove it
 
 
-@dataclass
-class Aftermath:
+class Aftermath(NamedTuple):
     """The consequences of a failure as sentences, with the lines that prove them."""
 
-    sentences: list[str] = field(default_factory=list)
-    sources: list[Source | Event | None] = field(default_factory=list)
-    fenced: list[str] = field(default_factory=list)  # nodes that had to be fenced for it
-    remedy: list[str] = field(default_factory=list)  # brings the resource back, though its cause remains
-    also_on: Collection[str] = ()  # the nodes on which the same cause waits
+    sentences: list[str]
+    sources: list[Source | Event | None]
+    fenced: list[str]  # nodes that had to be fenced for it
+    remedy: tuple[str, ...]  # brings the resource back, though its cause remains
 
 
-def _add_bans(incident: Incident, failures: list[Failure], aftermath: Aftermath) -> None:
-    """Add from which nodes the resource is banned."""
-    names = {failures[0].resource, *(parent.id for parent in parents_of(incident, failures[0].resource))}
-    fatal = first_about(incident, names, ("restart-prevented",), failures[0].time_us, "anywhere")
-    if fatal is not None or any(failure.rc == OcfRc.NOT_CONFIGURED for failure in failures):
-        aftermath.sentences.append(Phrase("The cluster treats this error as fatal, and tries no other node."))
-        aftermath.sources.append(fatal)
-        return
-    _add_bans_from_nodes(incident, failures, names, aftermath)
+def aftermath_of(incident: Incident, failures: list[Failure], also_on: Collection[str] = ()) -> Aftermath:
+    """Return the consequences of `failures`, which have the same resource and cause; it also waits on the nodes `also_on`."""
+    first, fenced = failures[0], _fenced(incident, failures)
+    told = [*_repeats(failures)]
+    for outcome in fenced.values():
+        told += [outcome.sentence, *outcome.sources]
+    ended = [*_end(incident, failures)]
+    told += ended or [*_bans(incident, failures), *_present(incident, failures, fenced)]
+    sources = [each for each in told if not isinstance(each, str)]
+    remedy = () if ended else _workaround(incident, first, also_on)
+    return Aftermath([each for each in told if isinstance(each, str)], sources, [*fenced], remedy)
 
 
-def _add_bans_from_nodes(incident: Incident, failures: list[Failure], names: set[str], aftermath: Aftermath) -> None:
-    """Add the bans, and whether they still apply: a later start on the node shows that failure-timeout ended the ban."""
-    nodes = [
-        failure.node
-        for failure in failures
-        if failure.node and _was_banned(incident, names, failure.node, failures[0].time_us, aftermath)
-    ]
-    restarts = {
-        node: restart
-        for node in nodes
-        if not _is_banned(incident, names, node) and (restart := _restart(incident, failures, node)) is not None
-    }
-    recorded = {failure.node for failure in failures if not is_forgotten(incident, failure)}
-    banned = [
-        node for node in nodes if node not in restarts and (node in recorded or _is_banned(incident, names, node))
-    ]
-    if lifted := [node for node in nodes if node not in (*restarts, *banned)]:
-        aftermath.sentences.append(Phrase("Its ban from {nodes} has since been lifted.", nodes=listed(lifted)))
-    expiry = failure_timeout_of(incident, failures[0].resource)
-    if banned:
-        aftermath.sentences.append(
-            Phrase(
-                "{resource} is banned from {nodes} until a clean-up{expiry}.",
-                resource=failures[0].resource,
-                nodes=listed(banned),
-                expiry=Phrase(", or until failure-timeout ({time}) has passed", time=expiry) if expiry else "",
-            )
+def _repeats(failures: list[Failure]) -> _Told:
+    """Yield how often it failed, if a node saw it repeat; repeats within a second need no mention."""
+    times = [microseconds(each.time) for failure in failures for each in failure.operations if each.time]
+    begins, ends = clock(min(times, default=None)), clock(max(times, default=None))
+    if any(failure.count > 1 for failure in failures) and (not times or begins != ends):
+        yield Phrase(
+            "It failed {count} times on {node}{until}.",
+            count=sum(failure.count for failure in failures),
+            node=listed(dict.fromkeys(failure.node or Phrase("its node") for failure in failures)),
+            until=Phrase(", from {time} to {end}", time=begins, end=ends) if times else "",
         )
-    limits = {
-        count.ban_threshold
-        for name in names
-        for node in banned
-        for count in fail_counts_of(incident).get((name, node), ())
-        if count.value not in _INFINITY
+
+
+def _fenced(incident: Incident, failures: list[Failure]) -> dict[str, ClusterResponse]:
+    """Return the nodes that were fenced for it, as with on-fail=fence."""
+    found: dict[str, ClusterResponse] = {}
+    for failure in failures:
+        if failure.node and failure.operation not in HAVE_OUTCOME and (outcome := fenced_for(incident, failure)):
+            found.setdefault(failure.node, outcome)
+    return found
+
+
+def _end(incident: Incident, failures: list[Failure]) -> _Told:
+    """Yield that the resource was deleted or ran again, if the failure is not why it is stopped now."""
+    name, last = failures[0].resource, failures[-1].operations[-1].time
+    if last is None or not is_history(incident, name, microseconds(last)):
+        return
+    if history_of(incident).unwanted_now(name) == REMOVED:
+        yield Phrase("{resource} has since been deleted from the configuration.", resource=name)
+    else:
+        stay = next(stay for stay in stays_of(incident, name) if stay.begin_us > microseconds(last))
+        words = {"resource": name, "node": stay.node, "time": clock(stay.begin_us)}
+        yield from (Phrase("{resource} was running again on {node} at {time}.", **words), stay.source)
+
+
+def _bans(incident: Incident, failures: list[Failure]) -> _Told:
+    """Yield from which nodes the resource was banned."""
+    first = failures[0]
+    names = {first.resource, *(parent.id for parent in parents_of(incident, first.resource))}
+    fatal = first_about(incident, names, ("restart-prevented",), first.time_us, "anywhere")
+    if fatal is not None or any(failure.rc == OcfRc.NOT_CONFIGURED for failure in failures):
+        yield from (Phrase("The cluster treats this error as fatal, and tries no other node."), fatal)
+        return
+    counts = {
+        node: [count for name in names for count in fail_counts_of(incident).get((name, node), ())]
+        for node in filter(None, (failure.node for failure in failures))
     }
+    lines = {
+        node: first_about(incident, names, ("banned-by-failures", "restart-prevented"), first.time_us, node)
+        for node in counts
+    }
+    yield from lines.values()
+    yield from _ends_of_bans(
+        incident, failures, {node: own for node, own in counts.items() if lines[node] or _is_infinite(own)}
+    )
+
+
+def _ends_of_bans(incident: Incident, failures: list[Failure], counts: Mapping[str, list[FailCount]]) -> _Told:
+    """Yield whether the bans from the nodes of `counts` still apply: a later start shows that failure-timeout ended one."""
+    name, expiry = failures[0].resource, failure_timeout_of(incident, failures[0].resource)
+    finite = [node for node, own in counts.items() if not _is_infinite(own)]
+    restarts = {node: restart for node in finite if (restart := _restart(incident, failures, node))}
+    recorded = {failure.node for failure in failures if not is_forgotten(incident, failure)}
+    if lifted := [node for node in finite if node not in (*restarts, *recorded)]:
+        yield Phrase("Its ban from {nodes} has since been lifted.", nodes=listed(lifted))
+    if banned := [node for node in counts if node not in (*restarts, *lifted)]:
+        until = Phrase(", or until failure-timeout ({time}) has passed", time=expiry) if expiry else ""
+        yield Phrase(
+            "{resource} is banned from {nodes} until a clean-up{expiry}.",
+            resource=name,
+            nodes=listed(banned),
+            expiry=until,
+        )
+    limits = {count.ban_threshold for node in banned for count in counts[node] if count.value not in _INFINITY}
     if len(limits) == 1 and (limit := limits.pop()):
-        aftermath.sentences.append(Phrase("Its failures there have reached migration-threshold={limit}.", limit=limit))
-    often = [
-        node for node in restarts if expiry and any(failure.node == node and failure.count > 1 for failure in failures)
-    ]
-    if often:
-        aftermath.sentences.append(
-            Phrase(
-                "After each failure it was banned from {nodes} until failure-timeout ({time}) had passed, and then tried again.",
-                nodes=listed(often),
-                time=expiry,
-            )
+        yield Phrase("Its failures there have reached migration-threshold={limit}.", limit=limit)
+    repeated = {failure.node for failure in failures if failure.count > 1}
+    if often := [node for node in restarts if expiry and node in repeated]:
+        yield Phrase(
+            "After each failure it was banned from {nodes} until failure-timeout ({time}) had passed, and then tried again.",
+            nodes=listed(often),
+            time=expiry,
         )
     for node, restart in restarts.items():
         if node not in often:
-            aftermath.sentences.append(
-                Phrase("It was banned from {node} until {time}.", node=node, time=clock(restart.begin_us))
-            )
-        aftermath.sources.append(restart.source)
+            yield Phrase("It was banned from {node} until {time}.", node=node, time=clock(restart.begin_us))
+        yield restart.source
 
 
-def _was_banned(incident: Incident, names: set[str], node: str, since: int | None, aftermath: Aftermath) -> bool:
-    """Say whether the resource was banned from `node`, and add the line that proves it."""
-    line = first_about(incident, names, ("banned-by-failures", "restart-prevented"), since, node)
-    if line is not None:
-        aftermath.sources.append(line)
-        return True
-    return _is_banned(incident, names, node)
-
-
-def _is_banned(incident: Incident, names: set[str], node: str) -> bool:
-    """Say whether the last snapshot has an infinite fail count of the resource on `node`."""
-    return any(count.value in _INFINITY for name in names for count in fail_counts_of(incident).get((name, node), ()))
+def _is_infinite(counts: list[FailCount]) -> bool:
+    return any(count.value in _INFINITY for count in counts)
 
 
 def _restart(incident: Incident, failures: list[Failure], node: str) -> Period | None:
@@ -139,171 +163,78 @@ def _restart(incident: Incident, failures: list[Failure], node: str) -> Period |
     return None if last is None else next_start(incident, failures[0].resource, node, last)
 
 
-def aftermath_of(incident: Incident, failures: list[Failure], also_on: Collection[str] = ()) -> Aftermath:
-    """Return the consequences of `failures`, which have the same resource and cause; it also waits on the nodes `also_on`."""
-    aftermath = Aftermath(also_on=also_on)
-    _add_repeats(failures, aftermath)
-    _add_fencing(incident, failures, aftermath)
-    if _add_end(incident, failures, aftermath):
-        return aftermath
-    _add_bans(incident, failures, aftermath)
-    _add_block(incident, failures, aftermath)
-    _add_whereabouts(incident, failures[0], aftermath)
-    _add_obstacles(incident, failures[0], aftermath)
-    _add_dependents(incident, failures, aftermath)
-    return aftermath
+def _present(incident: Incident, failures: list[Failure], fenced: Collection[str]) -> _Told:
+    """Yield the state of the resource at the end, what keeps it from other nodes, and what is down with it."""
+    name = failures[0].resource
+    blocked = blocked_nodes(incident, name)
+    if blocked and not any(failure.operation in HAVE_OUTCOME for failure in failures):  # whose findings report it
+        yield until_clean_up(blocked)
+    if promoted := who_is_promoted(incident, failures[0]):
+        yield promoted
+    elif failures[0].operation not in ("demote", "promote"):
+        yield from _whereabouts(incident, failures[0], fenced)
+    if found := obstacles(incident).get(name):
+        yield from (reason.text + "." for reason in why_no_failover(found))
+        yield from found.sources(why_no_failover(found))
+    if is_down_now(incident, name) is not False and (waiting := waiting_for(incident, name)):
+        yield stopped_with_it([dependency.dependent for dependency in waiting])
+        yield from (dependency.constraint.source for dependency in waiting if dependency.constraint)
 
 
-def _add_repeats(failures: list[Failure], aftermath: Aftermath) -> None:
-    """Add how often it failed, if a node saw it repeat; repeats within a second need no mention."""
-    times = [microseconds(each.time) for failure in failures for each in failure.operations if each.time]
-    begins, ends = clock(min(times, default=None)), clock(max(times, default=None))
-    if any(failure.count > 1 for failure in failures) and (not times or begins != ends):
-        aftermath.sentences.append(
-            Phrase(
-                "It failed {count} times on {node}{until}.",
-                count=sum(failure.count for failure in failures),
-                node=listed(dict.fromkeys(failure.node or Phrase("its node") for failure in failures)),
-                until=Phrase(", from {time} to {end}", time=begins, end=ends) if times else "",
-            )
-        )
-
-
-def _add_fencing(incident: Incident, failures: list[Failure], aftermath: Aftermath) -> None:
-    """Add which nodes were fenced for it, as with on-fail=fence."""
-    for failure in failures:
-        outcome = None if failure.operation in HAVE_OUTCOME else fenced_for(incident, failure)
-        if outcome is not None and failure.node and failure.node not in aftermath.fenced:
-            aftermath.fenced.append(failure.node)
-            aftermath.sentences.append(outcome.sentence)
-            aftermath.sources += outcome.sources
-
-
-def _add_end(incident: Incident, failures: list[Failure], aftermath: Aftermath) -> bool:
-    """Add that the resource was deleted or ran again, if the failure is not why it is stopped now; say whether it is so."""
-    name, last = failures[0].resource, failures[-1].operations[-1].time
-    if last is None or not is_history(incident, name, microseconds(last)):
-        return False
-    if history_of(incident).unwanted_now(name) == REMOVED:
-        aftermath.sentences.append(Phrase("{resource} has since been deleted from the configuration.", resource=name))
-    else:
-        stay = next(stay for stay in stays_of(incident, name) if stay.begin_us > microseconds(last))
-        words = {"resource": name, "node": stay.node, "time": clock(stay.begin_us)}
-        aftermath.sentences.append(Phrase("{resource} was running again on {node} at {time}.", **words))
-        aftermath.sources.append(stay.source)
-    return True
-
-
-def _add_block(incident: Incident, failures: list[Failure], aftermath: Aftermath) -> None:
-    """Add that the cluster leaves the resource alone, as with on-fail=block; of a failed stop its finding reports it."""
-    blocked = blocked_nodes(incident, failures[0].resource)
-    if blocked and not any(failure.operation in HAVE_OUTCOME for failure in failures):
-        aftermath.sentences.append(until_clean_up(blocked))
-
-
-def _add_unmanaged(incident: Incident, failure: Failure, aftermath: Aftermath) -> None:
-    """Add that the cluster does not start it again because of a setting."""
-    resource = resource_of(incident, failure.resource)
-    unmanaged = resource is not None and resource.meta.get("is-managed") == "false"
-    whole = properties_of(incident).get("maintenance-mode") == "true"
-    if unmanaged or whole:
-        aftermath.sentences.append(
-            Phrase(
-                "The cluster will not restart it: {setting} is set.",
-                setting="is-managed=false" if unmanaged else "maintenance-mode=true",
-            )
-        )
-
-
-def _add_whereabouts(incident: Incident, failure: Failure, aftermath: Aftermath) -> None:
-    """Add where the resource runs or may run at the end; nothing if that is not known."""
-    if (promoted := who_is_promoted(incident, failure)) is not None:
-        aftermath.sentences.append(promoted)
-        return
-    if failure.operation in ("demote", "promote"):
-        return
-    places = whereabouts(incident, failure.resource)
+def _whereabouts(incident: Incident, failure: Failure, fenced: Collection[str]) -> _Told:
+    """Yield where the resource runs or may run at the end; nothing if that is not known."""
+    name, places = failure.resource, whereabouts(incident, failure.resource)
     if places.running:
-        last = history_of(incident).last(failure.resource)[places.running[0]]
+        last = history_of(incident).last(name)[places.running[0]]
         is_new = last.operation == "start" and (last.begin_us or 0) > (failure.time_us or 0) - SECOND and last.begin_us
         since = Phrase(" (since {time})", time=clock(last.begin_us)) if is_new else ""
-        aftermath.sentences.append(
-            Phrase(
-                "{resource} runs on {nodes}{since}.",
-                resource=failure.resource,
-                nodes=listed(places.running),
-                since=since,
-            )
-        )
-        aftermath.sentences += without_spare(incident, failure)
-        aftermath.sources += [last.source] if is_new else []
+        yield Phrase("{resource} runs on {nodes}{since}.", resource=name, nodes=listed(places.running), since=since)
+        yield from (*without_spare(incident, failure), last.source if is_new else None)
     elif places.nowhere:
-        aftermath.sentences.append(Phrase("{resource} is not running anywhere.", resource=failure.resource))
-        _add_other_nodes(incident, failure, aftermath)
-        _add_unmanaged(incident, failure, aftermath)
-    elif places.possibly and may_all_be_recovered(incident, failure.resource):
-        aftermath.sentences.append(
-            Phrase(
-                "These files do not show whether the cluster has since restarted {resource}.",
-                resource=failure.resource,
-            )
-        )
-    elif failure.node in aftermath.fenced and all(
-        each.done for each in fencings(incident) if each.node == failure.node
-    ):
+        yield Phrase("{resource} is not running anywhere.", resource=name)
+        yield from _why_nowhere(incident, failure)
+    elif places.possibly and may_all_be_recovered(incident, name):
+        yield Phrase("These files do not show whether the cluster has since restarted {resource}.", resource=name)
+    elif failure.node in fenced and all(each.done for each in fencings(incident) if each.node == failure.node):
         return
     elif failure.operation in _LEAVES_RUNNING and failure.node in places.possibly:
-        aftermath.sentences.append(
-            Phrase("{resource} may still be running on {node}.", resource=failure.resource, node=failure.node)
+        yield Phrase("{resource} may still be running on {node}.", resource=name, node=failure.node)
+    elif nowhere := first_about(incident, [name], ("cannot-run",), failure.time_us):
+        yield from (Phrase("No node is eligible to run {resource}.", resource=name), nowhere)
+
+
+def _why_nowhere(incident: Incident, failure: Failure) -> _Told:
+    """Yield which other nodes cannot run the resource, and the setting because of which the cluster leaves it alone."""
+    if standby := _other_nodes(incident, failure, "standby"):
+        yield Phrase.counted(
+            "{nodes} is in standby and cannot run it.",
+            "{nodes} are in standby and cannot run it.",
+            len(standby),
+            nodes=listed(standby),
         )
-    elif nowhere := first_about(incident, [failure.resource], ("cannot-run",), failure.time_us):
-        aftermath.sentences.append(Phrase("No node is eligible to run {resource}.", resource=failure.resource))
-        aftermath.sources.append(nowhere)
+    if offline := _other_nodes(incident, failure, "offline"):
+        yield Phrase.counted("{nodes} is offline.", "{nodes} are offline.", len(offline), nodes=listed(offline))
+    resource = resource_of(incident, failure.resource)
+    is_unmanaged = resource is not None and resource.meta.get("is-managed") == "false"
+    if is_unmanaged or properties_of(incident).get("maintenance-mode") == "true":
+        setting = "is-managed=false" if is_unmanaged else "maintenance-mode=true"
+        yield Phrase("The cluster will not restart it: {setting} is set.", setting=setting)
 
 
-def _add_obstacles(incident: Incident, failure: Failure, aftermath: Aftermath) -> None:
-    """Add what in the configuration keeps the cluster from starting the resource elsewhere."""
-    if (found := obstacles(incident).get(failure.resource)) is not None:
-        reasons = why_no_failover(found)
-        aftermath.sentences += [reason.text + "." for reason in reasons]
-        aftermath.sources += found.sources(reasons)
-        banned = [each for each in reasons if each.kind == "left-by-move" and each.node not in aftermath.also_on]
-        aftermath.remedy += () if aftermath.remedy else end_of_ban(incident, failure, banned)
-
-
-def _add_other_nodes(incident: Incident, failure: Failure, aftermath: Aftermath) -> None:
-    """Add which other nodes cannot run the resource: those in standby, and those that are offline."""
+def _other_nodes(incident: Incident, failure: Failure, state: str) -> list[str]:
     failed = None if failure.is_probe else failure.node
-    others = [node for node in incident.nodes if node.name != failed and "ping" not in node.roles]
-    standby = [node.name for node in others if (node.state or "").startswith("standby")]
-    offline = [node.name for node in others if (node.state or "").lower() == "offline"]
-    if standby:
-        aftermath.sentences.append(
-            Phrase.counted(
-                "{nodes} is in standby and cannot run it.",
-                "{nodes} are in standby and cannot run it.",
-                len(standby),
-                nodes=listed(standby),
-            )
-        )
-        aftermath.remedy += end_of_standby(
-            incident, failure, [node for node in standby if node not in aftermath.also_on]
-        )
-    if offline:
-        aftermath.sentences.append(
-            Phrase.counted("{nodes} is offline.", "{nodes} are offline.", len(offline), nodes=listed(offline))
-        )
+    others = (node for node in incident.nodes if node.name != failed and "ping" not in node.roles)
+    return [node.name for node in others if (node.state or "").lower().startswith(state)]
 
 
-def _add_dependents(incident: Incident, failures: list[Failure], aftermath: Aftermath) -> None:
-    """Add which resources are down because they depend on this one: by group, order or colocation."""
-    name = failures[0].resource
-    if is_down_now(incident, name) is False:
-        return
-    waiting = waiting_for(incident, name)
-    if waiting:
-        aftermath.sentences.append(stopped_with_it([dependency.dependent for dependency in waiting]))
-        aftermath.sources += [dependency.constraint.source for dependency in waiting if dependency.constraint]
+def _workaround(incident: Incident, failure: Failure, also_on: Collection[str]) -> tuple[str, ...]:
+    """Return how to let a resource that runs nowhere use a node without the cause: end its standby, or its ban."""
+    is_stopped = whereabouts(incident, failure.resource).nowhere and failure.operation not in ("demote", "promote")
+    standby = [node for node in _other_nodes(incident, failure, "standby") if is_stopped and node not in also_on]
+    found = obstacles(incident).get(failure.resource)
+    reasons = why_no_failover(found) if found else ()
+    bans = [each for each in reasons if each.kind == "left-by-move" and each.node not in also_on]
+    return tuple(end_of_standby(incident, failure, standby)) or tuple(end_of_ban(incident, failure, bans))
 
 
 def who_is_promoted(incident: Incident, failure: Failure) -> str | None:

@@ -12,7 +12,7 @@ from ha_report.incident.history.present import is_forgotten
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import failures
+from ha_report.incident.operations.failures import failures_at
 from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
 
@@ -44,8 +44,9 @@ def without_spare(incident: Incident, failure: Failure) -> Iterator[str]:
     expires = failure_timeout_of(incident, name) or properties_of(incident).get("start-failure-is-fatal") == "false"
     if failure.operation != "start" or len(running) != 1 or is_clone or expires or is_forgotten(incident, failure):
         return
-    failed = {other.node for other in failures(incident) if (other.resource, other.operation) == (name, "start")}
-    if len(incident.nodes) > 1 and failure.node not in running and not {*active_nodes(incident)} - failed - {*running}:
+    spares = (failures_at(incident, name, node) for node in active_nodes(incident) if node not in running)
+    have_failed = all(any(other.operation == "start" for other in there) for there in spares)
+    if len(incident.nodes) > 1 and failure.node not in running and have_failed:
         yield Phrase("No other node can take it over until the failure is fixed.")
 
 
@@ -82,7 +83,7 @@ def end_of_ban(incident: Incident, failure: Failure, bans: list[Reason]) -> Iter
 
 def _may_start(incident: Incident, failure: Failure, node: str) -> bool:
     """Say whether nothing speaks against a start of a failed resource on another node."""
-    has_failed = any((other.resource, other.node) == (failure.resource, node) for other in failures(incident))
+    has_failed = failures_at(incident, failure.resource, node)
     is_fatal = failure.rc == OcfRc.NOT_CONFIGURED  # which counts for all nodes
     return not (has_failed or is_fatal or any(fault.rc for fault in start_faults(incident, failure.resource, node)))
 

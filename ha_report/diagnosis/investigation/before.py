@@ -1,7 +1,6 @@
 """What came just before a trouble that has no reason of its own: an earlier failure, or a scheduled job."""
 
 import posixpath
-from collections import defaultdict
 from collections.abc import Iterator
 
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
@@ -13,7 +12,7 @@ from ha_report.incident.lines.quotes import NEARBY_LINES
 from ha_report.incident.lines.stamps import DAY_S, Stamp, stamp_at, stamp_of, stamps_of
 from ha_report.incident.model import Evidence, Source
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import failures
+from ha_report.incident.operations.failures import failures_at
 from ha_report.incident.operations.run_periods import last_good_stay
 from ha_report.incident.phrases import shortened
 from ha_report.incident.trouble import Trouble
@@ -34,18 +33,13 @@ def failure_before(incident: Incident, trouble: Trouble) -> Trouble | None:
     if trouble.operation != "stop" or trouble.period is None:
         return None
     begin_us, end_us = trouble.period
-    monitors = _monitors(incident).get((trouble.resource, trouble.node), ())
+    monitors = filter(_is_recurring_monitor, failures_at(incident, trouble.resource or "", trouble.node))
     found = (each for each in monitors if any(begin_us - _REACTION <= time_us <= end_us for time_us in _times(each)))
     return next((troubles.of_failure(incident, each) for each in found), None)
 
 
-@per_incident
-def _monitors(incident: Incident) -> dict[tuple[str | None, str | None], list[Failure]]:
-    found: dict[tuple[str | None, str | None], list[Failure]] = defaultdict(list)
-    for failure in failures(incident):
-        if failure.operation == "monitor" and not failure.is_probe:
-            found[failure.resource, failure.node].append(failure)
-    return found
+def _is_recurring_monitor(failure: Failure) -> bool:
+    return failure.operation == "monitor" and not failure.is_probe
 
 
 def _times(failure: Failure) -> list[int]:
@@ -56,7 +50,7 @@ def _times(failure: Failure) -> list[int]:
 def job_before(incident: Incident, trouble: Trouble) -> Hypothesis | None:
     """Return the job that ran right before a monitor failed: a likely cause if it did so each time, else a coincidence."""
     failure = trouble.failure
-    if failure is None or failure not in _monitors(incident).get((trouble.resource, trouble.node), ()):
+    if failure is None or not _is_recurring_monitor(failure):
         return None
     deaths, lines = _times(failure)[:_MOST_DEATHS], _job_lines(incident, trouble)
     before = [dict(_jobs(incident, trouble, lines, time_us)) for time_us in deaths]

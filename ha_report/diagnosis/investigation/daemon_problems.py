@@ -3,7 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from ha_report.diagnosis.investigation.pasted_lines import open_lines
 from ha_report.diagnosis.investigation.symptom_match import has_usable_values
@@ -31,8 +31,7 @@ _CHATTER = when_used(r"\b(?:info|debug|trace)\b")
 _MOST = 20  # problems of one kind on one node; a crafted log names thousands of nodes
 
 
-@dataclass(frozen=True)
-class DaemonProblem:
+class DaemonProblem(NamedTuple):
     """A problem on a node, with all its reports."""
 
     symptom: Symptom
@@ -210,9 +209,7 @@ def _with_consequences(
     problem: DaemonProblem, problems: list[DaemonProblem], causes: Mapping[int, list[DaemonProblem]]
 ) -> DaemonProblem:
     followed = [event for other in problems if problem in causes[id(other)] for event in other.events[:1]]
-    return DaemonProblem(
-        problem.symptom, problem.node, problem.names, problem.events, problem.restarted, tuple(followed)
-    )
+    return problem._replace(consequences=tuple(followed))
 
 
 @cached_by_site(256)

@@ -9,7 +9,7 @@ from ha_report.diagnosis.investigation.leads import has_given_up, leads_of
 from ha_report.diagnosis.investigation.row_hypotheses import row_hypotheses
 from ha_report.diagnosis.investigation.row_search import row_for
 from ha_report.diagnosis.investigation.statements import Origin, Statement, statement_with, statements_of
-from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, symptom_in_messages
+from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, is_of_any_program, symptom_in_messages
 from ha_report.incident.finding import Aspect
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
@@ -104,10 +104,9 @@ def _is_of_device(found: FoundSymptom) -> bool:
 
 
 def _general_words(found: FoundSymptom | None) -> str | None:
-    """Return the whole message of a row that matched only a text that any program writes, such as "Permission denied"."""
+    """Return the whole message of a row that matched only a text that any program writes."""
     match = found.symptom.search(found.message) if found and found.symptom.agents and not _is_of_device(found) else None
-    is_vague = match is not None and is_general(match[0]) and not any(match.groupdict().values())
-    return clause_of(found.message) if found and is_vague else None
+    return clause_of(found.message) if found and match and is_of_any_program(match) else None
 
 
 def _as_sure_as_its_words(known: Hypothesis, found: FoundSymptom, of_rule: Hypothesis) -> Hypothesis:

@@ -17,7 +17,6 @@ from ha_report.translation import Phrase
 SEARCHED = 2048  # characters of a message: longer than a stack trace; only a crafted line is longer
 # An error of the shell begins with the script that it runs: an OCF agent, or one of haresources or init.d.
 _SHELL_ERROR = when_used(r"/(?:resource\.d/+(?:[\w.-]+/+)?|init\.d/+)([\w.-]+): (?:line )?\d+: ")
-_ANY_FAILURE = when_used(r"(?i)\W*(?:(?:operation )?timed? ?out|(?:operation|authentication) failed)\W*")
 _WILDCARD = when_used(r"[*?]|\[.*\]")
 _SHORTEST_MATCH = 10  # characters: if the agent is not known, less can be the words of any program
 _STEM = when_used(r"[A-Za-z]+")
@@ -108,15 +107,16 @@ def _seen_in(
 def _can_be_of(row: Symptom, match: re.Match[str], resource: str | None) -> bool:
     """Say whether a row can be for a resource whose agent is not known: a name like "p_rabbitmq" speaks against iSCSI."""
     named = [stem for stem in _stems() if resource and stem in resource.lower()]
-    if "ocf:*" not in row.agents and (len(match[0]) < _SHORTEST_MATCH or _is_of_any_program(match)):
+    if "ocf:*" not in row.agents and (len(match[0]) < _SHORTEST_MATCH or is_of_any_program(match)):
         return False
     if not named or row.breadth != OF_ONE_AGENT:
         return True
     return any(stem.startswith(name) or name.startswith(stem) for name in named for stem in _stems_of(row))
 
 
-def _is_of_any_program(match: re.Match[str]) -> bool:
-    return bool(is_general(match[0]) or _ANY_FAILURE.fullmatch(match[0])) and not any(match.groupdict().values())
+def is_of_any_program(match: re.Match[str]) -> bool:
+    """Say whether a row matched only a text that any program writes, such as "Permission denied"."""
+    return is_general(match[0]) and not any(match.groupdict().values())
 
 
 @cached_by_site()

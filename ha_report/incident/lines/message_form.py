@@ -32,6 +32,7 @@ _GENERAL = when_used(
     r"(?i)\W*(?:permission denied|no such (?:file or directory|device(?: or address)?|process)|invalid argument"
     r"|connection (?:refused|timed out|reset by peer|aborted)|operation not (?:permitted|supported)|host is down|input/output error"
     r"|no route to host|network is unreachable|broken pipe|file exists|not found|access denied"
+    r"|(?:operation )?timed? ?out|(?:operation|authentication) failed"
     r"|no space left on device|read-only file system|name or service not known|temporary failure in name resolution)\W*"
 )
 _ONLY_FAILED = when_used(

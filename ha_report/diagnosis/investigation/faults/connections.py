@@ -68,9 +68,8 @@ def _refused(inquiry: Inquiry, host: str, address: str | None, port: int) -> Fau
         return _only_on_peer(inquiry, host, port)
     if _is_own(inquiry, listeners[0]):
         return None
-    reached = (
-        row for row in listeners if _address(row) in (*_ANY_ADDRESS, *([address] if address else ["127.0.0.1", "::1"]))
-    )
+    wanted = [address] if address else ["127.0.0.1", "::1"]
+    reached = (row for row in listeners if is_on_all_addresses(row) or _address(row) in wanted)
     if listener := next(reached, None):
         return _too_early(inquiry, host, listener)
     return _other_address(inquiry, host, address or "127.0.0.1", listeners[0])
@@ -78,6 +77,11 @@ def _refused(inquiry: Inquiry, host: str, address: str | None, port: int) -> Fau
 
 def _address(listener: ListeningPort) -> str:
     return listener.address.partition("%")[0].strip("[]").removeprefix("::ffff:")
+
+
+def is_on_all_addresses(listener: ListeningPort) -> bool:
+    """Say whether a process listens on each address of its node."""
+    return _address(listener) in _ANY_ADDRESS
 
 
 def _is_own(inquiry: Inquiry, listener: ListeningPort) -> bool:

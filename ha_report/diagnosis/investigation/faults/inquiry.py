@@ -113,9 +113,13 @@ class Inquiry(NamedTuple):
         """Return a sentence on what differs between two nodes, with its proof."""
         return Part(Aspect.DIFFERS, sentence, quotes(self.incident, sources))
 
+    def risk(self, kind: str, thing: str, part: Part, *fix: str) -> Fault:
+        """Return something that may be in the way of a start, though no message names it."""
+        return Fault(Bearing.NEARBY, thing, "", (part,), self.here(*fix), kind=kind)
+
     def here(self, *steps: str | None) -> tuple[str, ...]:
         """Return steps with their commands bound to this node; one that could not be filled in is left out."""
-        return tuple(step.on(self.node) if isinstance(step, Command) else step for step in steps if step)
+        return tuple(step.on(step.node or self.node) if isinstance(step, Command) else step for step in steps if step)
 
 
 def closest(faults: Iterable[Fault | None]) -> list[Fault]:

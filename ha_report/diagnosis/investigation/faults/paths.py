@@ -2,7 +2,7 @@
 
 import posixpath
 import shlex
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import repairs, set_parameter, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
@@ -12,7 +12,7 @@ from ha_report.diagnosis.investigation.faults.rights import (
     not_executable,
     wrong_rights,
 )
-from ha_report.diagnosis.investigation.faults.settings import service_lines
+from ha_report.diagnosis.investigation.faults.settings import SHARED_FOLDERS, service_lines
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.config_differences import config_files
 from ha_report.incident.lines.message_clarity import Clarity, clarity
@@ -29,15 +29,24 @@ from ha_report.incident.nodes.node_paths import (
     statuses_of,
 )
 from ha_report.incident.operations.run_periods import last_good_start
+from ha_report.incident.phrases import listed
 from ha_report.incident.system_facts import PathStatus
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
 _OF_KERNEL = ("/dev", "/proc", "/sys")  # agents create these by activating storage; their symptoms know more
-_OF_ONE_NODE = (".key", ".crt", ".pem", ".csr", ".keytab", "/debian.cnf")  # such files often differ on purpose
+OF_ONE_NODE = (
+    ".key",
+    ".crt",
+    ".pem",
+    ".cer",
+    ".cert",
+    ".csr",
+    ".keytab",
+    "/debian.cnf",
+)  # such files often differ on purpose
 _OF_RUNNING = when_used(r"(?i)exec|spawn|\b(?:ba|da)?sh: |line \d+: |: \d+: ")
 _OWNER_RUNS = 0o100
-_SHARED_FOLDERS = {"/etc", "/etc/default", "/etc/sysconfig"}
 
 
 def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
@@ -141,7 +150,7 @@ def _paths_of_service(inquiry: Inquiry) -> Iterator[str]:
     folders = {posixpath.dirname(value) for value in inquiry.parameters.values() if value.startswith("/etc/")}
     names = {*inquiry.service_names, inquiry.trouble.agent_type or inquiry.resource}
     for path in statuses_of(inquiry.incident, inquiry.node):
-        if is_below(path, *folders - _SHARED_FOLDERS) or not names.isdisjoint(path.split("/")):
+        if is_below(path, *folders - SHARED_FOLDERS) or not names.isdisjoint(path.split("/")):
             yield path
     yield from _configured_paths(inquiry)
 
@@ -217,7 +226,7 @@ def other_content(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None
     if None in (own.checksum, good.checksum) or own.checksum == good.checksum or inquiry.is_as_before(own):
         return None
     is_new = max(own.modified_us or 0, good.modified_us or 0) >= (inquiry.incident.window_us[0] or 0)
-    if bearing is Bearing.NEARBY and not is_new and path.endswith(_OF_ONE_NODE):
+    if bearing is Bearing.NEARBY and not is_new and path.endswith(OF_ONE_NODE):
         return None
     texts = (config_files(inquiry.incident, node).get(path) for node in (inquiry.node, peer))
     if all(text and text.is_whole for text in texts):  # their lines are compared
@@ -270,3 +279,17 @@ def _read_only(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
         return None
     fact = Phrase("{mount} is mounted read-only on {node}.", mount=mount.directory, node=inquiry.node)
     return Fault(bearing, mount.directory, "", (inquiry.fact(fact, mount.source),), ())
+
+
+def correction(node: str, error: str, files: Sequence[str] = ()) -> Phrase:
+    """Return the step for an error of which the facts show no more; `files` are those of the service's configuration."""
+    message = Message.of(error)
+    words = {"node": node, "words": message.words}
+    paths = [path for path in message.paths if has_fixed_content(path) and not is_program(path)]
+    if len(paths) == 1 and message.errors == {Error.MISSING}:
+        return Phrase("Restore {path} on {node}, or correct the setting that names it.", path=paths[0], node=node)
+    if paths and Error.EXHAUSTED not in message.errors:
+        return Phrase('On {node}, correct {paths}. The error is "{words}".', paths=listed(paths), **words)
+    if files:
+        return Phrase('On {node}, look in {paths} for the setting behind "{words}".', paths=listed(files), **words)
+    return Phrase('On {node}, correct the setting or file behind "{words}".', **words)

@@ -34,7 +34,7 @@ OF_ACCOUNT = when_used(
 )
 _RUNS_AS = when_used(r"(?i)(?:[\w.]*[._])?(?:user(?:name)?|setuid|run_?as)[ =:]+['\"]?([a-z_][\w-]*)['\"]?(?: \S+)?;?")
 _LETTERS = {READ: "r", WRITE: "w", ENTER: "x"}
-_ANYBODY_RUNS = 0o111
+ANYBODY_RUNS = 0o111
 
 
 def wrong_rights(inquiry: Inquiry, path: str, bearing: Bearing) -> Fault | None:
@@ -55,9 +55,9 @@ def closed_only_here(inquiry: Inquiry, path: str, *, is_run: bool) -> Fault | No
         is_run
         and own
         and own.mode is not None
-        and not own.mode & _ANYBODY_RUNS
+        and not own.mode & ANYBODY_RUNS
         and good
-        and (good.mode or 0) & _ANYBODY_RUNS
+        and (good.mode or 0) & ANYBODY_RUNS
     ):
         fault = _unlike_peer(inquiry, own, Bearing.NEARBY)
         return fault and fault._replace(rc=OcfRc.UNKNOWN_ERROR)
@@ -144,7 +144,7 @@ def service_account(inquiry: Inquiry) -> Account | None:
 def _lacking(account: Account | None, status: PathStatus, path: str, *, is_new: bool = False) -> int:
     """Return the permissions that the service needs on the way to `path`, and lacks; with `is_new` it has to create that."""
     if status.kind == "file" and is_program(path):
-        is_closed = not (status.mode or 0) & _ANYBODY_RUNS or (account and not is_allowed(account, status, ENTER))
+        is_closed = not (status.mode or 0) & ANYBODY_RUNS or (account and not is_allowed(account, status, ENTER))
         return ENTER if is_closed else 0
     if account is None:
         return 0

@@ -25,6 +25,7 @@ from ha_report.translation import Phrase
 # An error in one of these is most often about what the program was given.
 _OF_PROGRAMS = ("/usr/lib", "/usr/lib64", "/usr/share", "/etc/init.d")
 _SCRIPTS = (".py", ".sh", ".pl", ".rb", ".js", ".go", ".c", ".php")
+SHARED_FOLDERS = {"/etc", "/etc/default", "/etc/sysconfig"}  # hold the files of many services
 _MOST_LINES = 3  # that are quoted
 _WORD = when_used(r"[\w/][\w./-]*\w")
 _DISTINCTIVE = when_used(r".*(?:[a-z][_./-][a-z]|[a-z][A-Z]|\d{4}|\d\.\d+\.\d)")  # no word of ordinary prose
@@ -54,7 +55,7 @@ def service_lines(inquiry: Inquiry) -> list[ConfigLine]:
         return []
     is_alone = all(failure.resource == inquiry.resource for failure in failures(inquiry.incident))
     named = [path for text in (*inquiry.messages, *inquiry.context) for path in text.paths]
-    folders = {posixpath.dirname(path) for path in named if path in files} - {"/etc", "/etc/default", "/etc/sysconfig"}
+    folders = {posixpath.dirname(path) for path in named if path in files} - SHARED_FOLDERS
     own = {
         path
         for path in files

@@ -9,7 +9,7 @@ from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inq
 from ha_report.diagnosis.investigation.faults.rights import OF_ACCOUNT
 from ha_report.incident.finding import Part
 from ha_report.incident.lines.named_things import Error, Message
-from ha_report.incident.model import OcfRc
+from ha_report.incident.model import OcfRc, Source
 from ha_report.incident.nodes.node_lookups import account_of, agent_on, packages_of, unit_of
 from ha_report.incident.nodes.node_paths import is_program
 from ha_report.incident.nodes.node_system import system_of
@@ -75,9 +75,7 @@ def agent_fault(inquiry: Inquiry) -> Fault | None:
     incident, node = inquiry.incident, inquiry.node
     agent, unit = agent_on(incident, node, inquiry.trouble.agent), unit_of(incident, node, inquiry.trouble.agent)
     if unit is not None and unit.state.startswith("masked"):
-        fact = inquiry.fact(Phrase("The unit {unit} is masked on {node}.", unit=unit.name, node=node), unit.source)
-        fix = inquiry.here(Phrase("Unmask it. That starts nothing:"), system.UNMASK.given(unit=unit.name))
-        return Fault(Bearing.NAMED, unit.name, "", (fact,), fix, kind="unit-masked", rc=OcfRc.UNKNOWN_ERROR)
+        return masked_unit(inquiry, unit.name, unit.source)._replace(rc=OcfRc.UNKNOWN_ERROR)
     if agent is None or agent.installed:
         return None
     words = {"agent": agent.name, "node": node}
@@ -85,6 +83,13 @@ def agent_fault(inquiry: Inquiry) -> Fault | None:
     step = Phrase("Install {agent} on {node}. Then have the cluster look there again:", **words)
     fix = step, look_again(incident, inquiry.resource, node)
     return Fault(Bearing.NAMED, agent.name, "", (fact,), fix, kind="no-agent", rc=OcfRc.NOT_INSTALLED)
+
+
+def masked_unit(inquiry: Inquiry, unit: str, source: Source | None) -> Fault:
+    """Return that a unit is masked, as `source` shows."""
+    fact = inquiry.fact(Phrase("The unit {unit} is masked on {node}.", unit=unit, node=inquiry.node), source)
+    fix = inquiry.here(Phrase("Unmask it. That starts nothing:"), system.UNMASK.given(unit=unit))
+    return Fault(Bearing.NAMED, unit, "", (fact,), fix, kind="unit-masked")
 
 
 def _accounts(inquiry: Inquiry) -> Iterator[Fault | None]:

@@ -8,8 +8,8 @@ from itertools import permutations
 from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
-from ha_report.diagnosis.investigation.faults.paths import full_disk, missing_path
-from ha_report.diagnosis.investigation.faults.rights import wrong_rights
+from ha_report.diagnosis.investigation.faults.paths import OF_ONE_NODE, full_disk, missing_path
+from ha_report.diagnosis.investigation.faults.rights import ANYBODY_RUNS, wrong_rights
 from ha_report.incident.config_differences import LineDifference, differing_lines
 from ha_report.incident.history.stays import stays_of
 from ha_report.incident.model import OcfRc
@@ -33,7 +33,6 @@ from ha_report.translation import Phrase
 
 _CERTAIN = ("program", "required")
 _KEYS, _CERTIFICATES = (".key", "key.pem"), (".crt", ".pem", ".cer", ".cert")
-_OF_ONE_NODE = (*_KEYS, *_CERTIFICATES, ".csr", ".keytab", "/debian.cnf")
 _LEFT_OVER = (
     "~",
     ".bak",
@@ -51,7 +50,7 @@ _SETTINGS = (".conf", ".cfg", ".cnf", ".ini", ".xml", ".yaml", ".yml")  # which 
 _OF_PACKAGES = ("/usr/bin", "/usr/sbin", "/usr/lib", "/usr/lib64", "/usr/share", "/bin", "/sbin", "/lib", "/lib64")
 _MOST_LINES = 3  # that are quoted of a file
 _START_US = 2 * SECOND  # a stay begins when the start has ended, and the times of files are in whole seconds
-_ANYBODY_RUNS, _OF_OTHERS = 0o111, 0o077
+_OF_OTHERS = 0o077
 
 
 def stale_files(inquiry: Inquiry) -> Iterator[Fault | None]:
@@ -125,21 +124,14 @@ def _is_made_at_start(inquiry: Inquiry, good: PathStatus) -> bool:
 def _only_here(inquiry: Inquiry, own: PathStatus, absent: PathStatus) -> Fault | None:
     """Return a file that the service would read on this node only, such as a drop-in."""
     is_read = (
-        has_fixed_content(own.path) and not is_below(own.path, *_OF_PACKAGES) and not own.path.endswith(_OF_ONE_NODE)
+        has_fixed_content(own.path) and not is_below(own.path, *_OF_PACKAGES) and not own.path.endswith(OF_ONE_NODE)
     )
     if own.kind != "file" or inquiry.node in own.path or not is_read:
         return None
     words = {"path": own.path, "peer": inquiry.node, "node": inquiry.peers[0]}
     differs = inquiry.difference(Phrase("{peer} has {path}; {node} does not.", **words), own.source, absent.source)
     step = Phrase("Unless {peer} needs {path}, remove it there. Look at it first:", **words)
-    return Fault(
-        Bearing.NEARBY,
-        own.path,
-        "",
-        (differs,),
-        inquiry.here(step, system.FILE.given(file=own.path)),
-        kind="other-content",
-    )
+    return inquiry.risk("other-content", own.path, differs, step, system.FILE.given(file=own.path))
 
 
 def _left_lock(inquiry: Inquiry, own: PathStatus) -> Fault:
@@ -148,9 +140,7 @@ def _left_lock(inquiry: Inquiry, own: PathStatus) -> Fault:
         Phrase("{node} has the lock file {path}, although {resource} does not run there.", **words), own.source
     )
     step = Phrase("Unless {peer} needs {path}, remove it there. Look at it first:", peer=inquiry.node, **words)
-    return Fault(
-        Bearing.NEARBY, own.path, "", (fact,), inquiry.here(step, system.FILE.given(file=own.path)), kind="locked"
-    )
+    return inquiry.risk("locked", own.path, fact, step, system.FILE.given(file=own.path))
 
 
 def _differs(inquiry: Inquiry, path: str) -> bool:
@@ -169,7 +159,7 @@ def _other_content(inquiry: Inquiry, own: PathStatus, good: PathStatus, paths: l
     is_own = not is_of_package or own.size == 0 or (is_run and own.checksum is not None)
     if not has_fixed_content(path) or not is_own or not _differs(inquiry, path):
         return None
-    if path.endswith(_OF_ONE_NODE):  # each node may have its own pair, but not half of one
+    if path.endswith(OF_ONE_NODE):  # each node may have its own pair, but not half of one
         halves = _CERTIFICATES if path.endswith(_KEYS) else _KEYS
         others = [other for other in paths if other.endswith(halves) and other != path]
         if not others or any(_differs(inquiry, other) for other in others):
@@ -182,10 +172,10 @@ def _other_content(inquiry: Inquiry, own: PathStatus, good: PathStatus, paths: l
     sources = [line.source for row in lines for line in (row.own, row.other) if line] or [own.source, good.source]
     differs = inquiry.difference(Phrase.joined(sentences), *sources)
     step = Phrase("Compare {path} on {node} with the one on {peer}:", **words)
-    fix = inquiry.here(step, repairs.COMPARE_WITH.given(peer=peer, remote=shlex.quote(path), path=path))
+    fix: tuple[str, ...] = (step, repairs.COMPARE_WITH.given(peer=peer, remote=shlex.quote(path), path=path))
     if path.endswith(_KEYS):  # a comparison would print both
         fix = (Phrase("Install a certificate together with its own key on {node}.", **words),)
-    return Fault(Bearing.NEARBY, path, "", (differs,), fix, kind="other-content")
+    return inquiry.risk("other-content", path, differs, *fix)
 
 
 def _line(row: LineDifference, words: dict[str, str]) -> str:
@@ -203,10 +193,7 @@ def _other_rights(inquiry: Inquiry, path: str, *, is_run: bool) -> Fault | None:
     if (own.owner, own.group, own.mode) == (good.owner, good.group, good.mode):
         return None
     is_dead = (
-        own.kind == "file"
-        and not path.endswith(_SETTINGS)
-        and good.mode & _ANYBODY_RUNS
-        and not own.mode & _ANYBODY_RUNS
+        own.kind == "file" and not path.endswith(_SETTINGS) and good.mode & ANYBODY_RUNS and not own.mode & ANYBODY_RUNS
     )
     is_exposed = not good.mode & _OF_OTHERS and own.mode & _OF_OTHERS  # databases refuse such keys and folders
     if not (is_dead or is_exposed or _has_fewer_rights(inquiry, own, good)):
@@ -240,7 +227,7 @@ def _on_other_storage(inquiry: Inquiry, own: PathStatus) -> Fault | None:
     if here is None or there is None:
         return None
     words = {"node": inquiry.node, "peer": inquiry.peers[0], "mount": here.directory}
-    harmful = {"ro"} if is_written else {"noexec"} if (own.mode or 0) & _ANYBODY_RUNS and own.kind == "file" else set()
+    harmful = {"ro"} if is_written else {"noexec"} if (own.mode or 0) & ANYBODY_RUNS and own.kind == "file" else set()
     if options := harmful & {*here.options} - {*there.options}:
         sentence = Phrase(
             "{mount} is mounted with the option {option} on {node}, but not on {peer}.", option=min(options), **words
@@ -256,7 +243,7 @@ def _on_other_storage(inquiry: Inquiry, own: PathStatus) -> Fault | None:
         return None
     step = Phrase("Mount {mount} on {node} as on {peer}. This shows what is mounted:", **words)
     differs = inquiry.difference(sentence, here.source, there.source)
-    return Fault(Bearing.NEARBY, words["mount"], "", (differs,), inquiry.here(step, system.MOUNTS), kind="other-mount")
+    return inquiry.risk("other-mount", words["mount"], differs, step, system.MOUNTS)
 
 
 def _libraries(inquiry: Inquiry) -> Iterator[Fault]:
@@ -274,7 +261,7 @@ def _libraries(inquiry: Inquiry) -> Iterator[Fault]:
                 need.source,
             )
             step = Phrase("Install {library} on {node} as on {peer}. If it is there already, run ldconfig.", **words)
-            yield Fault(Bearing.NEARBY, need.thing, "", (fact,), (step,), kind="no-library")
+            yield inquiry.risk("no-library", need.thing, fact, step)
 
 
 def _odd_pairs(inquiry: Inquiry) -> Iterator[Fault]:
@@ -293,7 +280,7 @@ def _odd_pairs(inquiry: Inquiry) -> Iterator[Fault]:
             sentence = Phrase("On {node}, the certificate {path} does not match the key {key}.", **words)
             fact = inquiry.fact(sentence, own[certificate].source, own[key].source)
             step = Phrase("Install a certificate together with its own key on {node}.", **words)
-            yield Fault(Bearing.NEARBY, f"{certificate} pair", "", (fact,), (step,), kind="other-content")
+            yield inquiry.risk("other-content", f"{certificate} pair", fact, step)
 
 
 def _without_acl(inquiry: Inquiry) -> Iterator[Fault]:
@@ -311,14 +298,7 @@ def _without_acl(inquiry: Inquiry) -> Iterator[Fault]:
             words = {"path": need.thing, "node": node, "peer": home}
             differs = Phrase("{path} has an access control list on {peer}, but not on {node}.", **words)
             step = Phrase("Give {path} on {node} the entries that getfacl shows on {peer}.", **words)
-            yield Fault(
-                Bearing.NEARBY,
-                need.thing,
-                "",
-                (inquiry.difference(differs, need.source),),
-                (step,),
-                kind="other-setting",
-            )
+            yield inquiry.risk("other-setting", need.thing, inquiry.difference(differs, need.source), step)
 
 
 def _expired(inquiry: Inquiry) -> Iterator[Fault]:
@@ -327,4 +307,4 @@ def _expired(inquiry: Inquiry) -> Iterator[Fault]:
             words = {"path": path, "node": inquiry.node, "time": date_and_clock(end_us)}
             fact = inquiry.fact(Phrase("The certificate {path} on {node} expired at {time}.", **words), source)
             step = Phrase("Renew {path}, and copy it with its key to all nodes.", **words)
-            yield Fault(Bearing.NEARBY, f"{path} expired", "", (fact,), (step,), kind="expired")
+            yield inquiry.risk("expired", f"{path} expired", fact, step)

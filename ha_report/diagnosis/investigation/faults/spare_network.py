@@ -2,9 +2,11 @@
 
 import re
 from collections.abc import Iterator
+from itertools import islice
 
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.investigation.faults.addresses import address_faults, free_port
+from ha_report.diagnosis.investigation.faults.connections import is_on_all_addresses
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.settings import has_word
 from ha_report.files.safe_regex import when_used
@@ -21,7 +23,6 @@ from ha_report.incident.nodes.service_needs import hosts_named, listeners, needs
 from ha_report.incident.system_facts import Setting
 from ha_report.translation import Phrase
 
-_ANY_ADDRESS = ("0.0.0.0", "[::]", "*", "::")  # noqa: S104 - as ss prints them
 _LISTENS = when_used(r"(?i)listen|bind|interface")
 
 
@@ -48,7 +49,7 @@ def stale_network(inquiry: Inquiry) -> Iterator[Fault | None]:
 
 def _is_routed(inquiry: Inquiry, address: str) -> bool:
     """Say whether a resource of the cluster sets the route to an address."""
-    resources = (each for configured in configurations(inquiry.incident) for each in configured.resources)
+    resources = (each for latest in islice(configurations(inquiry.incident), 1) for each in latest.resources)
     routes = (each.parameters.get("destination", "") for each in resources if agent_type(each.agent) == "Route")
     networks = (network_of(*route.partition("/")[::2]) for route in routes)
     return (ip := ip_of(address)) is not None and any(network and ip in network for network in networks)
@@ -70,7 +71,7 @@ def _bound_to_home(inquiry: Inquiry, address: str) -> Fault | None:
     words = {"path": used.path, "node": node, "peer": inquiry.peers[0], "address": address}
     fact = Phrase("{path} on {node} has the service listen on {address}, which only {peer} has.", **words)
     step = Phrase("In {path} on {node}, replace {address} with the address of the service or of that node.", **words)
-    return Fault(Bearing.NEARBY, address, "", (inquiry.fact(fact, used.source),), (step,), kind="other-setting")
+    return inquiry.risk("other-setting", address, inquiry.fact(fact, used.source), step)
 
 
 def _interface(inquiry: Inquiry, node: str) -> Interface | None:
@@ -98,16 +99,14 @@ def _link(inquiry: Inquiry) -> Fault | None:
             "{nic} of {node} has no carrier: the address would start there, and nobody would reach it.", **words
         )
         step = Phrase("Check the cable and the switch port of {nic}. This must then show LOWER_UP:", **words)
-        fix = inquiry.here(step, networking.INTERFACE.given(nic=nic))
-        return Fault(Bearing.NEARBY, nic, "", (inquiry.fact(fact, own.source),), fix, kind="no-carrier")
+        fix = step, networking.INTERFACE.given(nic=nic)
+        return inquiry.risk("no-carrier", nic, inquiry.fact(fact, own.source), *fix)
     if good and own.mtu and good.mtu and own.mtu != good.mtu:
         differs = Phrase(
             "The MTU of {nic} is {own} on {node}, and {good} on {peer}.", own=str(own.mtu), good=str(good.mtu), **words
         )
-        fix = inquiry.here(Phrase("Set the same MTU on all nodes. Then check:"), networking.INTERFACE.given(nic=nic))
-        return Fault(
-            Bearing.NEARBY, nic, "", (inquiry.difference(differs, own.source, good.source),), fix, kind="other-mtu"
-        )
+        fix = (Phrase("Set the same MTU on all nodes. Then check:"), networking.INTERFACE.given(nic=nic))
+        return inquiry.risk("other-mtu", nic, inquiry.difference(differs, own.source, good.source), *fix)
     return None
 
 
@@ -117,7 +116,7 @@ def _taken(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
         row
         for row in listeners(inquiry.incident, inquiry.node)
         if (row.port, row.protocol) == (wanted.port, wanted.protocol)
-        and (row.address == wanted.address or row.address in _ANY_ADDRESS or wanted.address in _ANY_ADDRESS)
+        and (row.address == wanted.address or is_on_all_addresses(row) or is_on_all_addresses(wanted))
     )
     if (holder := next(holders, None)) is None:
         return None
@@ -165,11 +164,9 @@ def _firewall(inquiry: Inquiry, word: str) -> Fault | None:
         )
     else:
         return None
-    fix = inquiry.here(
-        Phrase("Copy the firewall rules of {peer} to {node}. List them:", **words), networking.NFTABLES_RULES
-    )
+    fix = (Phrase("Copy the firewall rules of {peer} to {node}. List them:", **words), networking.NFTABLES_RULES)
     differs = inquiry.difference(sentence, rule.source, *(row.source for row in accepts[:1]))
-    return Fault(Bearing.NEARBY, rule.name, "", (differs,), fix, kind="firewall")
+    return inquiry.risk("firewall", rule.name, differs, *fix)
 
 
 def _other_address(inquiry: Inquiry, name: str) -> Fault | None:
@@ -181,9 +178,5 @@ def _other_address(inquiry: Inquiry, name: str) -> Fault | None:
         return None  # a name for each node's own address
     words = {"name": name, "own": own.address, "good": good.address, "node": inquiry.node, "peer": inquiry.peers[0]}
     differs = Phrase("/etc/hosts gives {name} the address {own} on {node}, and {good} on {peer}.", **words)
-    fix = inquiry.here(
-        Phrase("Correct /etc/hosts on {node}. Then check:", **words), networking.ADDRESSES_OF_NAME.given(name=name)
-    )
-    return Fault(
-        Bearing.NEARBY, name, "", (inquiry.difference(differs, own.source, good.source),), fix, kind="other-setting"
-    )
+    fix = (Phrase("Correct /etc/hosts on {node}. Then check:", **words), networking.ADDRESSES_OF_NAME.given(name=name))
+    return inquiry.risk("other-setting", name, inquiry.difference(differs, own.source, good.source), *fix)

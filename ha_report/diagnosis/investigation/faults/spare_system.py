@@ -92,10 +92,8 @@ def _other_ids(inquiry: Inquiry, own: Account, good: Account) -> Fault | None:
     step = Phrase(
         "Give {account} on {node} the IDs that it has on {peer}. Do not change the owner of the shared files:", **words
     )
-    fix = inquiry.here(step, system.ACCOUNT.given(user=own.name))
-    return Fault(
-        Bearing.NEARBY, own.name, "", (inquiry.difference(differs, own.source, good.source),), fix, kind="other-ids"
-    )
+    fix = step, system.ACCOUNT.given(user=own.name)
+    return inquiry.risk("other-ids", own.name, inquiry.difference(differs, own.source, good.source), *fix)
 
 
 def _fewer_groups(inquiry: Inquiry, own: Account, good: Account) -> Fault | None:
@@ -104,12 +102,8 @@ def _fewer_groups(inquiry: Inquiry, own: Account, good: Account) -> Fault | None
         return None
     words = {"account": own.name, "node": inquiry.node, "peer": inquiry.peers[0], "group": group}
     differs = Phrase("{account} is in the group {group} on {peer}, but not on {node}.", **words)
-    fix = inquiry.here(
-        Phrase("Add {account} to {group} on {node}. Then check:", **words), system.ACCOUNT.given(user=own.name)
-    )
-    return Fault(
-        Bearing.NEARBY, own.name, "", (inquiry.difference(differs, own.source, good.source),), fix, kind="no-group"
-    )
+    fix = (Phrase("Add {account} to {group} on {node}. Then check:", **words), system.ACCOUNT.given(user=own.name))
+    return inquiry.risk("no-group", own.name, inquiry.difference(differs, own.source, good.source), *fix)
 
 
 def _missing_groups(inquiry: Inquiry) -> Iterator[Fault]:
@@ -120,7 +114,7 @@ def _missing_groups(inquiry: Inquiry) -> Iterator[Fault]:
         )
         step = Phrase("Create the group {group} on {node}, with the same ID as on the other nodes:", **words)
         fix = step, system.GROUP.given(name=need.thing).on(inquiry.peers[0])
-        yield Fault(Bearing.NEARBY, f"group {need.thing}", "", (fact,), fix, kind="no-group")
+        yield inquiry.risk("no-group", f"group {need.thing}", fact, *fix)
 
 
 def _dependencies(inquiry: Inquiry) -> Iterator[Fault]:
@@ -156,9 +150,7 @@ def _unit_settings(inquiry: Inquiry) -> Iterator[Fault]:
         parts = [_other_setting(inquiry, own[name], good[name]) for name in different[:3]]
         sources = [row.source for name in different[:3] for row in (own[name], good[name])]
         fix = step, *(system.UNIT_FILE.given(unit=unit).on(node) for node in (inquiry.node, inquiry.peers[0]))
-        yield Fault(
-            Bearing.NEARBY, unit, "", (inquiry.difference(Phrase.joined(parts), *sources),), fix, kind="other-setting"
-        )
+        yield inquiry.risk("other-setting", unit, inquiry.difference(Phrase.joined(parts), *sources), *fix)
 
 
 def _plain(setting: Setting) -> str:
@@ -188,7 +180,7 @@ def _packages(inquiry: Inquiry) -> Iterator[Fault]:
             _other_setting(inquiry, own[name], good[name]), own[name].source, good[name].source
         )
         step = Phrase("Install the same version of {package} on all nodes.", package=name)
-        yield Fault(Bearing.NEARBY, name, "", (differs,), (step,), kind="other-setting")
+        yield inquiry.risk("other-setting", name, differs, step)
 
 
 def absent_packages(inquiry: Inquiry) -> list[Fault]:
@@ -202,7 +194,7 @@ def absent_packages(inquiry: Inquiry) -> list[Fault]:
         "What is missing may come with a package that {peer} has and {node} does not: {packages}.", **words
     )
     differs = inquiry.difference(sentence, *(row.source for row in absent))
-    return [Fault(Bearing.NEARBY, absent[0].name, "", (differs,), (), kind="no-package")]
+    return [inquiry.risk("no-package", absent[0].name, differs)]
 
 
 def _sysctls(inquiry: Inquiry, names: dict[str, bool]) -> Iterator[Fault]:
@@ -218,8 +210,8 @@ def _sysctls(inquiry: Inquiry, names: dict[str, bool]) -> Iterator[Fault]:
             step = Phrase(
                 "Set {name} on {node}, and add it to /etc/sysctl.d to make it persistent:", name=name, node=inquiry.node
             )
-            fix = inquiry.here(step, repairs.SET_SYSCTL.given(setting=f"{name}={good.value}"))
-            yield Fault(Bearing.NEARBY, name, "", (differs,), fix, kind="other-setting")
+            fix = step, repairs.SET_SYSCTL.given(setting=f"{name}={good.value}")
+            yield inquiry.risk("other-setting", name, differs, *fix)
 
 
 def _security(inquiry: Inquiry) -> Iterator[Fault]:
@@ -232,4 +224,4 @@ def _security(inquiry: Inquiry) -> Iterator[Fault]:
             differs = inquiry.difference(_other_setting(inquiry, own, other), own.source, other.source)
             step = Phrase("Look for denials on {peer}, and repair their cause on all nodes:", peer=inquiry.peers[0])
             fix = step, system.DENIED_ACCESS.on(inquiry.peers[0])
-            yield Fault(Bearing.NEARBY, own.name, "", (differs,), fix, kind="other-setting")
+            yield inquiry.risk("other-setting", own.name, differs, *fix)

@@ -11,7 +11,7 @@ from ha_report.diagnosis.advice import repairs, system, units
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault
 from ha_report.diagnosis.investigation.faults.paths import missing_path, no_exec, other_content
 from ha_report.diagnosis.investigation.faults.rights import wrong_rights
-from ha_report.diagnosis.investigation.faults.software import missing_account
+from ha_report.diagnosis.investigation.faults.software import masked_unit, missing_account
 from ha_report.diagnosis.investigation.faults.units.sandbox import hidden_path
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import OF_RUN, JournalLine, UnitInquiry
 from ha_report.incident.lines.named_things import Error, Message
@@ -104,9 +104,9 @@ def refused(case: UnitInquiry) -> Fault | None:
         if value.startswith("masked"):
             own = Phrase("its unit {unit} is masked", **words)
             title = own if unit == name else Phrase("it requires {unit}, which is masked", **words)
-            fact = inquiry.fact(Phrase("The unit {unit} is masked on {node}.", **words), source)
-            fix = inquiry.here(Phrase("Unmask it. That starts nothing:"), system.UNMASK.given(unit=unit))
-            return Fault(Bearing.PROVED, unit, title, (fact, *case.origin(setting)), fix, kind="unit-masked")
+            return _through(
+                case, masked_unit(inquiry, unit, source)._replace(bearing=Bearing.PROVED, title=title), setting
+            )
         if value == "not-found" and unit != name:
             fact = inquiry.fact(Phrase("{node} has no unit {unit}.", **words), source)
             step = Phrase("Install {unit} on {node}. If the service does not need it, do this instead.", **words)

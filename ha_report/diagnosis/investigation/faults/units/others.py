@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.investigation.faults.inquiry import Bearing, Fault, closest
-from ha_report.diagnosis.investigation.faults.paths import path_faults
+from ha_report.diagnosis.investigation.faults.paths import correction, path_faults
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
     OF_RUN,
     JournalLine,
@@ -72,7 +72,7 @@ def failed_dependency(case: UnitInquiry) -> Fault | None:
     if reason:
         text = clause_of(reason.words)
         title = Phrase("{title}: {why}", title=title, why=text)
-        fix = (Phrase('On {node}, correct the setting or file behind "{words}".', node=case.node, words=text),)
+        fix = (correction(case.node, text),)
         deeper = closest(path_faults(case.inquiry._replace(messages=(Message.of(text),), context=())))
         if deeper and deeper[0].bearing is Bearing.PROVED and case.inquiry.trouble.lasts is not False:
             parts, fix = [*parts, *deeper[0].parts], deeper[0].fix or fix
