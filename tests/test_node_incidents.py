@@ -1,6 +1,6 @@
 """Bundles of lab incidents about whole nodes, without scheduler inputs: what is said of each node, and which steps follow."""
 
-import shutil
+import subprocess
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -20,7 +20,7 @@ def read(tmp_path):
     with ExitStack() as stack:
 
         def incident(name, *, renamed=False):
-            shutil.unpack_archive(BUNDLES / name / "bundle.tar.xz", tmp_path)
+            subprocess.run(["tar", "-xf", BUNDLES / name / "bundle.tar.xz", "-C", tmp_path], check=True)
             if renamed:
                 for file in (path for path in tmp_path.rglob("*") if path.is_file()):
                     file.write_bytes(file.read_bytes().replace(b"node01", b"node03"))
