@@ -9,9 +9,9 @@ from pathlib import Path
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.lines.service_logs import COLLECTED
 from ha_report.incident.model import CLUSTER_STOPPED, InputFile
+from ha_report.times import SECOND
 from parsers import layouts
 from parsers.bundles import Bundle, FoundFile
-from parsers.logs.clock import SECOND
 from parsers.logs.gathering import answers_among
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.year_and_zone import Clues

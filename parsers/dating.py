@@ -9,11 +9,11 @@ from itertools import chain, pairwise
 
 from ha_report.incident.incident import Readings
 from ha_report.incident.model import Event
-from ha_report.times import instant
+from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
 from parsers.bundle_file import BundleFile
 from parsers.logs.alignment import Alignment, alignments
-from parsers.logs.clock import DAY, QUARTER_S, SECOND, add_years, fixed_zone
+from parsers.logs.clock import DAY, QUARTER_S, add_years, fixed_zone
 from parsers.logs.clock_changes import HOUR, ClockChange, SecondPass, changes_between, jumps
 from parsers.logs.year_and_zone import Clues, DatedLog, Dating
 from parsers.logs.years import QuotedYear, latest_undated, quoted_year, year_in_first_lines, years_of
@@ -24,7 +24,7 @@ _FIRST_EVENTS = 500  # of each log; they usually show that all nodes agree
 _STEP_BACK = 600 * SECOND  # a clock that goes back by more was wrong
 
 
-@dataclass
+@dataclass(eq=False)
 class DatedFile:
     """A file with the zone of its times; a log also with their year."""
 

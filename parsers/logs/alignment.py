@@ -5,7 +5,8 @@ from collections.abc import Collection, Hashable, Iterable, Mapping
 from typing import NamedTuple
 
 from ha_report.incident.model import Event
-from parsers.logs.clock import SECOND, zone_difference_s
+from ha_report.times import SECOND
+from parsers.logs.clock import zone_difference_s
 
 _SHARED_KINDS = frozenset(
     {"membership", "attribute-changed", "node-state", "fencing-result", "action-requested", "operation-result"}

@@ -5,18 +5,17 @@ without a year count from the year 2000, and New Years between the lines are cou
 parsers.dating moves the times to the true year and zone, which other files of the node may show.
 """
 
-from __future__ import annotations
-
 import calendar
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
-from datetime import datetime, timedelta, timezone, tzinfo
+from datetime import timedelta, timezone, tzinfo
 from functools import lru_cache
 from typing import NamedTuple
 
+from ha_report.times import SECOND, instant
 from parsers.logs.formats import Stamp
-from parsers.logs.headers import microseconds, parse_stamp
+from parsers.logs.headers import Header, LineReader, microseconds, parse_stamp
 
-SECOND = 1_000_000
 DAY = 86_400 * SECOND
 QUARTER_S = 900  # zones differ by quarters of an hour
 _FARTHEST_APART_S = 26 * 3600  # from UTC-12 to UTC+14
@@ -39,31 +38,14 @@ class Moment(NamedTuple):
     absolute: bool  # its zone is known
     dated: bool  # its year is known
 
-    def in_year(self, years: int) -> Moment:
+    def in_year(self, years: int) -> "Moment":
         """Return it moved by whole years, unless its year is known."""
         return self if self.dated else self._replace(time_us=add_years(self.time_us, years))
 
 
-_Day = tuple[int, int, int]  # year (0: unknown), month, first microsecond
-_NOT_CACHED = (0, 0, 0)
-_MOST_DAYS = 10_000  # in the cache of one file
-_HMS = len("02:01:35")
-
-
-# The minutes of a day and the seconds of a minute, as clocks show them, in microseconds; second 60 is a leap second.
-_TWO_DIGITS = [f"{number:02}" for number in range(61)]
-_MINUTES = {
-    f"{_TWO_DIGITS[hour]}:{_TWO_DIGITS[minute]}": (hour * 60 + minute) * 60 * SECOND
-    for hour in range(24)
-    for minute in range(60)
-}
-_SECONDS = {f":{_TWO_DIGITS[second]}": second * SECOND for second in range(61)}
-
-
-def _time_of_day_us(clock: str) -> int | None:
-    """Return the microsecond of the day for "02:01:35"; None for a time that no clock shows."""
-    minute, second = _MINUTES.get(clock[:5]), _SECONDS.get(clock[5:])
-    return None if minute is None or second is None else minute + second
+_Minute = tuple[int, int, int]  # year (0: unknown), month, first microsecond
+_MOST_MINUTES = 10_000  # in the cache of one file
+_SECONDS = {f"{second:02}": second * SECOND for second in range(61)}  # 60 is a leap second
 
 
 @dataclass
@@ -75,40 +57,35 @@ class FileClock:
     first_month: int | None = None  # of the lines without a year, and the last
     last_month: int | None = None
     new_years: int = 0  # how many New Years have passed since the first line
-    _days: dict[str, _Day | None] = field(default_factory=dict)  # by the text of the date
+    _minutes: dict[str, _Minute] = field(default_factory=dict)  # by their text
 
     def read(self, stamp: Stamp) -> Moment:
         """Return the moment of `stamp`, which may have no year and no zone."""
-        time_of_day = stamp.second * SECOND
-        year = stamp.year or self._base_year(stamp.month)
-        return self._moment(
-            stamp.year, _day_us(year, stamp.month, stamp.day) + time_of_day + stamp.microsecond, stamp.offset_s
-        )
+        return self._moment(stamp.year, self._naive_us(stamp), stamp.offset_s)
 
-    def read_text(self, second: str, fraction: str | None, offset_s: int | None) -> Moment | None:
-        """Return the moment of a time's parts (see parsers.logs.headers); None for a time that no clock shows."""
-        date, clock = second[:-_HMS], second[-_HMS:]
-        day = self._days.get(date, _NOT_CACHED)
-        if day is _NOT_CACHED or (day is not None and not day[0] and day[1] != self.last_month):
-            day = self._read_day(date)
-        time_of_day = _time_of_day_us(clock)
-        if day is None or time_of_day is None:
+    def read_text(self, second: str | None, fraction: str | None, offset_s: int | None) -> Moment | None:
+        """Return the moment of a time's parts (see parsers.logs.headers); None without one, or if no clock shows it."""
+        if not second or (seconds_us := _SECONDS.get(second[-2:])) is None:
             return None
-        time_us = day[2] + time_of_day
-        if fraction is not None:
-            time_us += microseconds(fraction)
-        return self._moment(day[0], time_us, offset_s) if day[0] else Moment(time_us, False, False)
+        minute = self._minutes.get(second[:-2])
+        if minute is None or not (minute[0] or minute[1] == self.last_month):
+            minute = self._read_minute(second[:-2])
+        if minute is None:
+            return None
+        return self._moment(minute[0], minute[2] + seconds_us + microseconds(fraction), offset_s)
 
-    def _read_day(self, date: str) -> _Day | None:
-        stamp = parse_stamp(f"{date}00:00:00")
-        if len(self._days) >= _MOST_DAYS:
-            self._days.clear()
-        day = None
-        if stamp is not None:
-            year = stamp.year or self._base_year(stamp.month)
-            day = stamp.year, stamp.month, _day_us(year, stamp.month, stamp.day)
-        self._days[date] = day
-        return day
+    def _read_minute(self, text: str) -> _Minute | None:
+        stamp = parse_stamp(f"{text}00")
+        if stamp is None:
+            return None
+        if len(self._minutes) >= _MOST_MINUTES:
+            self._minutes.clear()
+        minute = self._minutes[text] = stamp.year, stamp.month, self._naive_us(stamp)
+        return minute
+
+    def _naive_us(self, stamp: Stamp) -> int:
+        day_us = _day_us(stamp.year or self._base_year(stamp.month), stamp.month, stamp.day)
+        return day_us + stamp.second * SECOND + stamp.microsecond
 
     def _moment(self, year: int, time_us: int, offset_s: int | None) -> Moment:
         if not year:
@@ -125,16 +102,8 @@ class FileClock:
         """Return the year to count a line of this month in, after counting a New Year if one passed."""
         if self.last_month is None:
             self.first_month = month
-        else:
-            self._count_new_year(month - self.last_month)
-        self.last_month = month
+        self.move_to((month, self.new_years + new_years_between(month - (self.last_month or month))))
         return _BASE_YEAR + self.new_years
-
-    def _count_new_year(self, months: int) -> None:
-        passed = new_years_between(months)
-        if passed:
-            self.new_years += passed
-            self._days.clear()  # they belong to another year
 
     @property
     def position(self) -> tuple[int | None, int]:
@@ -144,10 +113,10 @@ class FileClock:
     def move_to(self, position: tuple[int | None, int]) -> None:
         """Go on from another line of the file."""
         if position[1] != self.new_years:
-            self._days.clear()
+            self._minutes.clear()  # they belong to another year
         self.last_month, self.new_years = position
 
-    def continue_from(self, before: FileClock) -> int:
+    def continue_from(self, before: "FileClock") -> int:
         """Take over what `before` knows from the preceding part of the file; return the years to add to this part."""
         new_years = before.new_years
         if before.last_month is not None and self.first_month is not None:
@@ -158,6 +127,15 @@ class FileClock:
         self.latest_us = max((time for time in (self.latest_us, before.latest_us) if time is not None), default=None)
         self.offsets = list(dict.fromkeys([*before.offsets, *self.offsets]))
         return new_years
+
+
+def timed_lines(lines: Iterable[str]) -> Iterator[tuple[int, Header, Moment, str]]:
+    """Yield the index, the header, the time and the message of each line of a log that has a time."""
+    reader, clock = LineReader(), FileClock()
+    for index, text in enumerate(lines):
+        header, second, fraction, message = reader.split(text)
+        if moment := clock.read_text(second, fraction, header.offset_s):
+            yield index, header, moment, message
 
 
 def new_years_between(months: int) -> int:
@@ -171,14 +149,13 @@ def new_years_between(months: int) -> int:
 
 def new_years_before(moment: Moment) -> int:
     """Return how many New Years lie between the first line of the file and `moment`; 0 where lines have a year."""
-    return 0 if moment.dated else (datetime(1970, 1, 1) + timedelta(microseconds=moment.time_us)).year - _BASE_YEAR  # noqa: DTZ001
+    return 0 if moment.dated else instant(moment.time_us).year - _BASE_YEAR
 
 
 def add_years(naive_us: int, years: int) -> int:
     """Return `naive_us` moved by whole years, on the same day of the calendar."""
-    moment = datetime(1970, 1, 1) + timedelta(microseconds=naive_us)  # noqa: DTZ001 - the zone comes later
-    time_of_day = naive_us % DAY
-    return _day_us(moment.year + years, moment.month, moment.day) + time_of_day
+    date = instant(naive_us)
+    return _day_us(date.year + years, date.month, date.day) + naive_us % DAY
 
 
 def in_nearest_year(naive_us: int, near_us: int) -> int:
@@ -199,9 +176,7 @@ def years_to_add(last_naive_us: int, collected_us: int) -> int:
 
     The last line becomes as late as possible, but not later than `collected_us`.
     """
-    last = datetime(1970, 1, 1) + timedelta(microseconds=last_naive_us)  # noqa: DTZ001
-    collected = datetime(1970, 1, 1) + timedelta(microseconds=collected_us)  # noqa: DTZ001
-    years = collected.year - last.year
+    years = instant(collected_us).year - instant(last_naive_us).year
     return years if add_years(last_naive_us, years) <= collected_us + _SLACK else years - 1
 
 
@@ -220,7 +195,7 @@ class CachedZone:
         """
         quarter = naive_us // (QUARTER_S * SECOND)
         if quarter not in self._offsets:
-            moment = datetime(1970, 1, 1) + timedelta(seconds=quarter * QUARTER_S)  # noqa: DTZ001 - the zone is set next
+            moment = instant(quarter * QUARTER_S * SECOND)
             offset = moment.replace(tzinfo=self._zone).utcoffset() or timedelta(0)
             self._offsets[quarter] = int(offset.total_seconds())
             again = moment.replace(tzinfo=self._zone, fold=1).utcoffset() or timedelta(0)

@@ -9,9 +9,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ha_report.files.compression import DAMAGE, opened
-from ha_report.times import instant, named_zone
-from parsers.logs.clock import SECOND, FileClock, Moment
-from parsers.logs.headers import LineReader
+from ha_report.times import SECOND, instant, named_zone
+from parsers.logs.clock import Moment, timed_lines
 from parsers.text.plain_text import plain
 
 HOUR = 3600 * SECOND
@@ -47,13 +46,9 @@ def with_second_passes(times_us: Iterable[int], repeated_after: Callable[[int], 
 
 def moments_of_lines(path: Path, first: int, last: int) -> Iterator[tuple[int, Moment]]:
     """Yield the number and the time of each line from `first` to `last` that has a time without a zone."""
-    reader, clock = LineReader(), FileClock()
     with suppress(*DAMAGE), opened(path) as file:
-        for number, raw in enumerate(islice(file, first - 1, last), first):
-            header, second, fraction, _ = reader.split(plain(raw.decode("utf-8", "replace").rstrip("\n")))
-            moment = clock.read_text(second, fraction, header.offset_s) if second else None
-            if moment is not None and not moment.absolute:
-                yield number, moment
+        lines = (plain(raw.decode("utf-8", "replace")) for raw in islice(file, first - 1, last))
+        yield from ((first + index, moment) for index, _, moment, _ in timed_lines(lines) if not moment.absolute)
 
 
 class SecondPass(tzinfo):

@@ -6,10 +6,17 @@ from collections.abc import Sequence
 from parsers.logs.parsed_log import ParsedLog
 
 MOST_EVENTS = 1_000_000
-ROOM = 1.25  # a log may exceed the limit by this factor while it is read, so that not each event makes it shrink
+_ROOM = 1.25  # a log may exceed the limit by this factor while it is read, so that not each event makes it shrink
 _GRAVE = frozenset({"error", "crit"})
 
 EventClass = tuple[bool, str, int]  # whether the event is a failure, its kind, and the number of its log
+
+
+def make_room(log: ParsedLog) -> bool:
+    """Remove events of a log that is being read if it has far too many; return whether it had."""
+    if is_full := len(log.times) > MOST_EVENTS * _ROOM:
+        keep_most([log], MOST_EVENTS)
+    return is_full
 
 
 def keep_most(logs: Sequence[ParsedLog], most: int) -> None:

@@ -6,8 +6,6 @@ resource-agents' ocf-shellfuncs (agents that append to the file themselves, with
 """
 
 import re
-from dataclasses import dataclass
-from functools import cached_property
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
@@ -39,49 +37,25 @@ class LogLine(NamedTuple):
     pid: int | None = None
 
 
-@dataclass(frozen=True)
 class LineFormat:
-    """One way to write a line; rows are tried in order, but first the one that matched the line before."""
+    """One way to write a line; rows are tried in order, but first the one that matched the line before.
 
-    name: str
-    before: str  # regex of the text before the time; group names are LogLine fields
-    stamp: str  # regex of the time to the second, with groups mon|month, day, hms, year; empty if the format has none
-    after: str  # regex of the text after the time, from the zone to the message
-    example: str
-    expect: dict[str, object]
-    marker: str = ""  # text in every such line; without it, the format need not be compiled and tried
+    `before`, `stamp` and `after` are regexes of the text before the time, of the time to the second, and of the rest from
+    the zone to the message; their group names are LogLine fields.  `marker` is a text in every such line.
+    """
 
-    @cached_property
-    def regex(self) -> str:
-        """The regex of the whole line."""
-        return f"^{self.before}{self.stamp and self.stamp + _FRACTION}{self.after}"
-
-    @cached_property
-    def compiled(self) -> re.Pattern[str]:
-        """`regex`, compiled."""
-        return re.compile(self.regex)
-
-    @cached_property
-    def time(self) -> re.Pattern[str]:
-        """The beginning of a line in three groups: the text before the time, the time to the second, its fraction."""
-        return re.compile(f"^({_unnamed(self.before)}){self._second}")
-
-    @cached_property
-    def parts(self) -> re.Pattern[str]:
-        """A line in five groups: the three of `time`, the text between time and message, the message."""
-        between, _, message = self.after.partition("(?P<message>")
-        return re.compile(f"^({_unnamed(self.before)}){self._second}({_unnamed(between)})({message}")
-
-    @property
-    def _second(self) -> str:
-        return f"({_unnamed(self.stamp)}){_NAMED_GROUP.sub('(', _FRACTION)}" if self.stamp else "()()"
-
-
-_NAMED_GROUP = when_used(r"\(\?P<\w+>")
+    def __init__(
+        self, name: str, *, after: str, example: str, before: str = "", stamp: str = "", marker: str = ""
+    ) -> None:
+        self.name, self.example, self.marker, self.has_time = name, example, marker, bool(stamp)
+        # Formats share the first expression, and the second is compiled only for a line that begins right.
+        fraction = _FRACTION if stamp else "(?P<fraction>)"
+        self.time = when_used(f"(?P<before>{before})(?P<second>{_unnamed(stamp)}){fraction}")
+        self.after = when_used(after)
 
 
 def _unnamed(regex: str) -> str:
-    return _NAMED_GROUP.sub("(?:", regex)
+    return re.sub(r"\(\?P<\w+>", "(?:", regex)
 
 
 _HMS = r"(?P<hms>\d\d:\d\d:\d\d)"
@@ -123,67 +97,36 @@ FORMATS = (
     LineFormat(
         name="pacemaker-2",
         marker="] (",
-        before="",
         stamp=_BSD,
         after=rf" (?P<host>\S+) (?P<program>[\w-]+) *\[(?P<pid>\d+)\] \([^)]*\)\s+{_LEVEL}:(?P<message>.*)",
         example="Nov 23 02:01:35.575 node02 pacemaker-controld  [96] (log_executor_event) \tnotice: Result of start operation",
-        expect={
-            "host": "node02",
-            "program": "pacemaker-controld",
-            "level": "notice",
-            "message": "Result of start operation",
-        },
     ),
     LineFormat(
         name="pacemaker-1.1",
         marker="] ",
-        before="",
         stamp=_BSD,
         after=rf" \[(?P<pid>\d+)\] (?P<host>\S+) +(?P<program>[\w-]+): +{_LEVEL}:(?P<message>.*)",
         example="Nov 23 02:48:42 [95] node02       crmd:   notice: process_lrm_event:\tResult of start operation",
-        expect={
-            "host": "node02",
-            "program": "crmd",
-            "level": "notice",
-            "message": "process_lrm_event:\tResult of start operation",
-        },
     ),
     LineFormat(
         name="corosync",
         marker="] ",
-        before="",
         stamp=_BSD,
         after=rf" \[(?P<pid>\d+)\] (?P<host>\S+) (?P<program>corosync) ?{_LEVEL} +(?P<message>\[.*)",
         example="Nov 23 02:05:03 [840] node01 corosync notice  [TOTEM ] Initializing transport (UDP/IP Multicast).",
-        expect={
-            "host": "node01",
-            "program": "corosync",
-            "level": "notice",
-            "message": "[TOTEM ] Initializing transport (UDP/IP Multicast).",
-        },
     ),
     LineFormat(
         name="corosync-2",  # its own log file, unless "timestamp: on" is set: no time, and no blank before the level
         marker="] ",
-        before="",
-        stamp="",
         after=rf"\s*\[(?P<pid>\d+)\] (?P<host>\S+) (?P<program>corosync) ?{_LEVEL} +(?P<message>\[.*)",
         example="[840] node01 corosyncwarning [MAIN  ] Totem is unable to form a cluster",
-        expect={
-            "host": "node01",
-            "program": "corosync",
-            "level": "warning",
-            "message": "[MAIN  ] Totem is unable to form a cluster",
-        },
     ),
     LineFormat(
         name="corosync-1",
         marker=" [",
-        before="",
         stamp=_BSD,
         after=r" (?P<program>corosync|openais) (?P<message>\[.*)",
         example="Nov 23 02:05:03 corosync [TOTEM ] Invalid packet data",
-        expect={"host": None, "program": "corosync", "message": "[TOTEM ] Invalid packet data"},
     ),
     LineFormat(
         name="ha-log",
@@ -192,31 +135,20 @@ FORMATS = (
         stamp=_GLUE,
         after=rf" {_LEVEL}:(?P<message>.*)",
         example="crmd[1234]: 2009/07/06_21:45:18 info: msg",
-        expect={"host": None, "program": "crmd", "level": "info", "message": "msg"},
     ),
     LineFormat(
         name="agent",
         marker=")[",
-        before="",
         stamp=_BSD,
         after=rf"  ?{_AGENT}{_AGENT_MESSAGE}",
         example="Nov 23 02:01:35  IPaddr2(r_ip)[158]:    ERROR: Unable to find nic or netmask.",
-        expect={
-            "host": None,
-            "program": "IPaddr2",
-            "instance": "r_ip",
-            "level": "error",
-            "message": "Unable to find nic or netmask.",
-        },
     ),
     LineFormat(
         name="agent",
         marker=")[",
-        before="",
         stamp=_GLUE,
         after=rf"  ?{_AGENT}{_AGENT_MESSAGE}",
         example="2026/11/23_02:01:35  IPaddr2(r_ip)[158]:    ERROR: Unable to find nic or netmask.",
-        expect={"host": None, "program": "IPaddr2", "instance": "r_ip", "level": "error"},
     ),
     LineFormat(
         name="agent",
@@ -225,7 +157,6 @@ FORMATS = (
         stamp=_GLUE,
         after=rf"\s+{_AGENT_MESSAGE}",
         example="IPaddr2(VIP)[16985]:    2024/09/07_15:44:19 ERROR: Unable to find nic or netmask.",
-        expect={"host": None, "program": "IPaddr2", "instance": "VIP", "level": "error"},
     ),
     LineFormat(
         name="agent",
@@ -234,7 +165,6 @@ FORMATS = (
         stamp=_BSD,
         after=rf"\s+{_AGENT_MESSAGE}",
         example="pgsqlms(pgsqld)[31639]: Mar 09 15:05:40  ERROR: node1 is the best candidate to promote, aborting current promotion",
-        expect={"host": None, "program": "pgsqlms", "instance": "pgsqld", "level": "error"},
     ),
     LineFormat(
         name="ha-log-stonith",
@@ -243,12 +173,6 @@ FORMATS = (
         stamp=_GLUE,
         after=r"\s(?P<message>.*)",
         example="external/labpower[622]:\tERROR: 2026/11/23_03:03:41\t labpower: cannot connect to the power switch",
-        expect={
-            "host": None,
-            "program": "external/labpower",
-            "level": "error",
-            "message": "labpower: cannot connect to the power switch",
-        },
     ),
     LineFormat(
         name="syslog-rfc5424",
@@ -257,20 +181,12 @@ FORMATS = (
         stamp=_ISO,
         after=rf"{_ZONE} (?P<host>\S+) (?P<program>\S+) (?P<pid>\S+) \S+ (?:-|\[.*?\]) ?(?:\s*{_LEVEL}\s*:)?(?P<message>.*)",
         example="<29>1 2026-11-23T02:05:04.250118+08:00 node01 pacemaker-controld 912 - -  warning: Quorum lost",
-        expect={"host": "node01", "program": "pacemaker-controld", "level": "warning", "message": "Quorum lost"},
     ),
     LineFormat(
         name="syslog-iso",
-        before="",
         stamp=_ISO,
         after=rf"{_ZONE} (?P<host>[^\s:]+) {_TAG}",
         example="2026-11-23T02:07:12.604217+08:00 node01 pacemaker-controld[912]:  notice: Peer node02 was terminated",
-        expect={
-            "host": "node01",
-            "program": "pacemaker-controld",
-            "level": "notice",
-            "message": "Peer node02 was terminated",
-        },
     ),
     LineFormat(
         name="journal-short-full",
@@ -278,15 +194,12 @@ FORMATS = (
         stamp=_ISO,
         after=rf" (?P<zone>[A-Z]{{3,5}}|[+-]\d\d(?:\d\d)?) (?P<host>[^\s:]+) {_TAG}",
         example="Mon 2026-11-23 02:05:03 UTC node01 corosync[840]:   [QUORUM] Members[1]: 1",
-        expect={"host": "node01", "program": "corosync", "level": None, "message": "[QUORUM] Members[1]: 1"},
     ),
     LineFormat(
         name="qdevice",  # what corosync-qdevice and corosync-qnetd print when they run in the foreground
-        before="",
         stamp=_BSD,
         after=r" (?P<level>crit|error|warning|notice|info|debug) +(?![\w.-]+\[\d+\]:|kernel:)(?P<message>.*)",
         example="Nov 23 02:01:35 error   Algorithm returned error code. Sending error reply.",
-        expect={"host": None, "program": None, "level": "error"},
     ),
     LineFormat(
         name="syslog-bsd",
@@ -294,83 +207,52 @@ FORMATS = (
         stamp=_BSD,
         after=rf" (?P<host>[^\s:\[][^\s:]*) {_TAG}",
         example="Nov 23 02:59:03 node02 crmd: [129]: info: process_lrm_event: LRM operation r_ip_start_0",
-        expect={
-            "host": "node02",
-            "program": "crmd",
-            "level": "info",
-            "message": "process_lrm_event: LRM operation r_ip_start_0",
-        },
     ),
     LineFormat(
         name="agent",  # copied without time and host
         marker=")",
-        before="",
-        stamp="",
         after=rf"\s*(?P<program>[\w.-]+)\((?P<instance>[^()\s]+)\)(?:\[(?P<pid>\d+)\])?:\s+{_AGENT_MESSAGE}",
         example="drbd(p_drbd)[4872]: ERROR: r0: Exit code 20",
-        expect={"host": None, "program": "drbd", "instance": "p_drbd", "level": "error", "message": "r0: Exit code 20"},
     ),
     LineFormat(
         name="headless",  # copied without its first columns
-        before="",
-        stamp="",
         after=r"(?P<program>pacemaker[a-z-]*|crmd|pengine|lrmd|attrd|cib|stonith-ng|stonithd|corosync[a-z-]*|heartbeat|sbd|boothd?)(?:\[(?P<pid>\w*)\])?:"
         r"(?:\s*\[\d*\]:)?(?:\s*" + _LEVEL + r"\s*:)?(?P<message>.*)",
         example="pacemaker-schedulerd[8995]:  warning: Unexpected result (error) was recorded",
-        expect={
-            "host": None,
-            "program": "pacemaker-schedulerd",
-            "level": "warning",
-            "message": "Unexpected result (error) was recorded",
-        },
     ),
     LineFormat(
         name="headless",  # copied without its date
-        before="",
-        stamp="",
         after=rf"\s{{0,8}}{_CLOCK}{_HOST}{_IS_TAG}{_TAG}",
         example="02:01:35 node01 pacemaker-controld[95]:  warning: Quorum lost",
-        expect={"host": "node01", "program": "pacemaker-controld", "level": "warning", "message": "Quorum lost"},
     ),
     LineFormat(
         name="headless",  # the last columns of pacemaker.log
         marker="_",
-        before="",
-        stamp="",
         after=rf"\s{{0,8}}(?:(?P<program>pacemaker[a-z-]*) *\[(?P<pid>\d+)\] )?\([a-z]+_[\w@.:]{{1,80}}\)\s+{_LEVEL}:(?P<message>.*)",
         example="(pcmk__ipc_connect) \terror: Could not connect to the controller",
-        expect={"host": None, "program": None, "level": "error", "message": "Could not connect to the controller"},
     ),
     LineFormat(
         name="hostless",  # journalctl --no-hostname, or the host was cut out
-        before="",
         stamp=_BSD,
         after=rf" +{_IS_TAG}{_TAG}",
         example="Nov 23 02:01:35 pacemaker-controld[95]:  warning: Quorum lost",
-        expect={"host": None, "program": "pacemaker-controld", "level": "warning", "message": "Quorum lost"},
     ),
     LineFormat(
         name="hostless",
-        before="",
         stamp=_ISO,
         after=rf"{_ZONE} +{_IS_TAG}{_TAG}",
         example="2026-11-23T02:01:35+01:00 corosync[80]:   [QUORUM] Members[1]: 1",
-        expect={"host": None, "program": "corosync", "level": None, "message": "[QUORUM] Members[1]: 1"},
     ),
     LineFormat(
         name="dated",  # a time, and after it no known field
-        before="",
         stamp=_BSD,
         after=r" (?P<message>.*)",
         example="Nov 23 02:59:03 node02 last message repeated 2 times",
-        expect={"host": None, "program": None, "message": "node02 last message repeated 2 times"},
     ),
     LineFormat(
         name="dated",
-        before="",
         stamp=_ISO,
         after=r"\S* (?P<message>.*)",
         example="2026-11-23T02:59:03+01:00 node02 last message repeated 2 times",
-        expect={"host": None, "program": None, "message": "node02 last message repeated 2 times"},
     ),
 )

@@ -1,20 +1,20 @@
 """Splits log lines into header, time and message, with a cache: in a long log few headers differ but in their time.
 
-One regular expression splits a line into the text around the time, the time and the message.  The header's fields
-are then read by the format's full expression, once for each distinct header.
+One regular expression finds the time of a line, and another its message.  The header's fields are taken from their
+groups, once for each distinct header.
 """
 
-import re
 from dataclasses import dataclass
 from functools import lru_cache
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import LineFields
+from ha_report.numerals import whole_number
 from parsers.logs.formats import FORMATS, REST_OF_HEADER, STAMPS, YEARS, LineFormat, LogLine, Stamp
-from parsers.text.dates import MONTHS
+from parsers.text.dates import MONTHS, offset_s
 
 _TIME_OF_DAY = when_used(r"\d\d:\d\d:\d\d")
-_FORMATS_WITHOUT_TIME = tuple(row for row in FORMATS if not row.stamp)
+_FORMATS_WITHOUT_TIME = tuple(row for row in FORMATS if not row.has_time)
 # Text before the log line itself: grep's file name and line number, a mail's ">", a priority that some loggers write.
 _PREFIX = when_used(
     r"[>\s]{0,8}(?:[a-z0-9]{1,9}\.[a-z]{1,7}<\d{1,3}>: |[^\s:]{1,200}:)?(?:\d{1,9}[:\s-]\s{0,8})?"
@@ -25,11 +25,12 @@ _OWN_LABEL = when_used(r"^[a-zA-Z]+:\s+(?=\S)")  # a level of the program's own,
 _CATCH_ALL = ("dated", "headless", "hostless")
 _LEVELS = {"emerg": "crit", "alert": "crit", "err": "error", "warn": "warning", "trace": "debug"}
 _OF_POSTGRESQL = {"LOG": "info", "WARNING": "warning", "ERROR": "error", "FATAL": "crit", "PANIC": "crit"}
-_NAMED_ZONES = {"Z": 0, "UTC": 0, "GMT": 0}
+_PID_DIGITS = 9
+_STAMPS = tuple(map(when_used, STAMPS))
 _MOST_CACHED = 10_000  # headers; a log of connections has a new pid in each
 
 
-@dataclass(frozen=True, eq=False)
+@dataclass(eq=False)
 class Header:
     """The fields before a message, except the time.  All lines with the same header share one object."""
 
@@ -62,39 +63,45 @@ class LineReader:
         row = self._last_format
         if row.name in _CATCH_ALL or (match := row.time.match(text)) is None:
             return None, None, None
-        before, second, fraction = match.groups()
+        before, second, fraction = match.group("before", "second", "fraction")
         return (row.name, before, text[match.end() :]), second, fraction
+
+    def split_as_before(self, text: str) -> LineParts | None:
+        """Return the parts of `text` if the last format that matched does so again."""
+        return None if self._last_format.name in _CATCH_ALL else _parts(self._last_format, text)
 
     def split(self, text: str) -> LineParts:
         """Return the parts of `text`; a line of no known format is all message."""
-        row = self._last_format
-        match = row.parts.match(text) if row.marker in text else None
-        if match is None or row.name in _CATCH_ALL:
-            text = text[prefix.end() :] if (prefix := _PREFIX.match(text)) else text
-            for row in FORMATS if _TIME_OF_DAY.search(text) else _FORMATS_WITHOUT_TIME:
-                if row.marker in text and (match := row.parts.match(text)) is not None:
-                    self._last_format = row
-                    break
-            else:
-                return UNKNOWN, None, None, text
-        before, second, fraction, between, message = match.groups()
-        header = _HEADERS.get((row.name, before, between)) or self._cache_header(row, text, before, between)
-        return header, second or None, fraction, message.strip()
-
-    def _cache_header(self, row: LineFormat, text: str, before: str, between: str) -> Header:
-        if len(_HEADERS) >= _MOST_CACHED:
-            _HEADERS.clear()
-        header = _HEADERS[row.name, before, between] = parse_header(row, text)
-        return header
+        if parts := self.split_as_before(text):
+            return parts
+        text = text[prefix.end() :] if (prefix := _PREFIX.match(text)) else text
+        for row in FORMATS if _TIME_OF_DAY.search(text) else _FORMATS_WITHOUT_TIME:
+            if row.marker in text and (parts := _parts(row, text)):
+                self._last_format = row
+                return parts
+        return UNKNOWN, None, None, text
 
     def read(self, text: str) -> LogLine:
         """Return all fields of a line."""
         header, second, fraction, message = self.split(text)
-        time = parse_stamp(second) if second else None
-        stamp = time and time._replace(microsecond=microseconds(fraction), offset_s=header.offset_s)
+        stamp = parse_stamp(second, fraction, header.offset_s) if second else None
         return LogLine(
             stamp, header.host, header.program, header.instance, header.level, message, header.format, header.pid
         )
+
+
+def _parts(row: LineFormat, text: str) -> LineParts | None:
+    time = row.time.match(text)
+    if time is None or (after := row.after.match(text, time.end())) is None:
+        return None
+    before, second, fraction = time.group("before", "second", "fraction")
+    key = row.name, before, text[time.end() : after.start("message")]
+    header = _HEADERS.get(key)
+    if header is None:
+        if len(_HEADERS) >= _MOST_CACHED:
+            _HEADERS.clear()
+        header = _HEADERS[key] = header_of(row, time.groupdict() | after.groupdict())
+    return header, second or None, fraction, after["message"].strip()
 
 
 def fields_of(text: str) -> LineFields:
@@ -102,10 +109,8 @@ def fields_of(text: str) -> LineFields:
     text = text.lstrip("> \t")
     header, second, _, message = LineReader().split(text)
     if header.program is None and (rest := REST_OF_HEADER.match(message)):
-        level = (rest["level"] or "").lower()
-        header = Header(
-            header.format, header.host, rest["program"], rest["instance"], _LEVELS.get(level, level) or header.level
-        )
+        level = _level(rest["level"]) or header.level
+        header = Header(header.format, header.host, rest["program"], rest["instance"], level)
         message = rest["message"]
     if header.program in _OF_POSTGRESQL:  # its zone and level stand where syslog has host and program
         return LineFields(message, level=_OF_POSTGRESQL[header.program], has_time=second is not None)
@@ -114,26 +119,18 @@ def fields_of(text: str) -> LineFields:
     return LineFields(message, header.host, header.program, header.instance, header.level, second is not None)
 
 
-def parse_header(row: LineFormat, text: str) -> Header:
-    """Return the header of a line of the format `row`."""
-    match = row.compiled.match(text)
-    part = match.groupdict() if match else {}
-    level = (part.get("level") or "").lower()
-    return Header(
-        format=row.name,
-        host=part.get("host"),
-        program=part.get("program"),
-        instance=part.get("instance"),
-        level=_LEVELS.get(level, level) or None,
-        pid=_number(part.get("pid")),
-        offset_s=utc_offset_s(part.get("zone")),
-    )
+def header_of(row: LineFormat, groups: dict[str, str | None]) -> Header:
+    """Return the header of a line in which the expressions of `row` have found `groups`."""
+    get = groups.get
+    level, pid = _level(get("level")), whole_number(get("pid"), _PID_DIGITS)
+    return Header(row.name, get("host"), get("program"), get("instance"), level, pid, offset_s(get("zone")))
 
 
-_STAMPS = tuple(re.compile(stamp) for stamp in STAMPS)
+def _level(word: str | None) -> str | None:
+    return word and _LEVELS.get(word.lower(), word.lower())
 
 
-def parse_stamp(text: str) -> Stamp | None:
+def parse_stamp(text: str, fraction: str | None = None, offset: int | None = None) -> Stamp | None:
     """Return the time in "Nov 23 02:01:35" or the like; None for a time that no clock shows."""
     match = next((match for stamp in _STAMPS if (match := stamp.fullmatch(text))), None)
     if match is None:
@@ -147,25 +144,11 @@ def parse_stamp(text: str) -> Stamp | None:
     if not (hour in range(24) and minute in range(60) and second in range(61)):  # 60 is a leap second
         return None
     year = int(part["year"] or 0)
-    return Stamp(year, month, day, hour * 3600 + minute * 60 + second, 0, None) if year in YEARS or not year else None
+    stamp = Stamp(year, month, day, hour * 3600 + minute * 60 + second, microseconds(fraction), offset)
+    return stamp if year in YEARS or not year else None
 
 
 @lru_cache(maxsize=4096)
 def microseconds(fraction: str | None) -> int:
     """Return the microseconds in the digits of a second's fraction."""
     return int(fraction[:6].ljust(6, "0")) if fraction else 0
-
-
-def _number(text: str | None) -> int | None:
-    return int(text) if text and text.isdecimal() and len(text) <= 9 else None  # noqa: PLR2004 - no pid is longer
-
-
-def utc_offset_s(zone: str | None) -> int | None:
-    """Return the seconds east of UTC for "Z", "+0800" or "+08:00"; None for an ambiguous abbreviation."""
-    if zone is None or zone in _NAMED_ZONES:
-        return None if zone is None else 0
-    if zone[0] not in "+-":
-        return None
-    digits = zone[1:].replace(":", "").ljust(4, "0")
-    seconds = int(digits[:2]) * 3600 + int(digits[2:]) * 60
-    return -seconds if zone[0] == "-" else seconds

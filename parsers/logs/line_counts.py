@@ -4,7 +4,6 @@ A small log is read again.  In a big one, bisection finds the places, and the li
 the scan counted (ha_report.incident.lines.quotes.Places).
 """
 
-from bisect import bisect_left
 from collections.abc import Callable, Iterator, Sequence
 from itertools import accumulate, islice
 from pathlib import Path
@@ -13,7 +12,7 @@ from typing import BinaryIO, NamedTuple
 from ha_report.interpolation import before_each, between
 from parsers.logs.clock import FileClock, Moment
 from parsers.logs.headers import LineReader
-from parsers.logs.time_probes import Prober
+from parsers.logs.time_probes import PlaceSearch, Prober
 from parsers.text.plain_text import plain
 
 SMALL = 1 << 18  # bytes of a log that is read as a whole
@@ -35,8 +34,7 @@ class LineCounter(NamedTuple):
         try:
             with self.path.open("rb") as file:
                 if end - begin > SMALL:
-                    prober = Prober(file.fileno())
-                    return self._lines_at(_PlaceSearch(prober, self).places(times_us))
+                    return self._lines_at(self._places(Prober(file.fileno()), times_us))
                 file.seek(begin)
                 line_times = list(accumulate(self._times(file), max))
         except OSError:
@@ -53,63 +51,23 @@ class LineCounter(NamedTuple):
                 yield time_us
                 continue
             header, second, fraction, _ = reader.split(plain(raw.decode("utf-8", "replace")))
-            moment = clock.read_text(second, fraction, header.offset_s) if second else None
+            moment = clock.read_text(second, fraction, header.offset_s)
             time_us = self.instant(moment) if moment is not None else time_us
             same_second = b"".join(raw.partition(second.encode())[:2]) if second else b""
             yield time_us
+
+    def _places(self, prober: Prober, times_us: Sequence[int]) -> list[float]:
+        """Return about where the first line stands that is not before each of the instants."""
+        begin, end = self.passed[0][0], self.passed[-1][0]
+        search = PlaceSearch(prober, list(prober.probes_every((end - begin) // _PROBES, begin, end)), end, self.instant)
+        if not times_us or not search.times:
+            return [end] * len(times_us)
+        first, last = ((search.around(edge, 1) or (begin, begin))[1] for edge in (times_us[0], times_us[-1]))
+        for time_us in times_us[:: max(len(times_us) // _SEARCHED, 1)]:
+            search.around(time_us, max((last - first) // _PRECISION, 1))
+        return between(times_us, search.times, search.places, (begin, end))
 
     def _lines_at(self, places: Sequence[float]) -> list[int]:
         """Return about how many lines stand before the places, from the mean line length between known places."""
         begins, lines = [begin for begin, _ in self.passed], [before for _, before in self.passed]
         return [round(line) for line in between(places, begins, lines)]
-
-
-class _PlaceSearch:
-    """Finds where in a log times begin; each probe narrows the next searches."""
-
-    def __init__(self, prober: Prober, log: LineCounter) -> None:
-        self._prober = prober
-        self._instant = log.instant
-        self._begin, self._end = log.passed[0][0], log.passed[-1][0]
-        probes = list(prober.probes_every((self._end - self._begin) // _PROBES, self._begin, self._end))
-        self._places = [probe.place for probe in probes]
-        self._times = list(accumulate((self._instant(probe.moment) for probe in probes), max))
-
-    def places(self, times_us: Sequence[int]) -> list[float]:
-        """Return about where the first line stands that is not before each of the instants, which are in order."""
-        if not times_us or not self._times:
-            return [self._end] * len(times_us)
-        first, last = (self._place(edge, 1) for edge in (times_us[0], times_us[-1]))
-        for time_us in times_us[:: max(len(times_us) // _SEARCHED, 1)]:
-            self._place(time_us, max((last - first) // _PRECISION, 1))
-        return between(times_us, self._times, self._places, (self._begin, self._end))
-
-    def _place(self, time_us: int, precision: int) -> int:
-        after = bisect_left(self._times, time_us)
-        if after == 0:
-            return self._begin
-        # Lines that begin after `low` are older until `high`, after which the searched line stands.
-        low = self._places[after - 1] - 1
-        found = self._places[after] if after < len(self._places) else self._end
-        high = found - 1
-        while high - low > precision:
-            middle = (low + high) // 2
-            probe = self._prober.probe_after(middle)
-            if probe is None or probe.place >= found:
-                high = middle
-            elif self._add_probe(probe.place, self._instant(probe.moment)) < time_us:
-                low = max(probe.place - 1, middle)
-            else:
-                high, found = middle, probe.place
-        return found
-
-    def _add_probe(self, place: int, time_us: int) -> int:
-        """Add the time of a line; return it, limited to the times around it, as lines may be slightly out of order."""
-        after = bisect_left(self._places, place)
-        if after < len(self._places) and self._places[after] == place:
-            return self._times[after]
-        limited = max(time_us, self._times[after - 1]) if after else time_us
-        limited = min(limited, self._times[after]) if after < len(self._times) else limited
-        self._places.insert(after, place)
-        self._times.insert(after, limited)
-        return limited

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from ha_report.files.compression import DAMAGE, Contents, opened
 from ha_report.incident.lines.quotes import CONTEXT_LINES, NEARBY_LINES
-from ha_report.incident.model import Evidence, Source
+from ha_report.incident.model import Evidence
 from ha_report.knowledge.base import cached_by_site
 from parsers.logs import event_limit
 from parsers.logs.clock import FileClock, Moment
@@ -139,7 +139,7 @@ class _CandidateReader:
                 watched = self.context.watch(watched)
             for candidates in scan.candidates(watched, first):
                 for candidate in candidates:
-                    if not ROUTINE_MONITOR.search(candidate.text):
+                    if b"debug: " not in candidate.text or not ROUTINE_MONITOR.search(candidate.text):
                         self.take(candidate)
         finally:
             entry.lines += scan.lines
@@ -152,8 +152,7 @@ class _CandidateReader:
                 self._count_headers()
             if len(self.log.sudo_lines) > 2 * sudo_lines.MOST:
                 self.log.sudo_lines = sudo_lines.thinned(self.log.sudo_lines)
-            if len(self.log.times) > event_limit.MOST_EVENTS * event_limit.ROOM:
-                event_limit.keep_most([self.log], event_limit.MOST_EVENTS)
+            if event_limit.make_room(self.log):
                 self.undated.clear()
             yield block
 
@@ -174,14 +173,14 @@ class _CandidateReader:
         around, second, fraction = self.lines.split_at_time(text)
         content = self.contents.get(around)
         if content is None:
-            content, second, fraction = self._read_line(text, candidate.anchors, (around, second, fraction))
+            content, second, fraction = self._read_line(text, candidate.anchors, around)
         header, event, message, unmatched = content
         self.headers[header] += 1
         if event is None:
             if unmatched is not None:
                 self._count_unmatched(unmatched, candidate.number)
             return
-        moment = self.log.clock.read_text(second, fraction, header.offset_s) if second else None
+        moment = self.log.clock.read_text(second, fraction, header.offset_s)
         self.log.add(moment, candidate.number, candidate.begin, header, event)
         if moment is None and header.format == "corosync-2" and event.kind in _ANSWERED:
             self.undated.append(len(self.log.times) - 1)
@@ -189,22 +188,21 @@ class _CandidateReader:
             self.log.date(self.undated, moment)
             self.undated.clear()
         if message is not None:
-            failed = message.groups is not None and self._add_record(message, message.groups, event, moment)
+            failed = message.groups is not None and self._add_record(message, message.groups, moment)
             if self.context is not None:
                 self.context.note(candidate.number, candidate.begin, _AROUND_FAILURES if failed else CONTEXT_LINES)
 
     def _read_line(
-        self, text: str, anchors: tuple[int, ...], at_time: tuple[AroundTime | None, str | None, str | None]
+        self, text: str, anchors: tuple[int, ...], around: AroundTime | None
     ) -> tuple[_LineContent, str | None, str | None]:
         """Return the content of a line that is not in the cache, its time and the fraction; cache the content."""
-        header, second, fraction, message = self.lines.split(text)
+        as_before = self.lines.split_as_before(text)
+        header, second, fraction, message = as_before or self.lines.split(text)
         content = _line_content(header, message, self.matcher.match(message, anchors))
-        # Only if the format that matched the whole line splits it at the same place.
-        reliable = at_time[1:] == (second, fraction) and at_time == self.lines.split_at_time(text)
-        if at_time[0] is not None and reliable and len(text) <= _LONGEST_CACHED:
+        if as_before and len(text) <= _LONGEST_CACHED:  # `around` is of that format
             if len(self.contents) >= _MOST_CACHED:
                 self.contents.clear()
-            self.contents[at_time[0]] = content
+            self.contents[around] = content
         return content, second, fraction
 
     def _count_headers(self) -> None:
@@ -223,31 +221,25 @@ class _CandidateReader:
         if len(entry.undecoded) < EXAMPLES:
             entry.undecoded.append(Evidence(entry.path, number, text[:EXAMPLE_LENGTH]))
 
-    def _add_record(
-        self, message: MatchedMessage, groups: dict[str, str], event: EventFields, moment: Moment | None
-    ) -> bool:
+    def _add_record(self, message: MatchedMessage, groups: dict[str, str], moment: Moment | None) -> bool:
         """Add the failed operation that the latest event reports; return whether it reports one."""
-        log, index = self.log, len(self.log.times) - 1
+        log, index, kind = self.log, len(self.log.times) - 1, message.event.kind
         epoch = groups.get("epoch")
         if epoch and len(epoch) <= _EPOCH_DIGITS and moment is not None:
             log.epochs.append((index, int(epoch)))
-        if event.kind == "operation-requested":
+        if kind == "operation-requested":
             log.expected_rcs[operation_key(groups)] = int(groups["rc"])
             return False
         expected_rc = None
-        if event.kind == "operation-result":
+        if kind == "operation-result":
             expected_rc = log.expected_rcs.get(operation_key(groups))
             if expected_rc is None and log.unrequested is not None:
                 log.unrequested.append(index)
         record = message.record(expected_rc)
         if record is not None:
-            failed_at = ctime_stamp(groups.get("failed_at", ""))
+            failed_at = ctime_stamp(groups["failed_at"]) if "failed_at" in groups else None
             when = FileClock().read(failed_at) if failed_at is not None else moment
-            record = record._replace(
-                node=event.node, resource=event.resource or record.resource, time_us=when and when.time_us,
-                source=Source(log.input.path, log.lines[index]),
-            )  # fmt: skip
-            log.records.append((index, record, failed_at is not None))
+            log.records.append((index, log.placed(record, index, when and when.time_us), failed_at is not None))
         return record is not None
 
 

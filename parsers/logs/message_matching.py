@@ -4,8 +4,6 @@ A message is the text of a line after its header.  The anchors that the scan fou
 the first row that matches, in their order, is used.  Equal messages are matched once.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from ha_report.incident.model import OperationRecord, Source
@@ -48,9 +46,7 @@ class MatchedMessage(NamedTuple):
     def record(self, expected_rc: int | None) -> OperationRecord | None:
         """Return the failed operation that it reports if `expected_rc` was expected (None: unknown)."""
         if expected_rc not in self.records and self.groups is not None:
-            self.records[expected_rc] = record_of(
-                self.event.kind, self.groups, self.event.node, None, _NO_SOURCE, expected_rc
-            )
+            self.records[expected_rc] = record_of(self.event.kind, self.groups, None, None, _NO_SOURCE, expected_rc)
         return self.records.get(expected_rc)
 
 
@@ -79,7 +75,7 @@ def scanner() -> Scanner:
 
 
 @cached_by_site()
-def message_matcher() -> MessageMatcher:
+def message_matcher() -> "MessageMatcher":
     """Return the matcher whose cache serves all logs."""
     return MessageMatcher()
 
@@ -126,6 +122,5 @@ def matched_message(kind: str, groups: dict[str, str], text: str) -> MatchedMess
         kind, get("node"), get("resource"), operation.name, operation.interval_ms, None if call is None else int(call),
         rc_of(groups), get("status"), get("reason"), get("value"), text,
     )  # fmt: skip
-    if kind in REPORTED_BY or kind == "operation-requested" or "epoch" in groups:
-        return MatchedMessage(event, groups, {})
-    return MatchedMessage(event, None, {})
+    needs_groups = kind in REPORTED_BY or kind == "operation-requested" or "epoch" in groups
+    return MatchedMessage(event, groups if needs_groups else None, {})

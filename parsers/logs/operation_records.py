@@ -2,11 +2,11 @@
 
 from typing import NamedTuple
 
-from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import COMPLETE, TIMED_OUT, OperationRecord, Source
 from ha_report.incident.operations.return_codes import RC_OF_TEXT, failed, status_of
-from parsers.logs.formats import YEARS, Stamp
-from parsers.text.dates import MONTHS
+from parsers.logs.formats import Stamp
+from parsers.logs.headers import parse_stamp
+from parsers.status.printed_times import duration_ms
 
 # Who reports the operation in a kind of event.  An agent's output adds the exit reason, but proves no failure by itself,
 # since probes print errors too.
@@ -29,9 +29,6 @@ _NOT_RECURRING = {
     "reload",
     "reload-agent",
 }
-_MS = {"ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000}
-_DURATION = when_used(r"(\d{1,15}(?:\.\d{0,15})?|\.\d{1,15})(ms|s|m|h)?$")
-_CTIME = when_used(r"(?:[A-Z][a-z]{2} )?([A-Z][a-z]{2}) +(\d\d?) (\d\d?):(\d\d):(\d\d) (\d{4})")
 
 
 class Operation(NamedTuple):
@@ -137,17 +134,10 @@ def _exec_ms(groups: dict[str, str]) -> int | None:
     for name in ("exec_ms", "timeout_ms"):
         if name in groups:
             return int(groups[name])
-    for name in ("exec", "timeout"):
-        duration = _DURATION.match(groups.get(name, ""))
-        if duration:
-            return round(float(duration[1]) * _MS[duration[2] or "s"])
-    return None
+    return duration_ms(groups.get("exec") or groups.get("timeout"))
 
 
 def ctime_stamp(text: str) -> Stamp | None:
-    """Return the time in "Nov 23 02:01:35 2026" or "Mon Nov 23 02:01:35 2026"; None when it is another text."""
-    match = _CTIME.search(text)
-    if match is None or match[1] not in MONTHS or int(match[6]) not in YEARS:
-        return None
-    hour, minute, second = int(match[3]), int(match[4]), int(match[5])
-    return Stamp(int(match[6]), MONTHS[match[1]], int(match[2]), hour * 3600 + minute * 60 + second, 0, None)
+    """Return the time in "Nov 23 02:01:35 2026"; None for one that no clock shows."""
+    month, day, clock, year = text.split()
+    return parse_stamp(f"{month} {day} {year} {clock:0>8}")

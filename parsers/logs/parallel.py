@@ -6,7 +6,7 @@ from the preceding parts, so that the result does not depend on the number of pa
 
 from array import array
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from itertools import accumulate, pairwise
+from itertools import accumulate, groupby, pairwise
 from pathlib import Path
 from typing import NamedTuple
 
@@ -17,7 +17,6 @@ from parsers.logs import event_limit
 from parsers.logs.clock import add_years
 from parsers.logs.log_file import EXAMPLES, UNPACKED_RATIO, name_format, operation_key, read_log
 from parsers.logs.message_matching import anchors_of, message_matcher
-from parsers.logs.operation_records import record_of
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.time_samples import PROBED_SIZE, probe_log
 from parsers.logs.window import LogSection, count_lines_before
@@ -53,13 +52,12 @@ def read_logs(logs: Sequence[Log], jobs: int, on_read: OnRead = ignore_progress)
     sizes = [_size(log) for log in logs]
     in_processes = sum(sizes) >= _MIN_SIZE and jobs > 1 and may_fork()
     tasks = [task for number, log in enumerate(logs) for task in _tasks(number, log, jobs if in_processes else 1)]
-    if not in_processes or len(tasks) == 1:
-        yield from _joined(logs, _counted(tasks, map(_read, tasks), sizes, on_read), jobs)
-        return
-    # So all processes end at about the same time.
-    largest_first = sorted(range(len(tasks)), key=lambda number: -sizes[tasks[number].number])
-    parts = map_in_processes(_read, tasks, min(jobs, len(tasks)), largest_first)
-    yield from _joined(logs, _counted(tasks, parts, sizes, on_read), jobs)
+    parts: Iterator[ParsedLog] = map(_read, tasks)
+    if in_processes and len(tasks) > 1:
+        # So all processes end at about the same time.
+        largest_first = sorted(range(len(tasks)), key=lambda number: -sizes[tasks[number].number])
+        parts = map_in_processes(_read, tasks, min(jobs, len(tasks)), largest_first)
+    return _joined(logs, _counted(tasks, parts, sizes, on_read), jobs)
 
 
 def _counted(
@@ -88,10 +86,8 @@ def _tasks(number: int, log: Log, jobs: int) -> Iterator[_Task]:
     borders = _borders(log, jobs)
     if not borders:
         yield _Task(number, log, None)
-    whole = slice(borders[0], borders[-1]) if borders else None
-    for begin, end in pairwise(borders):
-        yield _Task(number, log, slice(begin, end), whole)
-        whole = None
+    for place, (begin, end) in enumerate(pairwise(borders)):
+        yield _Task(number, log, slice(begin, end), None if place else slice(borders[0], borders[-1]))
 
 
 def _borders(log: Log, jobs: int) -> list[int]:
@@ -138,18 +134,11 @@ def _read(task: _Task) -> ParsedLog:
 
 def _joined(logs: Sequence[Log], parts: Iterator[tuple[_Task, ParsedLog]], jobs: int) -> Iterator[ParsedLog]:
     """Yield whole logs, joined from their parts."""
-    whole: ParsedLog | None = None
-    number = 0
-    for task, part in parts:
-        if whole is not None and task.number == number:
+    for number, of_log in groupby(parts, key=lambda done: done[0].number):
+        whole = next(of_log)[1]
+        for _, part in of_log:
             join(whole, part)
-            if len(whole.times) > event_limit.MOST_EVENTS * event_limit.ROOM:
-                event_limit.keep_most([whole], event_limit.MOST_EVENTS)
-            continue
-        if whole is not None:
-            yield _completed(logs[number], whole, jobs)
-        whole, number = part, task.number
-    if whole is not None:
+            event_limit.make_room(whole)
         yield _completed(logs[number], whole, jobs)
 
 
@@ -232,23 +221,11 @@ def _check_results(part: ParsedLog, expected: dict[tuple[str, str, str], int]) -
         return
     records = {entry[0]: entry for entry in part.records}
     for index in part.unrequested:
-        event, time_us = part.event_fields[index], part.times[index]
+        event = part.event_fields[index]
         message = message_matcher().match(event.text, anchors_of(event.kind))
         if message is None or message.groups is None or operation_key(message.groups) not in expected:
             continue
         records.pop(index, None)
-        record = record_of(
-            event.kind,
-            message.groups,
-            event.node,
-            time_us,
-            _source(part, index),
-            expected[operation_key(message.groups)],
-        )
-        if record is not None:
-            records[index] = index, record, False
+        if record := message.record(expected[operation_key(message.groups)]):
+            records[index] = index, part.placed(record, index, part.times[index]), False
     part.records = [records[index] for index in sorted(records)]
-
-
-def _source(part: ParsedLog, index: int) -> Source:
-    return Source(part.input.path, part.lines[index])

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ha_report.incident.lines.quotes import Places
-from ha_report.incident.model import Event, InputFile, OperationRecord
+from ha_report.incident.model import Event, InputFile, OperationRecord, Source
 from parsers.logs.clock import FileClock, Moment
 from parsers.logs.headers import Header
 from parsers.logs.message_matching import EventFields
@@ -85,6 +85,12 @@ class ParsedLog:
         self.epochs = [(new_index[index], epoch) for index, epoch in self.epochs if index in new_index]
         if self.unrequested is not None:
             self.unrequested = [new_index[index] for index in self.unrequested if index in new_index]
+
+    def placed(self, record: OperationRecord, index: int, time_us: int | None) -> OperationRecord:
+        """Return the record of a message with a time, and with the node, the resource and the line of an event."""
+        event, source = self.event_fields[index], Source(self.input.path, self.lines[index])
+        resource = event.resource or record.resource
+        return record._replace(node=event.node, resource=resource, time_us=time_us, source=source)
 
     def date(self, indexes: list[int], moment: Moment) -> None:
         """Give events without a time the one of a later line."""

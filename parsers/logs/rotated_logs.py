@@ -5,14 +5,13 @@ A compressed log cannot be read from its middle.  But where logs were rotated, t
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
-from datetime import datetime, timezone
 from itertools import pairwise, takewhile
 from typing import NamedTuple
 
 from ha_report.files.rotation import unrotated
 from ha_report.incident.model import Event, Source
-from parsers.logs.clock import SECOND, FileClock, Moment
-from parsers.logs.headers import LineReader
+from ha_report.times import SECOND, instant, microseconds
+from parsers.logs.clock import Moment, timed_lines
 from parsers.logs.window import FARTHEST_ZONE, SLACK, ReadWindow
 from parsers.text.plain_text import plain
 
@@ -104,12 +103,7 @@ def _outside_in_group(group: list[LogHead], window: ReadWindow) -> Iterator[int]
 
 def first_time(text: str) -> Moment | None:
     """Return the time of the first line that has one."""
-    lines, clock = LineReader(), FileClock()
-    for raw in text.split("\n")[:-1]:
-        header, second, fraction, _ = lines.split(plain(raw))
-        if second and (moment := clock.read_text(second, fraction, header.offset_s)):
-            return moment
-    return None
+    return next((moment for _, _, moment, _ in timed_lines(map(plain, text.split("\n")[:-1]))), None)
 
 
 def _may_overlap(first: Moment, last: Moment, window: ReadWindow, latest_us: int) -> bool:
@@ -130,5 +124,4 @@ def _may_overlap(first: Moment, last: Moment, window: ReadWindow, latest_us: int
 
 def _in_base_year(time_us: int) -> int:
     """Return the same day and time in 2000, the year in which parsers.logs.clock counts lines without a year."""
-    moment = datetime.fromtimestamp(time_us / SECOND, timezone.utc)
-    return int(moment.replace(year=2000).timestamp()) * SECOND
+    return microseconds(instant(time_us).replace(year=2000))

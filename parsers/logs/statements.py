@@ -133,4 +133,4 @@ def _is_decisive(header: Header, message: str) -> bool:
         header.program in (None, "systemd", "kernel", "dlm_stonith", "watchdog-mux", "fence_kdump")
         or header.program in DAEMONS
     )
-    return known and any(words in message for words in decisive_words())
+    return known and any(map(message.__contains__, decisive_words()))

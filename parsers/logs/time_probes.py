@@ -1,12 +1,14 @@
 """Reads the time at any byte of a plain log, to find where a time stands, and where the log is silent for long."""
 
 import os
-from collections.abc import Iterator
-from itertools import islice
+from bisect import bisect_left
+from collections.abc import Callable, Iterator, Sequence
+from itertools import accumulate, islice
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from parsers.logs.clock import SECOND, FileClock, Moment
+from ha_report.times import SECOND
+from parsers.logs.clock import FileClock, Moment
 from parsers.logs.headers import LineReader
 from parsers.text.plain_text import plain
 
@@ -69,7 +71,7 @@ class Prober:
         header, second, fraction, _ = self._lines.split(plain(raw.decode("utf-8", "replace")))
         if header.program:
             self.programs.add(header.program)
-        return self._clock.read_text(second, fraction, header.offset_s) if second else None
+        return self._clock.read_text(second, fraction, header.offset_s)
 
     def probes_every(self, step: int, begin: int, end: int) -> Iterator[Probe]:
         """Yield probes between two places, `step` bytes apart."""
@@ -90,3 +92,44 @@ class Prober:
         yield from self.probes_between(low, middle)
         yield middle
         yield from self.probes_between(middle, high)
+
+
+class PlaceSearch:
+    """Finds where in a log times begin, by bisection; each probe narrows the next searches."""
+
+    def __init__(self, prober: Prober, probes: Sequence[Probe], end: int, instant: Callable[[Moment], int]) -> None:
+        self._prober, self._end, self._instant = prober, end, instant
+        self.places = [probe.place for probe in probes]
+        self.times = list(accumulate((instant(probe.moment) for probe in probes), max))
+
+    def around(self, time_us: int, precision: int) -> tuple[int, int] | None:
+        """Return the beginnings of an older line and of one that is not older; None if the first probe is not older.
+
+        Between them stand at most `precision` bytes and a line.  The second is the end if all lines are older.
+        """
+        after = bisect_left(self.times, time_us)
+        if after == 0:
+            return None
+        older, found = self.places[after - 1], self.places[after] if after < len(self.places) else self._end
+        low, high = older - 1, found - 1
+        while high - low > precision:
+            middle = (low + high) // 2
+            probe = self._prober.probe_after(middle)
+            if probe is None or probe.place >= found:
+                high = middle
+            elif self._add_probe(probe.place, self._instant(probe.moment)) < time_us:
+                older, low = probe.place, max(probe.place - 1, middle)
+            else:
+                high, found = middle, probe.place
+        return older, found
+
+    def _add_probe(self, place: int, time_us: int) -> int:
+        """Add the time of a line; return it, limited to the times around it, as lines may be slightly out of order."""
+        after = bisect_left(self.places, place)
+        if after < len(self.places) and self.places[after] == place:
+            return self.times[after]
+        limited = max(time_us, self.times[after - 1]) if after else time_us
+        limited = min(limited, self.times[after]) if after < len(self.times) else limited
+        self.places.insert(after, place)
+        self.times.insert(after, limited)
+        return limited

@@ -113,7 +113,7 @@ class Sampler:
         raw = bytes(block[begin : begin + _LONGEST_LINE]).partition(b"\n")[0]
         header, second, fraction, _ = self._lines.split(plain(raw.decode("utf-8", "replace")))
         self._log.note_program(header)
-        return self._log.clock.read_text(second, fraction, header.offset_s) if second else None
+        return self._log.clock.read_text(second, fraction, header.offset_s)
 
     def _first_time(self, lines: list[bytes]) -> Moment | None:
         for raw in lines:
@@ -121,7 +121,7 @@ class Sampler:
             self._log.formats[header.format] += 1
             if not self._edges_only:
                 self._log.note_program(header)
-            if second and (moment := self._log.clock.read_text(second, fraction, header.offset_s)):
+            if moment := self._log.clock.read_text(second, fraction, header.offset_s):
                 return moment
         return None
 

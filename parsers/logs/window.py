@@ -6,15 +6,15 @@ then the year follows from the file's age, and `LogSection.years` lets the calle
 The events are filtered exactly later, with the true year and zone.
 """
 
-from bisect import bisect_left, bisect_right
-from datetime import datetime, timedelta, timezone, tzinfo
-from itertools import accumulate, pairwise
+from datetime import timedelta, tzinfo
+from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
-from parsers.logs.clock import SECOND, Moment, new_years_before, years_to_add
+from ha_report.times import SECOND, instant
+from parsers.logs.clock import Moment, new_years_before, years_to_add
 from parsers.logs.newlines import newlines
-from parsers.logs.time_probes import Probe, Prober
+from parsers.logs.time_probes import PlaceSearch, Prober
 
 MIN_SIZE = 64 << 20  # bytes of a log; a smaller one is read as a whole, which nobody notices
 SLACK = 3600 * SECOND  # related lines may stand before and after the window; clocks differ, lines are late
@@ -61,14 +61,18 @@ def find_section(path: Path, window: ReadWindow, collected_us: int) -> LogSectio
         times = [probe.moment.in_year(years).time_us for probe in probes]
         if not _in_order(times):
             return None
-        borders = _BorderSearch(prober, probes, list(accumulate(times, max)), years)
+        search = PlaceSearch(prober, probes, size, lambda moment: moment.in_year(years).time_us)
         begin_us, end_us = _widened(window, probes[0].moment)
-        begin = 0 if begin_us is None else borders.begin(begin_us)
-        end = max(begin, size if end_us is None else borders.end(end_us, size))
+        begin = 0 if begin_us is None else (search.around(begin_us, _NEAR) or (0, 0))[0]
+        end = size if end_us is None else (search.around(end_us + 1, _NEAR) or (0, 0))[1]
     first_probe = next((probe for probe in reversed(probes) if probe.place <= begin), probes[0])
     before = new_years_before(first_probe.moment)
     return LogSection(
-        begin, end, probes[0].moment.in_year(-before), last.in_year(-before), None if dated else years + before
+        begin,
+        max(begin, end),
+        probes[0].moment.in_year(-before),
+        last.in_year(-before),
+        None if dated else years + before,
     )
 
 
@@ -111,42 +115,5 @@ def _wall_clock_us(time_us: int | None, zone: tzinfo) -> int | None:
     """Return the naive time that a wall clock in `zone` shows at an instant."""
     if time_us is None:
         return None
-    offset = datetime.fromtimestamp(time_us / SECOND, timezone.utc).astimezone(zone).utcoffset() or timedelta(0)
+    offset = instant(time_us).astimezone(zone).utcoffset() or timedelta(0)
     return time_us + int(offset.total_seconds()) * SECOND
-
-
-class _BorderSearch:
-    """Finds the place in a log at which a time begins or ends."""
-
-    def __init__(self, prober: Prober, probes: list[Probe], times: list[int], years: int) -> None:
-        self._prober = prober
-        self._probes = probes
-        self._times = times
-        self._years = years
-
-    def begin(self, time_us: int) -> int:
-        """Return the beginning of a line before which all lines are older."""
-        after = bisect_left(self._times, time_us)
-        if after == 0:
-            return 0
-        return self._narrow(after, time_us)[0] if after < len(self._times) else self._probes[-1].place
-
-    def end(self, time_us: int, size: int) -> int:
-        """Return the beginning of a line from which on all lines are younger."""
-        after = bisect_right(self._times, time_us)
-        if after == len(self._times):
-            return size
-        return self._narrow(after, time_us)[1] if after else 0
-
-    def _narrow(self, after: int, time_us: int) -> tuple[int, int]:
-        """Return two near places, before the probe `after`, between which a time begins."""
-        low, high = self._probes[after - 1].place, self._probes[after].place
-        while high - low > 2 * _NEAR:
-            probe = self._prober.probe_after((low + high) // 2)
-            if probe is None or not low < probe.place < high:
-                break
-            if probe.moment.in_year(self._years).time_us >= time_us:
-                high = probe.place
-            else:
-                low = probe.place
-        return low, high

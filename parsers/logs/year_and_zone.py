@@ -5,8 +5,7 @@ line that gives the same second as wall clock time and as seconds since 1970.
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Mapping
 from datetime import tzinfo
 from functools import cached_property
 from itertools import pairwise, repeat
@@ -15,18 +14,9 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from ha_report.incident.model import TIMED_OUT, Event, OperationRecord
-from parsers.logs.clock import (
-    QUARTER_S,
-    SECOND,
-    CachedZone,
-    Moment,
-    add_years,
-    fixed_zone,
-    in_nearest_year,
-    zone_difference_s,
-)
+from ha_report.times import SECOND
+from parsers.logs.clock import QUARTER_S, CachedZone, Moment, add_years, fixed_zone, in_nearest_year, zone_difference_s
 from parsers.logs.clock_changes import moments_of_lines, with_second_passes
-from parsers.logs.headers import Header
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.time_probes import LONG_SILENCE
 
@@ -36,12 +26,12 @@ _UNUSUAL = 20  # a gap is notable if it is this many times as long as the usual 
 _FARTHEST_ZONE = 15 * 3600  # no zone is farther from UTC
 
 
-@dataclass
 class Clues:
     """Dates and zones in the files of a node, or of the whole bundle."""
 
-    dates: list[int] = field(default_factory=list)  # naive times with a year
-    offsets: list[int] = field(default_factory=list)  # seconds east of UTC
+    def __init__(self) -> None:
+        self.dates: list[int] = []  # naive times with a year
+        self.offsets: list[int] = []  # seconds east of UTC
 
     def add(self, dates: Iterable[int | None], offsets: Iterable[int | None]) -> None:
         """Add the clues that are not None.  An offset that no zone has is damage, and left out."""
@@ -115,17 +105,14 @@ class DatedLog:
         log = self._log
         if not log.event_fields:
             return []
-        heads = {header: self._header_fields(header) for header in set(log.headers)}
-        writers, programs, levels, pids = zip(*(heads[header] for header in log.headers), strict=True)
+        heads = {head: (self._node_name(head.host), head.program, head.level, head.pid) for head in set(log.headers)}
+        writers, programs, levels, pids = zip(*map(heads.__getitem__, log.headers), strict=True)
         kinds, nodes, *others = zip(*log.event_fields, strict=True)
         nodes_or_writers = [node or writer for node, writer in zip(nodes, writers, strict=True)]
         files = repeat(log.input.path, len(kinds))
         columns = self._instants, writers, nodes_or_writers, programs, levels, kinds, *others, files, log.lines, pids
         # As Event._make does, without a call for each of many events.
         return [tuple.__new__(Event, row) for row in zip(*columns, strict=True)]
-
-    def _header_fields(self, header: Header) -> tuple[str | None, str | None, str | None, int | None]:
-        return self._node_name(header.host), header.program, header.level, header.pid
 
     def naive_times(self) -> tuple[list[int], ...]:
         """Return the naive times of the events, and those of the samples, in the order of their lines."""
@@ -156,22 +143,20 @@ class DatedLog:
 
     @cached_property
     def _first_passes(self) -> list[int | None]:
-        return list(self._in_zone())
-
-    def _in_zone(self) -> Iterator[int | None]:
-        """Yield the events' times; all times of a quarter of an hour are moved by the same amount."""
-        log = self._log
+        """The events' times; all times of a quarter of an hour are moved by the same amount."""
+        log, times = self._log, list[int | None]()
         shifts: dict[int, int] = {}
         for time_us, absolute, dated in zip(log.times, log.absolute, log.dated, strict=True):
             if absolute or time_us is None:
-                yield time_us
+                times.append(time_us)
                 continue
             quarter = time_us // _QUARTER_US * 2 + dated
             shift = shifts.get(quarter)
             if shift is None:
                 shift = self.calendar.first_pass(Moment(time_us, absolute=False, dated=bool(dated))) - time_us
                 shifts[quarter] = shift
-            yield time_us + shift
+            times.append(time_us + shift)
+        return times
 
     @cached_property
     def _second_passes(self) -> dict[int, int]:

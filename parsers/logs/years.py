@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from parsers.logs.clock import DAY, SECOND, FileClock, add_years, in_nearest_year, years_to_add
-from parsers.logs.headers import LineReader
+from ha_report.times import SECOND
+from parsers.logs.clock import DAY, add_years, in_nearest_year, timed_lines, years_to_add
 from parsers.logs.parsed_log import ParsedLog
 from parsers.text.dates import latest_date
 
@@ -45,11 +45,8 @@ def _year_of(line_us: int, date_us: int) -> QuotedYear:
 
 def year_in_first_lines(head: str) -> QuotedYear | None:
     """Return the year by any message that quotes the day of its own line, as a web server's or the audit log's do."""
-    reader, clock = LineReader(), FileClock()
-    for line in head.split("\n"):
-        header, second, fraction, message = reader.split(line)
-        moment = clock.read_text(second, fraction, header.offset_s) if second else None
-        if moment is None or moment.dated:
+    for _, _, moment, message in timed_lines(head.split("\n")):
+        if moment.dated:
             continue
         audit = _AUDIT.search(message)
         date_us = int(audit[1]) * SECOND if audit else latest_date(message) if message.count(":") > 1 else None

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from datetime import tzinfo
 
-from parsers.logs.clock import SECOND, CachedZone, FileClock, add_years, years_to_add
+from ha_report.times import SECOND
+from parsers.logs.clock import CachedZone, FileClock, add_years, years_to_add
 from parsers.logs.formats import Stamp
 
 

@@ -19,8 +19,9 @@ from itertools import zip_longest
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import Source
 from ha_report.incident.system_facts import PackageChange, SystemFacts
-from parsers.logs.headers import parse_stamp, utc_offset_s
+from parsers.logs.headers import parse_stamp
 from parsers.system.local_times import NodeTime
+from parsers.text.dates import offset_s
 
 _LONGEST = 500  # characters of a line about one package
 _TIME = r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d"
@@ -85,8 +86,7 @@ def _dnf(lines: Sequence[str], file: str, time: NodeTime) -> list[PackageChange]
     for (when, zone, verb, package), source in _matches(_DNF, lines, file):
         name, version = _name_and_version(package)
         if verb in _ACTIONS:
-            stamp = parse_stamp(when)
-            time_us = time.instant(stamp and stamp._replace(offset_s=utc_offset_s(zone)))
+            time_us = time.instant(parse_stamp(when, offset=offset_s(zone)))
             waiting[name] = len(changes)
             changes.append(_of_rpm(time_us, verb, name, version, source))
         elif (place := waiting.pop(name, None)) is not None and changes[place].action == verb.lower():

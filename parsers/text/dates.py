@@ -7,6 +7,7 @@ import calendar
 import time
 
 from ha_report.files.safe_regex import when_used
+from ha_report.times import SECOND
 
 # Numbers of the months, by their short names as C's strftime %b writes them: `abmon` of glibc's localedata/locales.  Three
 # names mean other months in Croatian than in Polish and Czech (lip, srp, lis); they are taken for those.
@@ -32,7 +33,6 @@ MONTHS = {
     for name in (*names.split(), f"{number}月", f"{number}월", f"Th{number:02}", f"Thg {number}")
 }
 
-_SECOND = 1_000_000
 # The look-behind for the start of a word stands after its first character: so the search can jump to the next such character.
 _CTIME = when_used(
     r"([A-Z](?<!\w[A-Z])[a-z]{2}) +(\d{1,2}) (\d\d):(\d\d):(\d\d)(?: ([AP])M)?(?: ([A-Z]{3,5}))? ((?:19|20)\d\d)\b"
@@ -67,7 +67,7 @@ def latest_date(text: str) -> int | None:
 
     Times in the future are ignored: they are the expiry dates of certificates and licences.
     """
-    latest_possible = (int(time.time()) + 2 * 86_400) * _SECOND
+    latest_possible = (int(time.time()) + 2 * 86_400) * SECOND
     return max((time_us for time_us, _ in _dates(text) if time_us <= latest_possible), default=None)
 
 
@@ -81,7 +81,7 @@ def end_of_journal(text: str) -> tuple[int | None, int | None]:
     found = _JOURNAL.search(text) if "-- " in text else None
     if found is None:
         return None, None
-    return latest_date(found[1]), offset_s(found[2]) if found[2][0] in "+-" else _ZONES.get(found[2])
+    return latest_date(found[1]), _ZONES.get(found[2], offset_s(found[2]))
 
 
 def _dates(text: str) -> list[tuple[int, int | None]]:
@@ -99,7 +99,7 @@ def _dates(text: str) -> list[tuple[int, int | None]]:
     for day, name, early_year, hour, minute, second, half, zone, late_year in _DAY_FIRST.findall(text):
         month, year = MONTHS.get(name) or MONTHS.get(name[:3]), early_year or late_year
         if month and year:
-            offset = offset_s(zone) if zone[:1] in ("+", "-") else _ZONES.get(zone)
+            offset = _ZONES.get(zone, offset_s(zone))
             found.append((_naive(year, month, day, _hour(hour, half), minute, second), offset))
     return found
 
@@ -112,13 +112,13 @@ def _hour(hour: str, half: str) -> int:
 def _naive(*parts: str | int) -> int:
     year, month, day, hour, minute, second = (int(part) for part in parts)
     month, day = min(max(month, 1), 12), min(max(day, 1), 28 if month == 2 else 30)  # noqa: PLR2004 - a day more or less dates a year as well
-    return calendar.timegm((year, month, day, hour, minute, second)) * _SECOND
+    return calendar.timegm((year, month, day, hour, minute, second)) * SECOND
 
 
 def offset_s(zone: str | None) -> int | None:
-    """Return the seconds east of UTC for "Z", "+08", "+0800" or "+08:00"; None without a zone."""
-    if not zone or zone == "Z":
-        return 0 if zone else None
+    """Return the seconds east of UTC for "Z", "UTC", "+08", "+0800" or "+08:00"; None for other names, and without a zone."""
+    if not zone or zone[0] not in "+-":
+        return 0 if zone in ("Z", "UTC", "GMT") else None
     digits = zone[1:].replace(":", "").ljust(4, "0")
     seconds = int(digits[:2]) * 3600 + int(digits[2:]) * 60
     return -seconds if zone[0] == "-" else seconds

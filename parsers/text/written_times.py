@@ -8,8 +8,8 @@ from typing import NamedTuple
 from ha_report.files.safe_regex import when_used
 from ha_report.times import SECOND, instant, named_zone
 from parsers.logs.clock import Moment
-from parsers.logs.headers import microseconds, utc_offset_s
-from parsers.text.dates import MONTHS
+from parsers.logs.headers import microseconds
+from parsers.text.dates import MONTHS, offset_s
 
 _NAME = r"(?P<name>[^\W\d_]{3,9})\.?"
 _TIME = (
@@ -100,7 +100,7 @@ def _written(part: _Parts, month: int, day: int, day_first: bool | None, zone: t
     if year is None:
         return WrittenTime(f"{_ENGLISH[month]} {day:2} {clock}", Moment(time_us, absolute=False, dated=False))
     offset = (part["zone"] or f"{naive.replace(tzinfo=zone):%z}"[:5]).replace("UTC", "Z").replace("GMT", "Z")
-    moment = Moment(time_us - (utc_offset_s(offset or None) or 0) * SECOND, absolute=bool(offset), dated=True)
+    moment = Moment(time_us - (offset_s(offset) or 0) * SECOND, absolute=bool(offset), dated=True)
     return WrittenTime(f"{year}-{month:02}-{day:02}T{clock}{offset}", moment, day_first)
 
 

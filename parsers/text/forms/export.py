@@ -7,13 +7,11 @@ Loki's query_range), several streams one after the other, or in no order.
 import marshal
 from array import array
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, field
 from itertools import pairwise
 from tempfile import SpooledTemporaryFile
 from typing import IO, NamedTuple
 
-from parsers.logs.clock import DAY, FileClock, Moment, in_nearest_year, zone_difference_s
-from parsers.logs.headers import LineReader
+from parsers.logs.clock import DAY, Moment, in_nearest_year, timed_lines, zone_difference_s
 from parsers.text.forms.form import Lines, NumberedLine
 from parsers.text.written_times import WrittenTime, readings_of
 
@@ -46,15 +44,15 @@ class Export(NamedTuple):
     of_viewer: bool = True  # order and zone are the viewer's, not those in which the lines were written
 
 
-@dataclass
 class ExportFacts:
     """What an export shows besides its lines."""
 
-    dates: list[int] = field(default_factory=list)  # of lines that have no year themselves, naive
-    offsets: list[int] = field(default_factory=list)  # of lines that have no zone themselves, seconds east of UTC
-    has_viewer_times: bool = False  # the lines got their times from the viewer, in its zone
-    two_ways: tuple[str, str] | None = None  # a date whose day and month may be swapped, and how it was read
-    damage: str | None = None
+    def __init__(self) -> None:
+        self.dates: list[int] = []  # of lines that have no year themselves, naive
+        self.offsets: list[int] = []  # of lines that have no zone themselves, seconds east of UTC
+        self.has_viewer_times = False  # the lines got their times from the viewer, in its zone
+        self.two_ways: tuple[str, str] | None = None  # a date whose day and month may be swapped, and how it was read
+        self.damage: str | None = None
 
 
 def log_lines(entries: Iterable[Entry], facts: ExportFacts, *, of_viewer: bool = True) -> Iterator[NumberedLine]:
@@ -159,8 +157,7 @@ def _order(times: Sequence[int], example: WrittenTime | None) -> Iterable[int]:
 
 def _add_clues(viewed: Moment, line: str, facts: ExportFacts) -> None:
     """Add the year and the zone of a line, if the viewer's time is that of the line."""
-    header, second, fraction, _ = LineReader().split(line)
-    own = FileClock().read_text(second, fraction, header.offset_s) if second else None
+    own = next((moment for _, _, moment, _ in timed_lines([line])), None)
     if own is None or own.absolute or not viewed.dated:
         return
     naive_us = own.time_us if own.dated else in_nearest_year(own.time_us, viewed.time_us)

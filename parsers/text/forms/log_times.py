@@ -3,7 +3,8 @@
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
-from parsers.logs.clock import SECOND, FileClock
+from ha_report.times import SECOND
+from parsers.logs.clock import timed_lines
 from parsers.logs.headers import LineReader
 from parsers.text.forms.export import Entry, Export, ExportFacts, log_lines
 from parsers.text.forms.form import Lines, joined
@@ -53,13 +54,10 @@ def _is_newest_first(head: str) -> bool:
 
 def _steps(head: str) -> Iterator[int]:
     """Yield the time from each line to the next one of its host: the clocks of hosts differ."""
-    reader, clock = LineReader(), FileClock()
     latest: dict[str | None, int] = {}
-    for text in head.split("\n"):
-        header, second, fraction, _ = reader.split(text)
-        if second and (moment := clock.read_text(second, fraction, header.offset_s)):
-            yield moment.time_us - latest.get(header.host, moment.time_us)
-            latest[header.host] = moment.time_us
+    for _, header, moment, _ in timed_lines(head.split("\n")):
+        yield moment.time_us - latest.get(header.host, moment.time_us)
+        latest[header.host] = moment.time_us
 
 
 def _with_own_times(lines: Lines) -> Iterator[Entry]:

@@ -14,7 +14,7 @@ from ha_report.incident.model import Source
 from ha_report.knowledge.base import patterns
 from parsers.logs.clock import FileClock
 from parsers.logs.formats import FORMATS
-from parsers.logs.headers import UNKNOWN, microseconds, parse_header, parse_stamp
+from parsers.logs.headers import UNKNOWN, header_of, parse_stamp
 from parsers.logs.operation_records import ctime_stamp, operation_of, plausible, rc_of, record_of
 from parsers.logs.statements import ANCHORS as STATEMENT_ANCHORS
 from parsers.logs.statements import DAEMONS, OF_AGENTS, ROUTINE_MONITOR, is_own_line, kind_of
@@ -38,26 +38,11 @@ class Slow(NamedTuple):
 def parts_of(text):
     """Return the header, the stamp and the message of a line, by the first format that fits."""
     for row in FORMATS:
-        found = row.compiled.match(text)
-        if found:
-            part = found.groupdict()
-            header = parse_header(row, text)
-            return header, stamp_of(row, part, header), part["message"].strip()
+        if found := re.match(row.time.pattern + row.after.pattern, text):
+            header = header_of(row, found.groupdict())
+            stamp = parse_stamp(found["second"], found["fraction"], header.offset_s) if row.has_time else None
+            return header, stamp, found["message"].strip()
     return UNKNOWN, None, text
-
-
-def stamp_of(row, part, header):
-    if not row.stamp:
-        return None
-    names = ("year", "mon", "month", "day")
-    date = "-".join(part[name] for name in names if part.get(name)) if "month" in part else None
-    text = (
-        f"{date}T{part['hms']}"
-        if date
-        else " ".join(filter(None, (part["mon"], part["day"], part["year"], part["hms"])))
-    )
-    stamp = parse_stamp(text)
-    return stamp and stamp._replace(microsecond=microseconds(part["fraction"]), offset_s=header.offset_s)
 
 
 def read_slowly(lines, path="log"):
@@ -106,7 +91,7 @@ def add(slow, clock, expected, found):
     if kind == "operation-requested":
         expected[key] = int(fields["rc"])
         return
-    failed_at = ctime_stamp(fields.get("failed_at", ""))
+    failed_at = ctime_stamp(fields["failed_at"]) if "failed_at" in fields else None
     when = clock.read(failed_at) if failed_at else moment
     target = expected.get(key) if kind == "operation-result" else None
     record = record_of(kind, fields, node, when and when.time_us, Source(path, number), target)

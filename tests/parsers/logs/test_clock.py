@@ -3,7 +3,8 @@ from datetime import datetime, timezone
 import pytest
 from dateutil import tz
 
-from parsers.logs.clock import SECOND, CachedZone, FileClock, add_years, years_to_add
+from ha_report.times import SECOND
+from parsers.logs.clock import CachedZone, FileClock, add_years, years_to_add
 from parsers.logs.formats import Stamp
 
 

@@ -6,12 +6,71 @@ from parsers.logs.formats import FORMATS, Stamp
 from parsers.logs.headers import LineReader
 from parsers.text.plain_text import plain
 
+# What the example of each format gives, in their order.
+EXPECTED = (
+    {"host": "node02", "program": "pacemaker-controld", "level": "notice", "message": "Result of start operation"},
+    {
+        "host": "node02",
+        "program": "crmd",
+        "level": "notice",
+        "message": "process_lrm_event:\tResult of start operation",
+    },
+    {
+        "host": "node01",
+        "program": "corosync",
+        "level": "notice",
+        "message": "[TOTEM ] Initializing transport (UDP/IP Multicast).",
+    },
+    {
+        "host": "node01",
+        "program": "corosync",
+        "level": "warning",
+        "message": "[MAIN  ] Totem is unable to form a cluster",
+    },
+    {"host": None, "program": "corosync", "message": "[TOTEM ] Invalid packet data"},
+    {"host": None, "program": "crmd", "level": "info", "message": "msg"},
+    {
+        "host": None,
+        "program": "IPaddr2",
+        "instance": "r_ip",
+        "level": "error",
+        "message": "Unable to find nic or netmask.",
+    },
+    {"host": None, "program": "IPaddr2", "instance": "r_ip", "level": "error"},
+    {"host": None, "program": "IPaddr2", "instance": "VIP", "level": "error"},
+    {"host": None, "program": "pgsqlms", "instance": "pgsqld", "level": "error"},
+    {
+        "host": None,
+        "program": "external/labpower",
+        "level": "error",
+        "message": "labpower: cannot connect to the power switch",
+    },
+    {"host": "node01", "program": "pacemaker-controld", "level": "warning", "message": "Quorum lost"},
+    {"host": "node01", "program": "pacemaker-controld", "level": "notice", "message": "Peer node02 was terminated"},
+    {"host": "node01", "program": "corosync", "level": None, "message": "[QUORUM] Members[1]: 1"},
+    {"host": None, "program": None, "level": "error"},
+    {"host": "node02", "program": "crmd", "level": "info", "message": "process_lrm_event: LRM operation r_ip_start_0"},
+    {"host": None, "program": "drbd", "instance": "p_drbd", "level": "error", "message": "r0: Exit code 20"},
+    {
+        "host": None,
+        "program": "pacemaker-schedulerd",
+        "level": "warning",
+        "message": "Unexpected result (error) was recorded",
+    },
+    {"host": "node01", "program": "pacemaker-controld", "level": "warning", "message": "Quorum lost"},
+    {"host": None, "program": None, "level": "error", "message": "Could not connect to the controller"},
+    {"host": None, "program": "pacemaker-controld", "level": "warning", "message": "Quorum lost"},
+    {"host": None, "program": "corosync", "level": None, "message": "[QUORUM] Members[1]: 1"},
+    {"host": None, "program": None, "message": "node02 last message repeated 2 times"},
+    {"host": None, "program": None, "message": "node02 last message repeated 2 times"},
+)
 
-@pytest.mark.parametrize("row", FORMATS, ids=lambda row: row.name)
-def test_a_format_reads_its_own_example(row):
+
+@pytest.mark.parametrize(("row", "expected"), [*zip(FORMATS, EXPECTED, strict=True)], ids=[row.name for row in FORMATS])
+def test_a_format_reads_its_own_example(row, expected):
     line = LineReader().read(row.example)
     assert line.format == row.name
-    assert {name: getattr(line, name) for name in row.expect} == row.expect
+    assert {name: getattr(line, name) for name in expected} == expected
 
 
 @pytest.mark.parametrize("row", FORMATS, ids=lambda row: row.name)
@@ -19,7 +78,10 @@ def test_the_sign_of_a_format_is_part_of_its_expression(row):
     """With any line of it in which that does not stand, the expression must not match: here with a blank in its place."""
     assert row.marker in row.example
     if row.marker:
-        assert row.compiled.match(row.example.replace(row.marker, " " * len(row.marker))) is None
+        assert (
+            re.match(row.time.pattern + row.after.pattern, row.example.replace(row.marker, " " * len(row.marker)))
+            is None
+        )
 
 
 @pytest.mark.parametrize(

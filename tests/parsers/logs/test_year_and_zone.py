@@ -6,7 +6,7 @@ from itertools import accumulate
 import pytest
 
 from ha_report.incident.model import InputFile
-from parsers.logs.clock import SECOND
+from ha_report.times import SECOND
 from parsers.logs.log_file import read_blocks
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.window import LogSection
