@@ -1,18 +1,19 @@
 """Lines of a compressed file that are kept, so that a quote need not unpack it again from its beginning."""
 
 from bisect import bisect_right
+from dataclasses import dataclass, field
 
 LONGEST = 8000  # bytes of a line that are kept; of UTF-8, a quote of 2,000 characters has no more
 _PIECE = 1 << 14  # bytes, from which on another piece is begun: to come to a line its piece is split
 
 
+@dataclass
 class KeptLines:
     """Stretches of whole lines, in the order of the file, none twice."""
 
-    def __init__(self) -> None:
-        self._firsts: list[int] = []  # numbers of the first lines of the pieces
-        self._pieces: list[bytearray] = []
-        self._next = 0  # the line behind the last one
+    _firsts: list[int] = field(default_factory=list)  # numbers of the first lines of the pieces
+    _pieces: list[bytearray] = field(default_factory=list)
+    _next: int = 0  # the line behind the last one
 
     def __bool__(self) -> bool:
         """Say whether any line is kept."""

@@ -1,7 +1,5 @@
 """Finds out whether a long line holds up a symptom's regular expression."""
 
-from __future__ import annotations
-
 import re
 import signal
 import time

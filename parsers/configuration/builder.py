@@ -5,31 +5,16 @@ Sources: Pacemaker Explained ("Resource Templates", "Rules"); lib/pengine/unpack
 """
 
 import re
-from collections.abc import Iterable
-from dataclasses import dataclass, field
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Configuration, ConfiguredOperation, ConfiguredResource, Constraint
 from ha_report.incident.model import Source
+from ha_report.placement.cib import values
 
 MOST_IMPORTANT_SET = "cib-bootstrap-options"  # its values take precedence over those of other property sets
 
-_TIME = when_used(r"\s*\+?(?P<number>\d{1,15})\s*(?P<unit>[A-Za-z]*)\s*")
-_UNITS_US = {
-    "us": 1,
-    "usec": 1,
-    "ms": 1000,
-    "msec": 1000,
-    "": 1_000_000,
-    "s": 1_000_000,
-    "sec": 1_000_000,
-    "m": 60_000_000,
-    "min": 60_000_000,
-    "h": 3_600_000_000,
-    "hr": 3_600_000_000,
-}
-_ISO_DURATION = when_used(
-    r"P(?:(?P<days>\d{1,9})D)?(?:T(?:(?P<hours>\d{1,9})H)?(?:(?P<minutes>\d{1,9})M)?(?:(?P<seconds>\d{1,9})S)?)?"
+_TIME = when_used(
+    r"\d{1,12}\s*(?i:[um]?s(?:ec)?|m|min|hr?)?|P(?=.*\d)(?:\d{1,9}D)?(?:T(?:\d{1,9}H)?(?:\d{1,9}M)?(?:\d{1,9}S)?)?"
 )
 _INFINITY = when_used(r"(?P<sign>[+-]?)inf(?:inity)?", re.IGNORECASE)
 
@@ -38,13 +23,8 @@ _OPERATION_FIELDS = ("name", "interval", "timeout", "on-fail", "role", "id")
 
 def milliseconds(text: str | None) -> int | None:
     """Return the milliseconds of a time as the cluster reads it, in seconds by default; None for other text."""
-    if found := _TIME.fullmatch(text or ""):
-        unit = _UNITS_US.get(found["unit"].lower())
-        return None if unit is None else int(found["number"]) * unit // 1000
-    if (found := _ISO_DURATION.fullmatch(text or "")) and any(found.groups()):
-        days, hours, minutes, seconds = (int(part or 0) for part in found.groups())
-        return (((days * 24 + hours) * 60 + minutes) * 60 + seconds) * 1000
-    return None
+    bare = (text or "").strip().removeprefix("+")
+    return values.milliseconds(bare) if _TIME.fullmatch(bare) else None
 
 
 def full_score(text: str | None) -> str | None:
@@ -66,13 +46,13 @@ def operation(name: str, attributes: dict[str, str], source: Source) -> Configur
     )
 
 
-@dataclass
 class Settings:
     """Names and values; if a name occurs twice, its first value is used."""
 
-    values: dict[str, str] = field(default_factory=dict)
-    sources: dict[str, Source] = field(default_factory=dict)
-    by_rule: dict[str, tuple[str, ...]] = field(default_factory=dict)
+    def __init__(self) -> None:
+        self.values: dict[str, str] = {}
+        self.sources: dict[str, Source] = {}
+        self.by_rule: dict[str, tuple[str, ...]] = {}
 
     def add(self, name: str, value: str, source: Source, *, ruled: bool = False) -> None:
         """Add a value; `ruled` means that it depends on a rule."""
@@ -90,19 +70,16 @@ class Settings:
         self.sources = other.sources | self.sources
 
 
-@dataclass
 class ResourceDraft:
     """A resource under construction."""
 
-    id: str
-    kind: str
-    source: Source
-    agent: str | None = None
-    template: str | None = None
-    parameters: Settings = field(default_factory=Settings)
-    meta: Settings = field(default_factory=Settings)
-    operations: list[ConfiguredOperation] = field(default_factory=list)
-    children: list[str] = field(default_factory=list)
+    def __init__(self, name: str, kind: str, source: Source) -> None:
+        self.id, self.kind, self.source = name, kind, source
+        self.agent: str | None = None
+        self.template: str | None = None
+        self.parameters, self.meta = Settings(), Settings()
+        self.operations: list[ConfiguredOperation] = []
+        self.children: list[str] = []
 
     def inherit(self, template: "ResourceDraft") -> None:
         """Add the template's settings and operations that are missing here; operations are compared by name and role."""
@@ -130,20 +107,18 @@ class ResourceDraft:
         )
 
 
-@dataclass
 class ConfigurationBuilder:
     """A configuration under construction."""
 
-    source_format: str
-    file: str
-    drafts: dict[str, ResourceDraft] = field(default_factory=dict)
-    constraints: list[Constraint] = field(default_factory=list)
-    property_sets: list[tuple[str, Settings]] = field(default_factory=list)  # id and settings
-    rsc_defaults: Settings = field(default_factory=Settings)
-    op_defaults: Settings = field(default_factory=Settings)
-    nodes: dict[str, dict[str, str]] = field(default_factory=dict)
-    cluster_name: str | None = None
-    undecoded: list[Source] = field(default_factory=list)
+    def __init__(self, source_format: str, file: str) -> None:
+        self.source_format, self.file = source_format, file
+        self.drafts: dict[str, ResourceDraft] = {}
+        self.constraints: list[Constraint] = []
+        self.property_sets: list[tuple[str, Settings]] = []  # id and settings
+        self.rsc_defaults, self.op_defaults = Settings(), Settings()
+        self.nodes: dict[str, dict[str, str]] = {}
+        self.cluster_name: str | None = None
+        self.undecoded: list[Source] = []
 
     def source(self, line: int) -> Source:
         """Return a place in the file."""
@@ -160,7 +135,9 @@ class ConfigurationBuilder:
         for draft in self.drafts.values():
             if draft.template in self.drafts and self.drafts[draft.template].kind == "template":
                 draft.inherit(self.drafts[draft.template])
-        properties = _most_important_first(self.property_sets)
+        properties = Settings()
+        for _, settings in sorted(self.property_sets, key=lambda entry: entry[0] != MOST_IMPORTANT_SET):
+            properties.add_missing(settings)
         return Configuration(
             self.source_format,
             tuple(draft.build() for draft in self.drafts.values()),
@@ -175,13 +152,6 @@ class ConfigurationBuilder:
             self.op_defaults.sources,
             tuple(self.undecoded),
         )
-
-
-def _most_important_first(sets: Iterable[tuple[str, Settings]]) -> Settings:
-    properties = Settings()
-    for _, settings in sorted(sets, key=lambda entry: entry[0] != MOST_IMPORTANT_SET):
-        properties.add_missing(settings)
-    return properties
 
 
 def without_role(text: str) -> str:

@@ -31,9 +31,7 @@ _CONTAINERS = ("docker", "podman", "rkt")
 def read(root: Element, file: str) -> Configuration:
     """Return the configuration in a CIB or a part of it, such as its resources."""
     builder = ConfigurationBuilder(FORMAT, file)
-    document = CibDocument(
-        builder, {element.attrib["id"]: element for element in root.iter() if "id" in element.attrib}
-    )
+    document = CibDocument(builder, root)
     for section in root.iter("crm_config", "nodes", "resources", "constraints", "rsc_defaults", "op_defaults"):
         elements = [section] if section.tag.endswith("_defaults") else section.children
         for element in elements:

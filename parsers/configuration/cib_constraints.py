@@ -20,7 +20,7 @@ def take_location(element: Element, document: CibDocument) -> None:
     score = full_score(element.get("score")) or (scores.pop() if len(scores) == 1 else None)
     node = element.get("node")
     node_words = [f"{score}:" if score else "", node] if node else []
-    words = [*_subject(element), *_role(element), *node_words, *(f"rule {_rule(rule)}" for rule in rules)]
+    words = [*_subject(element), *_option(element, "role"), *node_words, *(f"rule {_rule(rule)}" for rule in rules)]
     _add_constraint(element, document, "location", words, score, node or _only_node(rules))
 
 
@@ -37,11 +37,8 @@ def _only_node(rules: list[Element]) -> str | None:
     if len(rules) != 1 or len(rules[0].children) != 1:
         return None
     expression = rules[0].children[0]
-    return (
-        expression.get("value")
-        if (expression.get("attribute"), expression.get("operation")) == ("#uname", "eq")
-        else None
-    )
+    is_of_name = expression.get("attribute") == "#uname" and expression.get("operation") == "eq"
+    return expression.get("value") if is_of_name else None
 
 
 def _rule(rule: Element) -> str:
@@ -78,13 +75,13 @@ def take_order(element: Element, document: CibDocument) -> None:
     """Read the order in which resources start, stop or are promoted."""
     kind = element.get("kind") or full_score(element.get("score"))
     pair = [_resource(element, "first", "first-action"), _resource(element, "then", "then-action")]
-    options = [f"symmetrical={element.get('symmetrical')}"] if element.get("symmetrical") else []
+    options = _option(element, "symmetrical")
     _add_constraint(element, document, "order", [f"{kind}:" if kind else "", *pair, *_sets(element), *options], kind)
 
 
 def take_ticket(element: Element, document: CibDocument) -> None:
     """Read which resources may run only while this cluster has a ticket."""
-    options = [f"loss-policy={element.get('loss-policy')}"] if element.get("loss-policy") else []
+    options = _option(element, "loss-policy")
     words = [f"{element.get('ticket') or ''}:", _resource(element, "rsc", "rsc-role"), *_sets(element), *options]
     _add_constraint(element, document, "ticket", words, None)
 
@@ -94,8 +91,8 @@ def _resource(element: Element, id_name: str, role_name: str) -> str:
     return ":".join(part for name in (id_name, role_name) if (part := element.get(name)))
 
 
-def _role(element: Element) -> list[str]:
-    return [f"role={element.get('role')}"] if element.get("role") else []
+def _option(element: Element, name: str) -> list[str]:
+    return [f"{name}={value}"] if (value := element.get(name)) else []
 
 
 def _sets(element: Element) -> list[str]:

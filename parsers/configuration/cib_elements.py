@@ -1,21 +1,18 @@
 """Reads values, references and places of elements in a CIB, for the readers of its sections."""
 
-from typing import NamedTuple
-
 from ha_report.incident import cib_tree
 from ha_report.incident.model import Source
 from parsers.configuration.builder import ConfigurationBuilder
 from parsers.text.xml_tree import Element
 
-TRUE = frozenset({"true", "yes", "on", "y", "1"})
 
-
-class CibDocument(NamedTuple):
+class CibDocument:
     """A document whose configuration is read: where its elements stand, and what they refer to."""
 
-    builder: ConfigurationBuilder
-    by_id: dict[str, Element]
-    lines_before: int = 0  # lines of the file above the document
+    def __init__(self, builder: ConfigurationBuilder, root: Element, lines_before: int = 0) -> None:
+        self.builder = builder
+        self.by_id = {element.attrib["id"]: element for element in root.iter() if "id" in element.attrib}
+        self.lines_before = lines_before  # lines of the file above the document
 
     def source(self, element: Element) -> Source:
         """Return the place of an element."""
@@ -24,11 +21,6 @@ class CibDocument(NamedTuple):
     def resolve(self, element: Element) -> Element:
         """Return the element that `element` refers to; the element itself if it refers to none."""
         return self.by_id.get(element.get("id-ref") or "", element)
-
-
-def is_true(text: str | None) -> bool:
-    """Return whether the cluster reads a text as true."""
-    return (text or "").lower() in TRUE
 
 
 def agent_of(element: cib_tree.Element) -> str | None:

@@ -28,9 +28,8 @@ def fail_counts(attributes: dict[str, dict[str, str]], thresholds: dict[str, str
     """Return the fail count of each resource and node: since 1.1.17, the sum of an attribute for each operation."""
     counts: dict[tuple[str, str], list[str]] = {}
     latest: dict[tuple[str, str], str] = {}
-    for node, name, value in (
-        (node, name, value) for node, pairs in attributes.items() for name, value in pairs.items()
-    ):
+    settings = ((node, name, value) for node, pairs in attributes.items() for name, value in pairs.items())
+    for node, name, value in settings:
         found = _FAIL_ATTRIBUTE.fullmatch(name)
         if found and found["what"] == "last-failure":
             key = (found["resource"], node)

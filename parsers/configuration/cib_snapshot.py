@@ -22,13 +22,13 @@ from ha_report.incident.model import (
 from ha_report.placement.cib.elements import Document
 from ha_report.placement.cib.options import option
 from ha_report.placement.cib.resources import target_role
-from ha_report.placement.cib.values import whole_number
+from ha_report.placement.cib.values import is_true, whole_number
 from ha_report.placement.cluster_model import Moment
 from ha_report.placement.model import Kind, Node, Resource, Role
 from ha_report.placement.schedule import read_moment
 from ha_report.times import utc
 from parsers.configuration import cib_history, cib_tree
-from parsers.configuration.cib_elements import agent_of, is_true
+from parsers.configuration.cib_elements import agent_of
 from parsers.status.nodes import NodeFlags
 from parsers.status.printed_times import epoch_us
 from parsers.text.xml_tree import Element
@@ -100,7 +100,7 @@ def _tickets(root: Element, file: str) -> Iterator[TicketState]:
     status = root.find("status")
     tickets = status.find("tickets") if status else None
     for ticket in tickets.findall("ticket_state") if tickets else ():
-        granted, standby = (is_true(ticket.get(name) or "") for name in ("granted", "standby"))
+        granted, standby = (is_true(ticket.get(name)) for name in ("granted", "standby"))
         yield TicketState(ticket.get("id") or "", granted, standby, Source(file, ticket.line))
 
 

@@ -5,12 +5,10 @@ XML, which `parsers.configuration.cib_configuration` reads.  Fencing topology, t
 but not kept.  Source: crmsh's parse.py, ra.py (disambiguate_ra_type).
 """
 
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Sequence
 from itertools import pairwise
 
 from ha_report.incident.configuration import Configuration
-from ha_report.incident.model import Source
 from parsers.configuration import cib_configuration
 from parsers.configuration.builder import (
     MOST_IMPORTANT_SET,
@@ -24,6 +22,7 @@ from parsers.configuration.cib_elements import CibDocument
 from parsers.configuration.crm_constraints import constraint
 from parsers.configuration.crm_syntax import (
     CONSTRAINTS,
+    NOT_KEPT,
     RESOURCES,
     Section,
     Statement,
@@ -40,33 +39,28 @@ _KINDS = {"rsc_template": "template", "ms": "master"}
 _CONTAINERS = ("docker", "podman", "rkt")
 
 
-@dataclass
-class _CrmDocument:
+class _CrmDocument(ConfigurationBuilder):
     """The configuration under construction, and the settings to which statements refer, also before they are defined."""
 
-    builder: ConfigurationBuilder
-    sets: dict[str, list[Word]] = field(default_factory=dict)  # $id= of a set -> its words
-    operations: dict[str, list[Section]] = field(default_factory=dict)  # resource, or $id= of its operations
-    pairs: dict[str, Word] = field(default_factory=dict)  # id of a single setting
-
-    def source(self, line: int) -> Source:
-        """Return a place in the file."""
-        return self.builder.source(line)
+    def __init__(self, file: str) -> None:
+        super().__init__(FORMAT, file)
+        self.sets: dict[str, list[Word]] = {}  # $id= of a set -> its words
+        self.operations: dict[str, list[Section]] = {}  # resource, or $id= of its operations
+        self.pairs: dict[str, Word] = {}  # id of a single setting
 
 
 def read(lines: Sequence[str], file: str) -> Configuration:
     """Return the configuration in the lines."""
-    builder = ConfigurationBuilder(FORMAT, file)
     unknown: list[int] = []
-    all_statements = list(statements(lines, unknown))
-    document = _CrmDocument(builder)
+    all_statements = statements(lines, unknown)
+    document = _CrmDocument(file)
     for statement in all_statements:
         _add_references(statement, document)
     for statement in all_statements:
         if not _take(statement, document):
             unknown += [line for line, _ in statement.pieces]
-    builder.undecoded = [builder.source(line) for line in sorted(unknown)]
-    return builder.build()
+    document.undecoded = [document.source(line) for line in sorted(unknown)]
+    return document.build()
 
 
 def _add_references(statement: Statement, document: _CrmDocument) -> None:
@@ -76,11 +70,11 @@ def _add_references(statement: Statement, document: _CrmDocument) -> None:
     parts = sections(statement.words)
     owner = parts[0].words[0].text if parts[0].words else ""
     operations = [part for part in parts if part.name in ("op", "op_params", "op_meta")]
-    for name in (owner, *(_id(part) for part in parts if part.name == "operations")):
+    for name in (owner, *(_id(part.words) for part in parts if part.name == "operations")):
         if name and operations:
             document.operations.setdefault(name, operations)
     for part in parts[1:]:
-        if name := _id(part):
+        if name := _id(part.words):
             document.sets.setdefault(name, part.words)
         for word in part.words:
             before, colon, pair = word.text.partition(":")
@@ -88,19 +82,30 @@ def _add_references(statement: Statement, document: _CrmDocument) -> None:
                 document.pairs[before[1:]] = word._replace(text=pair)
 
 
-def _id(part: Section) -> str | None:
-    return next((pair[1] for word in part.words if (pair := word.pair) and pair[0] == "$id"), None)
+def _id(words: Sequence[Word], name: str = "$id") -> str | None:
+    return next((pair[1] for word in words if (pair := word.pair) and pair[0] == name), None)
 
 
 def _take(statement: Statement, document: _CrmDocument) -> bool:
     """Read a statement; return whether it is valid."""
-    if statement.keyword == "xml":
-        return _take_xml(statement, document.builder)
-    reader = _READERS.get(statement.keyword)
-    if reader is None:
-        return True
-    words = statement.words
-    return bool(words) and reader(statement, words, document)
+    words, keyword = statement.words, statement.keyword
+    if keyword == "xml":
+        return _take_xml(statement, document)
+    if keyword in NOT_KEPT or not words:
+        return keyword in NOT_KEPT
+    if keyword in RESOURCES:
+        return _take_resource(statement, document)
+    if keyword == "node":
+        return _take_node(words, document)
+    if keyword in CONSTRAINTS:
+        found = constraint(statement, words, document.source(statement.line))
+        document.constraints.append(found)
+        return bool(found.resources or found.score)
+    if keyword == "property":
+        _take_properties(words, document)
+    else:
+        _add_pairs(document.rsc_defaults if keyword == "rsc_defaults" else document.op_defaults, words, document)
+    return True
 
 
 def _take_xml(statement: Statement, builder: ConfigurationBuilder) -> bool:
@@ -112,19 +117,18 @@ def _take_xml(statement: Statement, builder: ConfigurationBuilder) -> bool:
     root = xml_tree.parse(text.lstrip(" ").encode(errors="replace")).root
     if root is None:
         return False
-    by_id = {element.attrib["id"]: element for element in root.iter() if "id" in element.attrib}
-    cib_configuration.take(root, CibDocument(builder, by_id, statement.line - 1))
+    cib_configuration.take(root, CibDocument(builder, root, statement.line - 1))
     return True
 
 
-def _take_resource(statement: Statement, words: Sequence[Word], document: _CrmDocument) -> bool:
+def _take_resource(statement: Statement, document: _CrmDocument) -> bool:
     """Read a primitive, template, group, clone or bundle."""
-    parts = sections(words)
+    parts = sections(statement.words)
     head = [word for word in parts[0].words if word.pair is None]
     if not head:
         return False
     kind = _KINDS.get(statement.keyword, statement.keyword)
-    draft = document.builder.add(ResourceDraft(head[0].text, kind, document.source(statement.line)))
+    draft = document.add(ResourceDraft(head[0].text, kind, document.source(statement.line)))
     if kind in ("primitive", "template"):
         _set_agent(draft, head[1].text if len(head) > 1 else None)
     else:
@@ -166,8 +170,7 @@ def _add_operations(parts: Sequence[Section], draft: ResourceDraft, document: _C
     """Add the operations, including those of another resource to which the statement refers."""
     for part in parts:
         if part.name == "operations":
-            referred = next((pair[1] for word in part.words if (pair := word.pair) and pair[0] == "$id-ref"), None)
-            _add_listed(document.operations.get(referred or "", []), draft, document)
+            _add_listed(document.operations.get(_id(part.words, "$id-ref") or "", []), draft, document)
     _add_listed(parts, draft, document)
 
 
@@ -213,29 +216,16 @@ def _add_pair(settings: Settings, word: Word | None, document: _CrmDocument, *, 
     settings.add(name, pair[1], document.source(word.line), ruled=ruled)
 
 
-def _take_constraint(statement: Statement, words: Sequence[Word], document: _CrmDocument) -> bool:
-    found = constraint(statement, words, document.source(statement.line))
-    document.builder.constraints.append(found)
-    return bool(found.resources or found.score)
-
-
-def _take_properties(_statement: Statement, words: Sequence[Word], document: _CrmDocument) -> bool:
+def _take_properties(words: Sequence[Word], document: _CrmDocument) -> None:
     """Read a set of cluster properties, named `id:` or `$id="id"`."""
     first = words[0].text
-    name = first[:-1] if first.endswith(":") else _id(Section("", list(words), 0)) or MOST_IMPORTANT_SET
+    name = first[:-1] if first.endswith(":") else _id(words) or MOST_IMPORTANT_SET
     settings = Settings()
     _add_pairs(settings, words, document)
-    document.builder.property_sets.append((name, settings))
-    return True
+    document.property_sets.append((name, settings))
 
 
-def _take_defaults(statement: Statement, words: Sequence[Word], document: _CrmDocument) -> bool:
-    builder = document.builder
-    _add_pairs(builder.rsc_defaults if statement.keyword == "rsc_defaults" else builder.op_defaults, words, document)
-    return True
-
-
-def _take_node(_statement: Statement, words: Sequence[Word], document: _CrmDocument) -> bool:
+def _take_node(words: Sequence[Word], document: _CrmDocument) -> bool:
     """Read `node 1: node01`, `node $id="uuid" node01` or `node node01:ping`, with its attributes."""
     parts = sections(words)
     head = [word.text for word in parts[0].words if word.pair is None and not word.text.endswith(":")]
@@ -245,16 +235,5 @@ def _take_node(_statement: Statement, words: Sequence[Word], document: _CrmDocum
             _add_pairs(settings, part.words, document)
     if head:
         _add_pairs(settings, [word for word in parts[0].words if word.pair], document)
-        document.builder.nodes[without_role(head[0])] = settings.values
+        document.nodes[without_role(head[0])] = settings.values
     return bool(head)
-
-
-_Reader = Callable[[Statement, Sequence[Word], _CrmDocument], bool]
-_READERS: dict[str, _Reader] = {
-    **dict.fromkeys(RESOURCES, _take_resource),
-    **dict.fromkeys(CONSTRAINTS, _take_constraint),
-    "property": _take_properties,
-    "rsc_defaults": _take_defaults,
-    "op_defaults": _take_defaults,
-    "node": _take_node,
-}

@@ -10,8 +10,7 @@ Pacemaker 1.0, which quotes every value and writes `$id="..."`.
 """
 
 import re
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Sequence
 from functools import cached_property
 from typing import NamedTuple
 
@@ -78,14 +77,13 @@ class Word(NamedTuple):
         return (name, value) if equals and name else None
 
 
-@dataclass
 class Statement:
     """A statement, which may have several lines."""
 
-    keyword: str
-    line: int
-    pieces: list[tuple[int, str]] = field(default_factory=list)  # line number and text
-    continues: bool = False  # its last line ends with a backslash
+    def __init__(self, keyword: str, line: int) -> None:
+        self.keyword, self.line = keyword, line
+        self.pieces: list[tuple[int, str]] = []  # line number and text
+        self.continues = False  # its last line ends with a backslash
 
     @property
     def text(self) -> str:
@@ -115,26 +113,24 @@ def _unquoted(word: str) -> str:
     return (found["name"] or "") + (found["single"] or (found["double"] or "").replace('\\"', '"'))
 
 
-def statements(lines: Sequence[str], unknown: list[int]) -> Iterator[Statement]:
-    """Yield the statements; add the numbers of lines outside of statements to `unknown`."""
+def statements(lines: Sequence[str], unknown: list[int]) -> list[Statement]:
+    """Return the statements; add the numbers of lines outside of statements to `unknown`."""
+    found: list[Statement] = []
     current: Statement | None = None
     for number, raw in enumerate(lines, start=1):
         text = _PROMPT.sub("", plain(raw).strip(), count=1)
         if not text or text.startswith("#"):
             continue
         first = text.split(maxsplit=1)[0].rstrip("\\").lower()
-        if current is not None and _belongs(first, current):
-            _add(current, number, text)
-            continue
+        if current is None or not _belongs(first, current):
+            current = Statement(first, number) if first in STATEMENTS else None
+            found += [current] if current else []
         if current is not None:
-            yield current
-        current = Statement(first, number) if first in STATEMENTS else None
-        if current is not None:
-            _add(current, number, text)
+            current.continues = text.endswith("\\")
+            current.pieces.append((number, text.rstrip("\\").strip()))
         elif not _CHATTER.match(text):
             unknown.append(number)
-    if current is not None:
-        yield current
+    return found
 
 
 def _belongs(first: str, current: Statement) -> bool:
@@ -142,11 +138,6 @@ def _belongs(first: str, current: Statement) -> bool:
     if first in STATEMENTS:
         return current.continues and current.keyword in ("bundle", *NOT_KEPT)
     return current.continues or first in SECTIONS or first == "rule" or "=" in first
-
-
-def _add(statement: Statement, number: int, text: str) -> None:
-    statement.continues = text.endswith("\\")
-    statement.pieces.append((number, text.rstrip("\\").strip()))
 
 
 def sections(words: Sequence[Word]) -> list[Section]:

@@ -17,23 +17,15 @@ from parsers.configuration.pcs_syntax import OpenSet, PcsLine, agent_of, lines_o
 
 FORMAT = "pcs"
 
-_RESOURCES, _DEFAULTS, _PROPERTIES, _NODES, _ATTRIBUTES, _NOT_KEPT = (
-    "resources",
-    "defaults",
-    "properties",
-    "nodes",
-    "attributes",
-    "",
-)
 _SECTIONS = {
-    "Resources": _RESOURCES,
-    "Stonith Devices": _RESOURCES,
-    "Resources Defaults": _DEFAULTS,
-    "Operations Defaults": _DEFAULTS,
-    "Cluster Properties": _PROPERTIES,
-    "Pacemaker Nodes": _NODES,
-    "Node Attributes": _ATTRIBUTES,
-    **dict.fromkeys(("Fencing Levels", "Corosync Nodes", "Alerts", "Tags", "Quorum", "Cluster UIDs/GIDs"), _NOT_KEPT),
+    "Resources": "resources",
+    "Stonith Devices": "resources",
+    "Resources Defaults": "defaults",
+    "Operations Defaults": "defaults",
+    "Cluster Properties": "properties",
+    "Pacemaker Nodes": "nodes",
+    "Node Attributes": "attributes",
+    **dict.fromkeys(("Fencing Levels", "Corosync Nodes", "Alerts", "Tags", "Quorum", "Cluster UIDs/GIDs"), "not kept"),
 }
 _HEADING = when_used(r"(?P<name>[A-Z][A-Za-z/]*(?: [A-Z][A-Za-z/]*)*):(?: (?P<id>\S+))?")
 _CONSTRAINTS = when_used(r"(?P<kind>Location|Ordering|Order|Colocation|Ticket)(?: Set)? Constraints:")
@@ -80,8 +72,8 @@ def _take(line: PcsLine, reader: _PcsReader) -> bool:
         return True
     if reader.constraints is not None:
         return reader.constraints.take(line)
-    if reader.section in (None, _RESOURCES) and _take_resource(line, reader):
-        reader.section = _RESOURCES
+    if reader.section in (None, "resources") and _take_resource(line, reader):
+        reader.section = "resources"
         return True
     match reader.section:
         case "resources":
@@ -94,7 +86,7 @@ def _take(line: PcsLine, reader: _PcsReader) -> bool:
         case "attributes":
             return _take_attributes(line, reader)
         case _:
-            return reader.section == _NOT_KEPT
+            return reader.section == "not kept"
 
 
 def _enter(line: PcsLine, reader: _PcsReader) -> bool:
@@ -117,10 +109,10 @@ def _enter(line: PcsLine, reader: _PcsReader) -> bool:
 
 def _enter_section(name: str, line: PcsLine, reader: _PcsReader) -> None:
     reader.section = _SECTIONS[name]
-    if reader.section == _DEFAULTS:
+    if reader.section == "defaults":
         builder = reader.builder
         reader.settings = builder.rsc_defaults if name.startswith("Resources") else builder.op_defaults
-    elif reader.section == _PROPERTIES:
+    elif reader.section == "properties":
         reader.settings = Settings()
         reader.builder.property_sets.append(("", reader.settings))
     if reader.settings is not None:

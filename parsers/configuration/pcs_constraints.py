@@ -27,9 +27,9 @@ _LABEL = when_used(r"(?:Enabled|Disabled) on:")
 _CONSTRAINT = when_used(r"Constraint(?: \([^()]*\))?: (?P<id>\S+)(?P<more>.*)")
 _SUBJECT = when_used(r"Resource(?P<pattern> pattern)?:(?: (?P<name>\S+))?")
 _PLAIN = {
-    "colocation": re.compile(r"(?P<first>\S+) with (?P<then>\S+)(?: \(|$)"),
-    "order": re.compile(r"(?:\S+ )?(?P<first>\S+) then (?:[a-z_]+ (?=[^\s(]))?(?P<then>\S+)(?: \(|$)"),
-    "ticket": re.compile(r"(?:[A-Z][a-z]+ )?(?P<first>[^\s=]+)(?= \S+=| \()"),
+    "colocation": when_used(r"(?P<first>\S+) with (?P<then>\S+)(?: \(|$)"),
+    "order": when_used(r"(?:\S+ )?(?P<first>\S+) then (?:[a-z_]+ (?=[^\s(]))?(?P<then>\S+)(?: \(|$)"),
+    "ticket": when_used(r"(?:[A-Z][a-z]+ )?(?P<first>[^\s=]+)(?= \S+=| \()"),
 }
 _SCORED = ("score", "kind", "score-attribute")
 _OPENERS = ("Resource Sets:", "Rules:", "Lifetime:", "Resource Set:")

@@ -5,8 +5,6 @@ ahocorasick_rs takes five times as long, as it is fast only up to 64 literals.  
 as long, so it searches only lines of a new shape.  All give the same candidate lines.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable
 from itertools import accumulate

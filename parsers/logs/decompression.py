@@ -1,7 +1,5 @@
 """Unpacks a large compressed log in a thread, some blocks ahead of the scan; neither holds Python's lock while it works."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager

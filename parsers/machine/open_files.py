@@ -10,8 +10,7 @@
 Sources: print_file() and lsof.8 of lsof; print_matches() of psmisc's fuser.c.
 """
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Sequence
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import MachineFacts, OpenFile
@@ -32,61 +31,50 @@ _FUSER = when_used(
 )
 
 
-@dataclass
 class _Asked:
     """What fuser was asked about, and the processes that it lists."""
 
-    path: str
-    mount: str | None = None  # of the file system that it lists
-    rows: list[OpenFile] = field(default_factory=list)
+    def __init__(self, path: str, host: str | None) -> None:
+        self._path, self._host = path, host
+        self._mount: str | None = None  # of the file system that it lists
+        self._rows: list[OpenFile] = []
 
-    def files(self) -> Iterator[OpenFile]:
-        """Yield the rows; with -m, a directory that is not mounted stands for the file system in which it lies."""
-        is_other = self.mount is not None and self.path.startswith(f"{self.mount.rstrip('/')}/")
-        yield from (row._replace(path=self.mount) if is_other and self.mount else row for row in self.rows)
-
-
-@dataclass
-class _Reader:
-    file: str
-    host: str | None = None
-    listed: dict[tuple[int | None, str], OpenFile] = field(default_factory=dict)  # by lsof: the first in each folder
-    asked: list[_Asked] = field(default_factory=list)
-    _is_open: bool = False  # the present line can be one of fuser
-
-    def take(self, text: str, source: Source) -> None:
-        """Read a line."""
-        if prompt := command_in(text):
-            self.host, self._is_open = prompt.host, False
-        elif row := _LSOF.fullmatch(text):
-            path = _REMARK.sub("", row["path"])
-            # A process can have thousands of files open in a folder, and a single one keeps it from being unmounted.
-            folder = path if row["type"] != "REG" else path.rpartition("/")[0]
-            found = OpenFile(path, row["process"], int(row["pid"]), self.host, source)
-            self.listed.setdefault((found.pid, folder), found)
-        elif label := _FUSER_LABEL.fullmatch(text):
-            self.asked.append(_Asked(label["path"]))
-            self._is_open = True
-            self._take_user(label["row"] or "", source)
-        elif self._is_open:
-            self._take_user(text, source)
-
-    def _take_user(self, text: str, source: Source) -> None:
-        row, asked = _FUSER.fullmatch(text), self.asked[-1]
-        if row is None:
-            self._is_open = not text
-        elif row["kernel"] == "mount":
-            asked.mount = row["name"]
-        elif row["kernel"] != "swap":
+    def take(self, text: str, source: Source) -> bool:
+        """Read a row; return whether the list may go on."""
+        row = _FUSER.fullmatch(text)
+        if row and row["kernel"] == "mount":
+            self._mount = row["name"]
+        elif row and row["kernel"] != "swap":
             name, pid = (row["name"], int(row["pid"])) if row["pid"] else ("knfsd", None)
-            asked.rows.append(OpenFile(asked.path, name, pid, self.host, source))
+            self._rows.append(OpenFile(self._path, name, pid, self._host, source))
+        return bool(row) or not text
+
+    def files(self) -> list[OpenFile]:
+        """Return the rows; with -m, a directory that is not mounted stands for the file system in which it lies."""
+        if self._mount and self._path.startswith(f"{self._mount.rstrip('/')}/"):
+            return [row._replace(path=self._mount) for row in self._rows]
+        return self._rows
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:
     """Return the files that processes use: of each process one in each folder."""
-    reader = _Reader(file)
+    listed: dict[tuple[str, str], OpenFile] = {}  # by lsof: the first of a process in each folder
+    asked: list[_Asked] = []
+    host, is_of_fuser = None, False
     for number, line in enumerate(lines, start=1):
-        if len(line) <= LONGEST and (text := plain(line).strip()):
-            reader.take(text, Source(file, number))
-    of_fuser = (found for asked in reader.asked for found in asked.files())
-    return MachineFacts(open_files=(*reader.listed.values(), *of_fuser))
+        text, source = plain(line).strip(), Source(file, number)
+        if len(line) > LONGEST or not text:
+            continue
+        if prompt := command_in(text):
+            host, is_of_fuser = prompt.host, False
+        elif row := _LSOF.fullmatch(text):
+            path = _REMARK.sub("", row["path"])
+            # A process can have thousands of files open in a folder, and a single one keeps it from being unmounted.
+            folder = path if row["type"] != "REG" else path.rpartition("/")[0]
+            listed.setdefault((row["pid"], folder), OpenFile(path, row["process"], int(row["pid"]), host, source))
+        elif label := _FUSER_LABEL.fullmatch(text):
+            asked.append(_Asked(label["path"], host))
+            is_of_fuser = asked[-1].take(label["row"] or "", source)
+        elif is_of_fuser:
+            is_of_fuser = asked[-1].take(text, source)
+    return MachineFacts(open_files=(*listed.values(), *(found for each in asked for found in each.files())))

@@ -11,7 +11,6 @@ Sources: ps(1) and pgrep(1) of procps; dump_tree() of psmisc's pstree.c.
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass, field
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import MachineFacts, RunningProcess
@@ -29,57 +28,48 @@ _AFTER_TIME = when_used(rf"\s{_TIME}\s+(?!(?:\d{{4}}|{TTY}|{_TIME})\s)(?P<comman
 _OF_PGREP = when_used(r"(?P<pid>\d{1,9}) (?P<command>\S.*)")
 _BRANCHES = when_used(r"^[\s│|]*(?:[├└]─|[|`]-)?|─[┬─]─|-[+-]-")
 _IN_TREE = when_used(r"(?:\d+\*\[)*(?P<name>[^\s{}()\[\]]+)(?:\((?P<pid>\d+)?[^)]*\))?\]*(?:\s.*)?")
+_Row = tuple[str, str | None, bool | None]  # command line, PID, and whether the process is stopped
 
 
-@dataclass
-class _Reader:
-    file: str
-    found: list[RunningProcess] = field(default_factory=list)
-    host: str | None = None
-    program: str = ""  # that the prompt calls
-    head: list[str] = field(default_factory=list)  # the columns of ps
-
-    def take(self, text: str, source: Source) -> None:
-        """Read a line."""
+def read(lines: Sequence[str], file: str) -> MachineFacts:
+    """Return the processes in the lists."""
+    found: list[RunningProcess] = []
+    host, program, head = None, "", list[str]()  # of the prompt, the program that it calls, and the columns of ps
+    for number, line in enumerate(lines, start=1):
+        text, rows = plain(line)[:LONGEST], list[_Row]()
         if prompt := command_in(text.strip()):
-            self.host, self.head = prompt.host, []
             called = _CALLED.match(prompt.command)
-            self.program = called["program"] if called else ""
-        elif _HEAD.fullmatch(text.rstrip()):
-            self.head = text.split()
-        elif not text.strip():
-            self.head = []
-        elif self.program == "pstree" or re.match(PS_TREE, text):
-            self.program = "pstree"
-            self._take_tree(text, source)
-        elif self.program == "pgrep":
-            if row := _OF_PGREP.fullmatch(text.strip()):
-                self._add(row["command"], row["pid"], source)
-        elif self.head or _ROW.match(text):
-            self._take_row(text, source)
+            host, program, head = prompt.host, called["program"] if called else "", []
+        elif _HEAD.fullmatch(text.rstrip()) or not text.strip():
+            head = text.split()
+        elif program == "pstree" or re.match(PS_TREE, text):
+            program, matches = "pstree", map(_IN_TREE.fullmatch, _BRANCHES.split(text.rstrip()))
+            rows = [(row["name"], row["pid"], None) for row in matches if row]
+        elif program == "pgrep":
+            rows = [(row["command"], row["pid"], None)] if (row := _OF_PGREP.fullmatch(text.strip())) else []
+        elif head or _ROW.match(text):
+            rows = _row_of_ps(text, head)
+        found += [
+            RunningProcess(name, int(pid) if pid else None, host, Source(file, number), is_stopped)
+            for command, pid, is_stopped in rows
+            if (name := _program(command))
+        ]
+    return MachineFacts(processes=tuple(found))
 
-    def _take_row(self, text: str, source: Source) -> None:
-        """Read a row of ps: without a heading, the PID is the first number."""
-        words = text.split()
-        place = self.head.index("PID") if self.head else next(i for i, word in enumerate(words) if word.isdigit())
-        if len(words) <= place or not _PID.fullmatch(words[place]):
-            return
-        if not self.head or self.head[-2].startswith("TIME"):
-            after = _AFTER_TIME.search(text)
-            command = after["command"] if after else ""
-        else:
-            command = text.split(None, len(self.head) - 1)[-1] if len(words) >= len(self.head) else ""
-        state = dict(zip(self.head, words, strict=False)).get("STAT")
-        self._add(command, words[place], source, state[0] in "Tt" if state else None)
 
-    def _take_tree(self, text: str, source: Source) -> None:
-        for part in _BRANCHES.split(text.rstrip()):
-            if process := _IN_TREE.fullmatch(part):
-                self._add(process["name"], process["pid"], source)
-
-    def _add(self, command: str, pid: str | None, source: Source, is_stopped: bool | None = None) -> None:
-        if name := _program(command):
-            self.found.append(RunningProcess(name, int(pid) if pid else None, self.host, source, is_stopped))
+def _row_of_ps(text: str, head: list[str]) -> list[_Row]:
+    """Read a row of ps: without a heading, the PID is the first number."""
+    words = text.split()
+    place = head.index("PID") if head else next(i for i, word in enumerate(words) if word.isdigit())
+    if len(words) <= place or not _PID.fullmatch(words[place]):
+        return []
+    if not head or head[-2].startswith("TIME"):
+        after = _AFTER_TIME.search(text)
+        command = after["command"] if after else ""
+    else:
+        command = text.split(None, len(head) - 1)[-1] if len(words) >= len(head) else ""
+    state = dict(zip(head, words, strict=False)).get("STAT")
+    return [(command, words[place], state[0] in "Tt" if state else None)]
 
 
 def _program(command: str) -> str | None:
@@ -89,11 +79,3 @@ def _program(command: str) -> str | None:
     """
     first = next(iter(command.lstrip("|\\_ -").split()), "")
     return None if first[:1] in ("", "[", "(", "<") else first.rstrip(":").rpartition("/")[2] or None
-
-
-def read(lines: Sequence[str], file: str) -> MachineFacts:
-    """Return the processes in the lists."""
-    reader = _Reader(file)
-    for number, line in enumerate(lines, start=1):
-        reader.take(plain(line)[:LONGEST], Source(file, number))
-    return MachineFacts(processes=tuple(reader.found))

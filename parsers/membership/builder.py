@@ -1,6 +1,5 @@
 """Builds the facts about the membership layer, and reads the values in its files."""
 
-from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from ha_report.incident.configuration import StackFacts
@@ -8,46 +7,33 @@ from ha_report.incident.model import Source
 from ha_report.numerals import whole_number
 
 _DIGITS = 12  # of a number at most
-_YES = frozenset({"yes", "on", "true", "1", "y"})
-_NO = frozenset({"no", "off", "false", "0", "n"})
 
 
 class StrippedLine(NamedTuple):
     """A line that is not empty, without indentation."""
 
-    number: int  # 1 is the first
+    source: Source
     text: str
 
 
-@dataclass
 class FactsBuilder:
-    """Facts under construction, with the place of each."""
+    """Facts under construction, with the place of each; `first` is that of the first line."""
 
-    file: str
-    values: dict[str, Any] = field(default_factory=dict)
-    sources: dict[str, Source] = field(default_factory=dict)
-    undecoded: list[Source] = field(default_factory=list)
+    def __init__(self, first: Source, stack: str | None) -> None:
+        self.values: dict[str, Any] = {"source": first, "stack": stack}
+        self.sources: dict[str, Source] = {}
+        self.undecoded: list[Source] = []
 
-    def source(self, line: StrippedLine) -> Source:
-        """Return the place of a line."""
-        return Source(self.file, line.number)
-
-    def set(self, name: str, value: object, line: StrippedLine) -> None:
+    def set(self, name: str, value: object, source: Source) -> None:
         """Set a field of the facts unless `value` is None; as in the programs, the last value is used."""
         if value is not None:
-            self.values[name] = value
-            self.sources[name] = self.source(line)
+            self.values[name], self.sources[name] = value, source
 
-    def build(self, first: StrippedLine) -> StackFacts:
+    def build(self) -> StackFacts:
         """Return the facts."""
-        return StackFacts(self.source(first), **self.values, sources=self.sources, undecoded=tuple(self.undecoded))
+        return StackFacts(**self.values, sources=self.sources, undecoded=tuple(self.undecoded))
 
 
-def number(text: str) -> int | None:
+def number(text: str | None) -> int | None:
     """Return an integer; None for other text and for too many digits."""
     return whole_number(text, _DIGITS)
-
-
-def boolean(text: str) -> bool | None:
-    """Return the truth value of a word such as yes or no; None for other text."""
-    return True if text.lower() in _YES else False if text.lower() in _NO else None

@@ -10,7 +10,9 @@ Source: cluster.conf(5) and cman(5) of cluster 3.0.
 """
 
 from ha_report.incident.configuration import Member, StackFacts
-from parsers.membership.builder import FactsBuilder, StrippedLine, boolean, number
+from ha_report.incident.model import Source
+from ha_report.placement.cib.values import boolean
+from parsers.membership.builder import FactsBuilder, number
 from parsers.text.xml_tree import Element
 
 # Elements and their attributes, with the field of the facts that each gives.
@@ -20,30 +22,24 @@ _NUMBERS = {("totem", "token"): "token_ms", ("cman", "expected_votes"): "expecte
 
 def read(root: Element, file: str) -> StackFacts:
     """Return the facts in a cluster.conf."""
-    facts = FactsBuilder(file)
-    facts.values["stack"] = "cman"
+    facts = FactsBuilder(Source(file, root.line), "cman")
     for element in root.iter("cluster", "cman", "totem", "logging"):
-        line = StrippedLine(element.line, "")
+        source = Source(file, element.line)
         for name, value in element.attrib.items():
             if field := _TEXTS.get((element.tag, name)):
-                facts.set(field, value or None, line)
+                facts.set(field, value or None, source)
             elif field := _NUMBERS.get((element.tag, name)):
-                facts.set(field, number(value), line)
+                facts.set(field, number(value), source)
             elif (element.tag, name) == ("cman", "two_node"):
-                facts.set(name, boolean(value), line)
+                facts.set(name, boolean(value), source)
     nodes = list(root.iter("clusternode"))
     if nodes:
-        facts.set("nodes", tuple(_member(node, facts) for node in nodes), StrippedLine(nodes[0].line, ""))
-    return facts.build(StrippedLine(root.line, ""))
+        facts.set("nodes", tuple(_member(node, file) for node in nodes), Source(file, nodes[0].line))
+    return facts.build()
 
 
-def _member(node: Element, facts: FactsBuilder) -> Member:
+def _member(node: Element, file: str) -> Member:
     """Return a node; its names are those of its addresses, too."""
     names = [name for element in (node, *node.findall("altname")) if (name := element.get("name"))]
-    return Member(
-        node.get("name"),
-        number(node.get("nodeid") or ""),
-        tuple(names),
-        number(node.get("votes") or "1"),
-        facts.source(StrippedLine(node.line, "")),
-    )
+    votes = number(node.get("votes") or "1")
+    return Member(node.get("name"), number(node.get("nodeid")), tuple(names), votes, Source(file, node.line))

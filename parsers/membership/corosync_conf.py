@@ -19,78 +19,65 @@
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
 from itertools import count
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import Link, Member, StackFacts
+from ha_report.incident.configuration import Link, Member
+from ha_report.incident.model import Source
 from ha_report.incident.system_facts import Setting
-from parsers.membership.builder import FactsBuilder, StrippedLine, boolean, number
+from ha_report.placement.cib.values import boolean
+from parsers.membership.builder import FactsBuilder, StrippedLine, number
 
 _BLOCK = when_used(r"(?P<name>[A-Za-z_]+)\s*\{")
 _SETTING = when_used(r"(?P<name>[A-Za-z0-9_.]+)\s*:\s*(?P<value>.*)")
 _ADDRESS = when_used(r"ring(?P<ring>[0-9]{1,2})_addr")
 _SHARED = ("transport", "knet_transport", "mcastport", "mcastaddr", "secauth", "crypto_cipher", "crypto_hash")
-_FIRST = frozenset({"totem", "nodelist", "quorum", "logging", "amf", "aisexec"})
+TYPICAL = when_used(r"(?:totem|nodelist|quorum|logging|amf|aisexec)\s*\{")
 
 
-@dataclass
-class _Block:
+class _Block(NamedTuple):
     """A block of settings in braces."""
 
     name: str
-    line: StrippedLine
-    values: dict[str, tuple[str, StrippedLine]] = field(default_factory=dict)
+    source: Source
+    values: dict[str, tuple[str, Source]]
 
     def get(self, name: str) -> str | None:
         """Return a setting, or None."""
         return self.values[name][0] if name in self.values else None
 
 
-def is_corosync_conf_line(text: str) -> bool:
-    """Return whether a line occurs only in corosync.conf."""
-    found = _BLOCK.fullmatch(text)
-    return found is not None and found["name"] in _FIRST
-
-
-def read_corosync_conf(lines: Sequence[StrippedLine], file: str) -> StackFacts:
-    """Return the facts in corosync.conf."""
-    facts = FactsBuilder(file)
-    facts.values["stack"] = "corosync"
+def read(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
+    """Add the facts in corosync.conf."""
     blocks = _blocks(lines, facts)
     for block in blocks:
         _take(block, facts)
-    nodes = [block for block in blocks if block.name in ("nodelist.node", "totem.interface.member")]
-    interfaces = [block for block in blocks if block.name == "totem.interface"]
-    if nodes:
-        facts.set("nodes", tuple(_member(block, facts) for block in nodes), nodes[0].line)
-    if interfaces:
-        facts.set(
-            "links", tuple(_link(block, index, facts) for index, block in enumerate(interfaces)), interfaces[0].line
-        )
+    if nodes := [block for block in blocks if block.name in ("nodelist.node", "totem.interface.member")]:
+        facts.set("nodes", tuple(map(_member, nodes)), nodes[0].source)
+    if interfaces := [block for block in blocks if block.name == "totem.interface"]:
+        facts.set("links", tuple(map(_link, interfaces, count())), interfaces[0].source)
     _take_shared(blocks, facts)
-    facts.values["settings"] = tuple(_settings(blocks, facts))
-    return facts.build(lines[0])
+    facts.values["settings"] = tuple(_settings(blocks))
 
 
-def _settings(blocks: Sequence[_Block], facts: FactsBuilder) -> Iterator[Setting]:
+def _settings(blocks: Sequence[_Block]) -> Iterator[Setting]:
     """Yield all settings but the secret key; nodes and interfaces are numbered in their order."""
     numbers = {"nodelist.node": count(), "totem.interface": count(), "totem.interface.member": count()}
     for block in blocks:
         path = f"{block.name}.{next(numbers[block.name])}" if block.name in numbers else block.name
-        for name, (value, line) in block.values.items():
+        for name, (value, source) in block.values.items():
             if name != "key":
-                yield Setting(f"{path}.{name}", value, facts.source(line))
+                yield Setting(f"{path}.{name}", value, source)
 
 
 def _take_shared(blocks: Sequence[_Block], facts: FactsBuilder) -> None:
     """Add the settings without which nodes do not understand each other; of several interfaces those of the first."""
     shared: dict[str, str] = {}
     for block in blocks:
-        for name, (value, line) in block.values.items():
+        for name, (value, source) in block.values.items():
             if block.name.startswith("totem") and name in _SHARED and name not in shared:
-                shared[name] = value
-                facts.sources[name] = facts.source(line)
+                shared[name], facts.sources[name] = value, source
     facts.values["shared_settings"] = shared
 
 
@@ -103,51 +90,43 @@ def _blocks(lines: Sequence[StrippedLine], facts: FactsBuilder) -> list[_Block]:
             continue
         if begun := _BLOCK.fullmatch(line.text):
             name = f"{open_blocks[-1].name}.{begun['name']}" if open_blocks else begun["name"]
-            open_blocks.append(_Block(name, line))
+            open_blocks.append(_Block(name, line.source, {}))
             blocks.append(open_blocks[-1])
         elif line.text == "}" and open_blocks:
             open_blocks.pop()
         elif open_blocks and (setting := _SETTING.fullmatch(line.text)):
-            open_blocks[-1].values[setting["name"]] = (setting["value"], line)
+            open_blocks[-1].values[setting["name"]] = (setting["value"], line.source)
         else:
-            facts.undecoded.append(facts.source(line))
+            facts.undecoded.append(line.source)
     return blocks
 
 
 def _take(block: _Block, facts: FactsBuilder) -> None:
     """Add the settings of a block to the facts."""
-    for name, (value, line) in block.values.items():
+    for name, (value, source) in block.values.items():
         match (block.name, name):
-            case ("totem", "cluster_name" | "transport"):
-                facts.set(name, value or None, line)
+            case ("totem", "cluster_name" | "transport") | ("logging", "logfile"):
+                facts.set(name, value or None, source)
             case ("totem", "token"):
-                facts.set("token_ms", number(value), line)
+                facts.set("token_ms", number(value), source)
             case ("quorum", "expected_votes"):
-                facts.set(name, number(value), line)
+                facts.set(name, number(value), source)
             case ("quorum", "two_node" | "wait_for_all"):
-                facts.set(name, boolean(value), line)
-            case ("logging", "logfile"):
-                facts.set(name, value or None, line)
+                facts.set(name, boolean(value), source)
     if block.name == "quorum" and facts.values.get("two_node"):
         facts.values.setdefault("wait_for_all", True)
         facts.sources.setdefault("wait_for_all", facts.sources["two_node"])
 
 
-def _member(block: _Block, facts: FactsBuilder) -> Member:
+def _member(block: _Block) -> Member:
     rings = {int(found["ring"]): block.values[name][0] for name in block.values if (found := _ADDRESS.fullmatch(name))}
     addresses = [rings[ring] for ring in sorted(rings)] or [value for value in [block.get("memberaddr")] if value]
-    votes, node_id = block.get("quorum_votes"), block.get("nodeid")
-    return Member(
-        block.get("name"),
-        number(node_id) if node_id else None,
-        tuple(addresses),
-        number(votes) if votes else None,
-        facts.source(block.line),
-    )
+    votes, node_id = number(block.get("quorum_votes")), number(block.get("nodeid"))
+    return Member(block.get("name"), node_id, tuple(addresses), votes, block.source)
 
 
-def _link(block: _Block, index: int, facts: FactsBuilder) -> Link:
+def _link(block: _Block, index: int) -> Link:
     """Return an interface of totem: a ring until 2.4, a link from 3.0 on."""
     name = block.get("ringnumber") or block.get("linknumber") or str(index)
     address = block.get("bindnetaddr") or block.get("mcastaddr")
-    return Link(name, None, address, None, facts.source(block.line))
+    return Link(name, None, address, None, block.source)

@@ -13,11 +13,12 @@ Sources: corosync's tools/corosync-cfgtool.c and corosync-quorumtool.c of 1.4, 2
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass, field
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import Link, Member, StackFacts
-from parsers.membership.builder import FactsBuilder, StrippedLine, boolean, number
+from ha_report.incident.configuration import Link, Member
+from ha_report.incident.model import Source
+from ha_report.placement.cib.values import boolean
+from parsers.membership.builder import FactsBuilder, StrippedLine, number
 
 _LOCAL = when_used(r"Local node ID (?P<id>\d{1,10})(?:, transport (?P<transport>\S+))?")
 _LINK = when_used(r"(?:RING|LINK) ID (?P<id>\d+)(?: .*)?")
@@ -28,13 +29,13 @@ _PEER_HEAD = when_used(r"nodeid: (?P<id>\d{1,10})(?: (?:reachable|remote|externa
 _PEER_LINK = when_used(r"LINK: (?P<id>\d+) \S+ \((?P<address>[^()]*?)->[^()]*\) ?(?P<state>.*?)(?: mtu: .*)?")
 _RAW_STATE = when_used(r"link enabled:(?P<enabled>\d)\s+link connected:(?P<connected>\d)")
 _NOTHING = when_used(r"Printing (?:ring|link) status\.|status:|onwire \(min/max/cur\).*")
-_CFGTOOL = when_used(r"Printing (?:ring|link) status\.|Local node ID \d.*")
+OF_CFGTOOL = when_used(r"Printing (?:ring|link) status\.|Local node ID \d.*")
 
 _SETTING = when_used(r"(?P<name>[A-Z][A-Za-z ]*?):\s*(?P<value>.*)")
 _MEMBER = when_used(
     r"(?P<id>\d{1,10}|0x[0-9a-fA-F]{1,8})\s+(?P<votes>\d{1,6})\s+(?:(?P<device>[A-Z,]+)\s+)?(?P<name>\S+)(?P<local> \(local\))?"
 )
-_QUORUMTOOL = when_used(r"Quorum provider:.*|Quorum information|Votequorum information|Quorum type:.*")
+OF_QUORUMTOOL = when_used(r"Quorum provider:.*|Quorum information|Votequorum information|Quorum type:.*")
 _NOT_KEPT = frozenset(
     {
         "Date",
@@ -53,62 +54,29 @@ _TABLE = when_used(r"-+|(?:Quorum|Votequorum|Membership) information|Nodeid\s+Vo
 DEVICE_ROW = when_used(r"0(?:x0{8})?\s+(?P<votes>\d{1,6})\s+Qdevice\b.*")
 
 
-def is_cfgtool_line(text: str) -> bool:
-    """Return whether a line occurs only in corosync-cfgtool's output."""
-    return _CFGTOOL.fullmatch(text) is not None
-
-
-def is_quorumtool_line(text: str) -> bool:
-    """Return whether a line occurs only in corosync-quorumtool's output."""
-    return _QUORUMTOOL.fullmatch(text) is not None
-
-
-def read_cfgtool(lines: Sequence[StrippedLine], file: str) -> StackFacts:
-    """Return the links with their state, for each node if the output has it."""
-    reader = _LinkReader(FactsBuilder(file))
-    reader.facts.values["stack"] = "corosync"
-    for line in lines:
-        if not reader.take_setting(line) and not reader.take_link(line) and not _NOTHING.fullmatch(line.text):
-            reader.facts.undecoded.append(reader.facts.source(line))
-    reader.facts.values["links"] = tuple(reader.links)
-    return reader.facts.build(lines[0])
-
-
-@dataclass
-class _LinkReader:
-    """The links that were read so far, and the headings above the next lines."""
-
-    facts: FactsBuilder
-    links: list[Link] = field(default_factory=list)
-    name: str = ""
-    address: str | None = None
-    peer: str | None = None
-
-    def take_setting(self, line: StrippedLine) -> bool:
-        """Read a heading, on which the meaning of the next lines depends."""
-        if found := _LOCAL.fullmatch(line.text):
-            self.facts.set("local_id", int(found["id"]), line)
-            self.facts.set("transport", found["transport"], line)
-        elif found := _LINK.fullmatch(line.text):
-            self.name, self.address = found["id"], None
-        elif found := _ADDRESS.fullmatch(line.text):
-            self.address = found["address"]
-        elif found := _PEER_HEAD.fullmatch(line.text):
-            self.peer = found["id"]
-        return found is not None
-
-    def take_link(self, line: StrippedLine) -> bool:
-        """Read the state of a link."""
-        source = self.facts.source(line)
-        if found := _STATUS.fullmatch(line.text):
-            self.links.append(Link(self.name, None, self.address, found["state"] or None, source))
-        elif found := _PEER.fullmatch(line.text):
-            self.links.append(Link(self.name, found["id"], self.address, _state(found["state"]), source))
-        elif found := _PEER_LINK.fullmatch(line.text):
-            self.links.append(
-                Link(found["id"], self.peer, found["address"], _state_of_peer_link(found["state"]), source)
-            )
-        return found is not None
+def read_cfgtool(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
+    """Add the links with their state, for each node if the output has it."""
+    links: list[Link] = []
+    name, address, peer = "", None, None  # in the headings above the present line
+    for source, text in lines:
+        if found := _LOCAL.fullmatch(text):
+            facts.set("local_id", int(found["id"]), source)
+            facts.set("transport", found["transport"], source)
+        elif found := _LINK.fullmatch(text):
+            name, address = found["id"], None
+        elif found := _ADDRESS.fullmatch(text):
+            address = found["address"]
+        elif found := _PEER_HEAD.fullmatch(text):
+            peer = found["id"]
+        elif found := _STATUS.fullmatch(text):
+            links.append(Link(name, None, address, found["state"] or None, source))
+        elif found := _PEER.fullmatch(text):
+            links.append(Link(name, found["id"], address, _state(found["state"]), source))
+        elif found := _PEER_LINK.fullmatch(text):
+            links.append(Link(found["id"], peer, found["address"], _state_of_peer_link(found["state"]), source))
+        elif not _NOTHING.fullmatch(text):
+            facts.undecoded.append(source)
+    facts.values["links"] = tuple(links)
 
 
 def _state(text: str) -> str:
@@ -122,26 +90,23 @@ def _state_of_peer_link(text: str) -> str:
     return "connected" if "connected" in text.split() else "disconnected"
 
 
-def read_quorumtool(lines: Sequence[StrippedLine], file: str) -> StackFacts:
-    """Return the votes and the members."""
-    facts = FactsBuilder(file)
-    facts.values["stack"] = "corosync"
+def read_quorumtool(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
+    """Add the votes and the members."""
     members: list[Member] = []
-    for line in lines:
-        if found := _MEMBER.fullmatch(line.text):
-            member = Member(found["name"], _node_id(found["id"]), (), int(found["votes"]), facts.source(line))
+    for source, text in lines:
+        if found := _MEMBER.fullmatch(text):
+            member = Member(found["name"], _node_id(found["id"]), (), int(found["votes"]), source)
             members.append(member)
-            facts.set("local_id", member.id if found["local"] else None, line)
+            facts.set("local_id", member.id if found["local"] else None, source)
             if found["local"] and found["device"] == "NR":  # not registered: corosync-qdevice does not run there
-                facts.set("device_votes", 0, line)
-        elif found := DEVICE_ROW.fullmatch(line.text):
-            facts.set("device_votes", int(found["votes"]), line)
-        elif (setting := _SETTING.fullmatch(line.text)) and _take(setting["name"], setting["value"], line, facts):
+                facts.set("device_votes", 0, source)
+        elif found := DEVICE_ROW.fullmatch(text):
+            facts.set("device_votes", int(found["votes"]), source)
+        elif (setting := _SETTING.fullmatch(text)) and _take(setting["name"], setting["value"], source, facts):
             continue
-        elif not _TABLE.fullmatch(line.text):
-            facts.undecoded.append(facts.source(line))
+        elif not _TABLE.fullmatch(text):
+            facts.undecoded.append(source)
     facts.values["nodes"] = tuple(members)
-    return facts.build(lines[0])
 
 
 def _node_id(text: str) -> int | None:
@@ -149,23 +114,23 @@ def _node_id(text: str) -> int | None:
     return int(text, 16) if re.fullmatch(r"0x[0-9a-fA-F]{1,8}", text) else number(text)
 
 
-def _take(name: str, value: str, line: StrippedLine, facts: FactsBuilder) -> bool:
+def _take(name: str, value: str, source: Source, facts: FactsBuilder) -> bool:
     """Add a setting to the facts; return whether its name is known."""
     match name:
         case "Quorate":
-            facts.set("quorate", boolean(value), line)
+            facts.set("quorate", boolean(value), source)
         case "Node ID":
-            facts.set("local_id", _node_id(value), line)
+            facts.set("local_id", _node_id(value), source)
         case "Expected votes":
-            facts.set("expected_votes", number(value), line)
+            facts.set("expected_votes", number(value), source)
         case "Total votes":
-            facts.set("total_votes", number(value), line)
+            facts.set("total_votes", number(value), source)
         case "Quorum" if "Activity blocked" in value and "quorate" not in facts.values:  # its line was left out
-            facts.set("quorate", False, line)
+            facts.set("quorate", False, source)
         case "Flags":
             flags = value.split()
-            facts.set("two_node", "2Node" in flags, line)
-            facts.set("wait_for_all", "WaitForAll" in flags, line)
+            facts.set("two_node", "2Node" in flags, source)
+            facts.set("wait_for_all", "WaitForAll" in flags, source)
         case _:
             return name in _NOT_KEPT
     return True

@@ -5,34 +5,32 @@ corosync-quorumtool.c of 1.4 to 3.1; Heartbeat's ha.cf(5) and tools/cl_status.c.
 """
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.model import Source
-from parsers.membership.builder import StrippedLine
-from parsers.membership.corosync_conf import is_corosync_conf_line, read_corosync_conf
-from parsers.membership.corosync_tools import is_cfgtool_line, is_quorumtool_line, read_cfgtool, read_quorumtool
-from parsers.membership.heartbeat import is_cl_status_line, is_ha_cf_line, read_cl_status, read_ha_cf
-from parsers.membership.members_seen import is_line_of_members, members_seen, read_members
+from parsers.membership import corosync_conf, corosync_tools, heartbeat, members_seen
+from parsers.membership.builder import FactsBuilder, StrippedLine
 from parsers.text.plain_text import plain
 
-# For each kind of file: whether a line is typical of it, and its reader.
+# For each kind of file: the lines that occur only in it, its stack, and its reader.
 _FORMATS = (
-    (is_quorumtool_line, read_quorumtool),
-    (is_cfgtool_line, read_cfgtool),
-    (is_cl_status_line, read_cl_status),
-    (is_corosync_conf_line, read_corosync_conf),
-    (is_ha_cf_line, read_ha_cf),
-    (is_line_of_members, read_members),
+    (corosync_tools.OF_QUORUMTOOL, "corosync", corosync_tools.read_quorumtool),
+    (corosync_tools.OF_CFGTOOL, "corosync", corosync_tools.read_cfgtool),
+    (heartbeat.OF_CL_STATUS, "heartbeat", heartbeat.read_cl_status),
+    (corosync_conf.TYPICAL, "corosync", corosync_conf.read),
+    (heartbeat.OF_HA_CF, "heartbeat", heartbeat.read_ha_cf),
+    (members_seen.TYPICAL, None, members_seen.read_members),
 )
 
 
 def read(lines: Sequence[str], file: str) -> StackFacts:
     """Return the facts in the lines; empty facts for any other text."""
-    text_lines = [
-        StrippedLine(number, text) for number, raw in enumerate(lines, start=1) if (text := plain(raw).strip())
-    ]
-    for is_typical, read_lines in _FORMATS:
-        if any(is_typical(line.text) for line in text_lines):
-            return replace(read_lines(text_lines, file), members_seen=members_seen(text_lines, file))
+    stripped = (StrippedLine(Source(file, number), plain(raw).strip()) for number, raw in enumerate(lines, start=1))
+    text_lines = [line for line in stripped if line.text]
+    for typical, stack, read_lines in _FORMATS:
+        if any(typical.fullmatch(line.text) for line in text_lines):
+            facts = FactsBuilder(text_lines[0].source, stack)
+            read_lines(text_lines, facts)
+            facts.values["members_seen"] = members_seen.in_outputs(text_lines)
+            return facts.build()
     return StackFacts(Source(file, 1))

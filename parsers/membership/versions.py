@@ -10,8 +10,8 @@ A package's version takes precedence over its program's, since it includes the d
 cluster-glue's hb_report/utillib.sh (pkg_ver_rpm, crm_info), crmsh's report/utils.py, Pacemaker's report.collector.
 """
 
+import re
 from collections.abc import Sequence
-from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
@@ -31,77 +31,45 @@ class Row(NamedTuple):
 
     regex: str
     example: str
-    expect: tuple[str, str]  # package, version
     name: str | None = None
 
 
 PACKAGES = (
-    Row(
-        rf"{_NAME}(?::[a-z0-9]+)?\t{_VERSION}",
-        "libknet1:amd64\t1.25-1",
-        ("libknet1", "1.25-1"),
-    ),
+    Row(rf"{_NAME}(?::[a-z0-9]+)?\t{_VERSION}", "libknet1:amd64\t1.25-1"),
     Row(
         rf"[hirpu]i[ R]\s+{_NAME}(?::[a-z0-9]+)?\s+{_VERSION}(?:\s.*)?",
         "ii  pacemaker  2.1.5-1+deb12u1  amd64  cluster resource manager",
-        ("pacemaker", "2.1.5-1+deb12u1"),
     ),
     Row(
         # crmsh cuts a Debian version at its colon ("resource-agents 1 - amd64"), so a single digit is not a version.
         rf"{_NAME} (?!\d+ - ){_VERSION} - .*",
         "cluster-glue 1.0.12+v1.git.1600000000.0a1b2c3d-3.1 - network x86_64",
-        ("cluster-glue", "1.0.12+v1.git.1600000000.0a1b2c3d-3.1"),
     ),
-    Row(
-        rf"{_NAME} {_VERSION} (?:{_ARCHITECTURES})",
-        "cluster-glue 1.0.12-21+b2 amd64",
-        ("cluster-glue", "1.0.12-21+b2"),
-    ),
+    Row(rf"{_NAME} {_VERSION} (?:{_ARCHITECTURES})", "cluster-glue 1.0.12-21+b2 amd64"),
     Row(
         rf"(?P<name>[A-Za-z][\w.+-]*?)-(?P<version>[0-9][\w.+~^]*-[\w.+~^]+?)\.(?:{_ARCHITECTURES})"
         r"(?: +[A-Z][a-z]{2} [\w :+-]{10,40})?",  # when it was installed: sos, and `rpm -qa --last`
         "pacemaker-1.1.23-1.el7_9.1.x86_64",
-        ("pacemaker", "1.1.23-1.el7_9.1"),
     ),
-    Row(
-        r"(?P<name>[A-Za-z][\w.+-]*?)-(?P<version>[0-9]+(?:\.[\w+~^]+)+-[0-9][\w.+~^]*)",
-        "heartbeat-3.0.5-1.1.el5",
-        ("heartbeat", "3.0.5-1.1.el5"),
-    ),
+    Row(r"(?P<name>[A-Za-z][\w.+-]*?)-(?P<version>[0-9]+(?:\.[\w+~^]+)+-[0-9][\w.+~^]*)", "heartbeat-3.0.5-1.1.el5"),
 )
 
 PROGRAMS = (
-    Row(
-        rf"Pacemaker {_VERSION}(?: .*)?",
-        "Pacemaker 2.1.5 (Build: a3f44794f94): agent-manpages",
-        ("pacemaker", "2.1.5"),
-        "pacemaker",
-    ),
-    Row(rf"CRM Version: {_VERSION}(?: .*)?", "CRM Version: 1.0.12 (066152ee)", ("pacemaker", "1.0.12"), "pacemaker"),
-    Row(
-        rf"crm_mon {_VERSION}(?: .*)?",
-        "crm_mon 1.0.12 for Heartbeat (Build: unknown)",
-        ("pacemaker", "1.0.12"),
-        "pacemaker",
-    ),
+    Row(rf"Pacemaker {_VERSION}(?: .*)?", "Pacemaker 2.1.5 (Build: a3f44794f94): agent-manpages", "pacemaker"),
+    Row(rf"CRM Version: {_VERSION}(?: .*)?", "CRM Version: 1.0.12 (066152ee)", "pacemaker"),
+    Row(rf"crm_mon {_VERSION}(?: .*)?", "crm_mon 1.0.12 for Heartbeat (Build: unknown)", "pacemaker"),
     Row(
         rf"Corosync Cluster Engine, version '{_VERSION}'.*",
         "Corosync Cluster Engine, version '1.4.7' SVN revision ''",
-        ("corosync", "1.4.7"),
         "corosync",
     ),
-    Row(rf"[Hh]eartbeat(?: version)?:? {_VERSION}.*", "heartbeat version: 3.0.6", ("heartbeat", "3.0.6"), "heartbeat"),
-    Row(rf"[Cc]luster[- ][Gg]lue: {_VERSION}.*", "Cluster glue: 1.0.9", ("cluster-glue", "1.0.9"), "cluster-glue"),
-    Row(rf"stonith: {_VERSION} \(.*", "stonith: 1.0.12 (0a7add1d9996)", ("cluster-glue", "1.0.12"), "cluster-glue"),
-    Row(rf"crm(?:sh)? {_VERSION}(?: .*)?", "crm 4.4.1 (Build Unknown)", ("crmsh", "4.4.1"), "crmsh"),
-    Row(
-        rf"resource-agents: {_VERSION}(?: .*)?",
-        "resource-agents: 3.9.2",
-        ("resource-agents", "3.9.2"),
-        "resource-agents",
-    ),
-    Row(rf"(?:DRBD )?version: {_VERSION} \(api:.*", "version: 8.4.11 (api:1/proto:86-101)", ("drbd", "8.4.11"), "drbd"),
-    Row(rf"{_NAME} (?P<version>[0-9]+(?:[.][\w+~^]+)+(?:-[\w.+~^]+)?)", "corosync 3.1.7", ("corosync", "3.1.7")),
+    Row(rf"[Hh]eartbeat(?: version)?:? {_VERSION}.*", "heartbeat version: 3.0.6", "heartbeat"),
+    Row(rf"[Cc]luster[- ][Gg]lue: {_VERSION}.*", "Cluster glue: 1.0.9", "cluster-glue"),
+    Row(rf"stonith: {_VERSION} \(.*", "stonith: 1.0.12 (0a7add1d9996)", "cluster-glue"),
+    Row(rf"crm(?:sh)? {_VERSION}(?: .*)?", "crm 4.4.1 (Build Unknown)", "crmsh"),
+    Row(rf"resource-agents: {_VERSION}(?: .*)?", "resource-agents: 3.9.2", "resource-agents"),
+    Row(rf"(?:DRBD )?version: {_VERSION} \(api:.*", "version: 8.4.11 (api:1/proto:86-101)", "drbd"),
+    Row(rf"{_NAME} (?P<version>[0-9]+(?:[.][\w+~^]+)+(?:-[\w.+~^]+)?)", "corosync 3.1.7"),
 )
 
 # A line that consists of a list: "added afterwards: cluster-glue 1.0.9 (git glue-1.0.9), resource-agents 3.9.2".
@@ -114,51 +82,39 @@ _NO_DISTRIBUTION = ("None", "unknown", "")
 _KERNEL = when_used(r"Kernel release: (?P<plain>\S+)|Linux \S+ (?P<uname>[0-9]\S*) .*")
 
 
-@dataclass
-class _Versions:
-    """The versions that were read so far."""
-
-    packages: dict[str, Version] = field(default_factory=dict)
-    programs: dict[str, Version] = field(default_factory=dict)
-    distribution: Version | None = None
-    kernel: Version | None = None
-
-
-_COMPILED = tuple((row, when_used(row.regex)) for row in PACKAGES)
-_COMPILED_PROGRAMS = tuple((row, when_used(row.regex)) for row in PROGRAMS)
+_PACKAGES, _PROGRAMS = ([(when_used(row.regex), row.name) for row in rows] for rows in (PACKAGES, PROGRAMS))
 
 
 def read(lines: Sequence[str], file: str) -> VersionFacts:
     """Return the versions in the lines; the first of two versions of a package is used."""
-    versions = _Versions()
+    packages: dict[str, Version] = {}
+    programs: dict[str, Version] = {}
+    distribution = kernel = None
     for number, raw in enumerate(lines, start=1):
-        _take(plain(raw).strip(), Source(file, number), versions)
-    packages = versions.programs | versions.packages
-    return VersionFacts(packages, versions.distribution, versions.kernel)
+        text, source = plain(raw).strip(), Source(file, number)
+        if not text or len(text) > LONGEST:
+            continue
+        if found := _KERNEL.fullmatch(text):
+            kernel = kernel or Version(found["plain"] or found["uname"], source)
+        elif found := _DISTRIBUTION.fullmatch(text):
+            name = found[found.lastindex or 0].strip("\"'")
+            distribution = distribution or (None if name in _NO_DISTRIBUTION else Version(name, source))
+        elif package := _by_rows(_PACKAGES, text):
+            packages.setdefault(package[0], Version(package[1], source))
+        else:
+            for name, version in _programs_in(text):
+                programs.setdefault(name, Version(version, source))
+    return VersionFacts(programs | packages, distribution, kernel)
 
 
-def _take(text: str, source: Source, versions: _Versions) -> None:
-    if len(text) > LONGEST or _take_system(text, source, versions):
-        return
-    for rows, known in ((_COMPILED, versions.packages), (_COMPILED_PROGRAMS, versions.programs)):
-        for row, pattern in rows:
-            if found := pattern.fullmatch(text):
-                name = row.name or found["name"].lower()
-                known.setdefault(name, Version(found["version"], source))
-                return
-    if listed := _LIST.fullmatch(text):
-        for found in _IN_LIST.finditer(listed["list"]):
-            versions.programs.setdefault(found["name"].lower(), Version(found["version"], source))
+def _by_rows(rows: Sequence[tuple[re.Pattern[str], str | None]], text: str) -> tuple[str, str] | None:
+    """Return the name and the version in a line, by the first row that matches."""
+    matches = ((pattern.fullmatch(text), name) for pattern, name in rows)
+    return next(((name or found["name"].lower(), found["version"]) for found, name in matches if found), None)
 
 
-def _take_system(text: str, source: Source, versions: _Versions) -> bool:
-    """Read the distribution or the kernel; return whether the line has one of them."""
-    if found := _KERNEL.fullmatch(text):
-        versions.kernel = versions.kernel or Version(found["plain"] or found["uname"], source)
-    elif found := _DISTRIBUTION.fullmatch(text):
-        name = next(group for group in found.groups() if group is not None).strip("\"'")
-        if name not in _NO_DISTRIBUTION:
-            versions.distribution = versions.distribution or Version(name, source)
-    else:
-        return False
-    return True
+def _programs_in(text: str) -> list[tuple[str, str]]:
+    if program := _by_rows(_PROGRAMS, text):
+        return [program]
+    listed = _LIST.fullmatch(text)
+    return [(name.lower(), version) for name, version in _IN_LIST.findall(listed["list"])] if listed else []

@@ -5,7 +5,6 @@ Only names of fields are translated, not the flags nor the order: see po/ of net
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Address, Interface
@@ -38,7 +37,6 @@ _SCOPES = {
 }  # fmt: skip
 
 
-@dataclass
 class IfconfigReader:
     """Reads lines in their order, and remembers the interface."""
 
@@ -50,36 +48,35 @@ class IfconfigReader:
             self._name = found["name"]
         if self._name is None:
             return None
-        rows: list[Address | Interface] = [
-            *self._interface(text, source, self._name),
-            *self._address(text, source, self._name),
-        ]
+        rows: list[Address | Interface] = [*_interface(text, source, self._name), *_address(text, source, self._name)]
         return rows if rows or _NOT_KEPT.fullmatch(text) else None
 
-    def _interface(self, text: str, source: Source, name: str) -> Iterator[Interface]:
-        """Read the properties of the interface itself."""
-        base = name.partition(":")[0]
-        if _OLD_HEAD.fullmatch(text):
-            found = _OLD_MAC.search(text)
-            yield Interface(base, None, found["mac"].lower() if found else None, None, source)
-        elif found := _NEW_HEAD.fullmatch(text) or _OLD_FLAGS.fullmatch(text):
-            flags = (found["flags"] or "").replace(",", " ").split()
-            up = "UP" in flags
-            yield Interface(base, up, None, int(found["mtu"]), source, "RUNNING" in flags if up else None)
-        elif found := _NEW_MAC.fullmatch(text):
-            yield Interface(base, None, found["mac"].lower(), None, source)
 
-    def _address(self, text: str, source: Source, name: str) -> Iterator[Address]:
-        base, label = name.partition(":")[0], name if ":" in name else None
-        if found := _OLD_INET.fullmatch(text):
-            mask = _OLD_MASK.search(text)
-            yield Address(base, found["address"], prefix_of(mask["mask"] if mask else ""), 4, None, None, label, source)
-        elif found := _NEW_INET.fullmatch(text):
-            yield Address(base, found["address"], prefix_of(found["mask"]), 4, None, None, label, source)
-        elif found := _NEW_INET6.fullmatch(text) or _OLD_INET6.fullmatch(text):
-            scope = (found["scope"] or "").lower() or None
-            prefix = int(found["prefix"]) if found["prefix"] else None
-            yield Address(base, found["address"], prefix, 6, None, _SCOPES.get(scope or "", scope), None, source)
+def _interface(text: str, source: Source, name: str) -> Iterator[Interface]:
+    """Read the properties of the interface itself."""
+    base = name.partition(":")[0]
+    if _OLD_HEAD.fullmatch(text):
+        found = _OLD_MAC.search(text)
+        yield Interface(base, None, found["mac"].lower() if found else None, None, source)
+    elif found := _NEW_HEAD.fullmatch(text) or _OLD_FLAGS.fullmatch(text):
+        flags = (found["flags"] or "").replace(",", " ").split()
+        up = "UP" in flags
+        yield Interface(base, up, None, int(found["mtu"]), source, "RUNNING" in flags if up else None)
+    elif found := _NEW_MAC.fullmatch(text):
+        yield Interface(base, None, found["mac"].lower(), None, source)
+
+
+def _address(text: str, source: Source, name: str) -> Iterator[Address]:
+    base, label = name.partition(":")[0], name if ":" in name else None
+    if found := _OLD_INET.fullmatch(text):
+        mask = _OLD_MASK.search(text)
+        yield Address(base, found["address"], prefix_of(mask["mask"] if mask else ""), 4, None, None, label, source)
+    elif found := _NEW_INET.fullmatch(text):
+        yield Address(base, found["address"], prefix_of(found["mask"]), 4, None, None, label, source)
+    elif found := _NEW_INET6.fullmatch(text) or _OLD_INET6.fullmatch(text):
+        scope = (found["scope"] or "").lower() or None
+        prefix = int(found["prefix"]) if found["prefix"] else None
+        yield Address(base, found["address"], prefix, 6, None, _SCOPES.get(scope or "", scope), None, source)
 
 
 def prefix_of(mask: str) -> int | None:

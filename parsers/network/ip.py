@@ -4,7 +4,6 @@ With -o each address has a single line, in which backslashes replace line ends. 
 """
 
 import re
-from dataclasses import dataclass
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Address, Interface, Neighbour, Route
@@ -63,7 +62,6 @@ _ARP_ROW = when_used(
 Row = Address | Interface | Neighbour | Route
 
 
-@dataclass
 class IpReader:
     """Reads lines in their order, and remembers the interface and the route."""
 
@@ -72,6 +70,8 @@ class IpReader:
 
     def take(self, text: str, source: Source) -> list[Row] | None:
         """Return the facts in a line; None if these programs do not print such lines."""
+        if text.startswith("valid_lft "):  # below each address
+            return []
         for take in (self._head, self._link, self._inet, self._neighbour, self._route, self._table, self._brief):
             rows = take(text, source)
             if rows is not None:

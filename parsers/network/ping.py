@@ -12,7 +12,6 @@ have been left out, and the missing numbers prove nothing.  Sources: ping of ipu
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from statistics import median
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Ping, Reply
@@ -40,7 +39,7 @@ _TOOK = when_used(r", time (?P<ms>\d{1,12})ms")
 _NOT_KEPT = when_used(r"--- .+ ping statistics ---|(?:rtt|round-trip) min/avg/max.*|pipe \d+")
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class _Run:
     """A run of ping, as far as it was read."""
 
@@ -68,6 +67,20 @@ class _Run:
         if self.last is not None and len(self.lost) < MOST_LOST:
             self.lost.update(range(self.last + 1, number))
         self.last = number if self.last is None else max(number, self.last)
+
+    def add_lost(self, printed_number: int) -> None:
+        """Note that no reply came, or that another machine reports the target as unreachable."""
+        number = self.unwrapped(printed_number)
+        self.skip_to(number)
+        self.lost.add(number)
+
+    def add_summary(self, found: re.Match[str]) -> None:
+        """Read how many pings were sent; if no lines are left out, those after the last reply are missing."""
+        self.sent, self.received = int(found["sent"]), int(found["received"])
+        took = _TOOK.search(found[0])
+        self.took_s = int(took["ms"]) / 1000 if took else None
+        if self.first is not None and self.sent <= MOST_LOST:
+            self.skip_to(self.first + self.sent)
 
     def build(self) -> Ping:
         """Return the facts about the run."""
@@ -97,76 +110,49 @@ def _late(replies: list[Reply]) -> Iterator[Reply]:
     times = [reply.time_ms for reply in replies if reply.time_ms is not None]
     if len(times) < FEWEST_FOR_LATE:
         return
+    from statistics import median  # noqa: PLC0415 - it loads decimal and fractions
+
     least = max(LATE_MS, LATE_FACTOR * median(times))
     yield from (reply for reply in replies if reply.time_ms is not None and reply.time_ms >= least)
 
 
-@dataclass
 class PingReader:
-    """Reads lines in their order, and remembers the run to which they belong."""
+    """Reads lines in their order; they belong to the last of `runs`."""
 
-    finished: list[Ping] = field(default_factory=list)
-    _run: _Run | None = None
-
-    def pings(self) -> list[Ping]:
-        """Return the runs, after the last line."""
-        self._finish()
-        return self.finished
+    def __init__(self) -> None:
+        self.runs: list[_Run] = []
 
     def take(self, text: str, source: Source) -> bool:
         """Read a line; return whether ping prints such lines."""
+        run = self.runs[-1] if self.runs else None
         if found := _REPLY.fullmatch(text):
             self._reply(found, source)
         elif found := _LOST.fullmatch(text):
-            self._missing(int(found["refused"] or found["none"] or found["timeout"]))
+            if run:
+                run.add_lost(int(found["refused"] or found["none"] or found["timeout"]))
         elif text.startswith("PING") and (found := _HEAD.fullmatch(text)):
-            self._finish()
             first = 0 if _FROM_ZERO.search(text) else 1
-            self._run = _Run(found["address"] or found["name"], source, first, first - 1)
-        elif self._run is not None and (found := _SUMMARY.fullmatch(text)):
-            self._summary(self._run, found)
-        else:
-            return _NOT_KEPT.fullmatch(text) is not None
+            self.runs.append(_Run(found["address"] or found["name"], source, first, first - 1))
+        elif run and (found := _SUMMARY.fullmatch(text)):
+            run.add_summary(found)
+        elif not _NOT_KEPT.fullmatch(text):
+            if run:  # lines of ping may be missing here
+                run.last = run.first = None
+            return False
         return True
-
-    def take_other_text(self) -> None:
-        """Note that a line is not ping's, so that lines of ping may be missing there."""
-        if self._run is not None:
-            self._run.last = self._run.first = None
-
-    def _finish(self) -> None:
-        if self._run is not None:
-            self.finished.append(self._run.build())
-        self._run = None
 
     def _reply(self, found: re.Match[str], source: Source) -> None:
         """Read a reply; it begins a run if the lines before it are missing."""
         sender = found["sender"]
         address = sender[sender.rfind("(") + 1 : -1] if sender.endswith(")") else sender
-        if self._run is None or (self._run.sent is not None):
-            self._finish()
-            self._run = _Run(address, source)
+        if not self.runs or self.runs[-1].sent is not None:
+            self.runs.append(_Run(address, source))
         if "DUP!" in found["rest"]:
             return
-        run = self._run
+        run = self.runs[-1]
         number = run.unwrapped(int(found["number"]))
         took = _TIME.search(found["rest"])
         run.skip_to(number)
         run.replies.append(Reply(number, float(took["ms"]) if took else None, source))
         if found["stamp"]:
             run.stamps.append((number, float(found["stamp"])))
-
-    def _missing(self, printed_number: int) -> None:
-        """Read that no reply came, or that another machine reports the target as unreachable."""
-        if self._run is not None:
-            number = self._run.unwrapped(printed_number)
-            self._run.skip_to(number)
-            self._run.lost.add(number)
-
-    def _summary(self, run: _Run, found: re.Match[str]) -> None:
-        """Read how many pings were sent; if no lines are left out, those after the last reply are missing."""
-        run.sent, run.received = int(found["sent"]), int(found["received"])
-        took = _TOOK.search(found[0])
-        run.took_s = int(took["ms"]) / 1000 if took else None
-        if run.first is not None and run.sent <= MOST_LOST:
-            run.skip_to(run.first + run.sent)

@@ -16,7 +16,6 @@ ipneigh.c; net-tools' lib/interface.c of 1.60 and 2.10.
 
 import re
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
 from typing import TypeVar
 
 from ha_report.files.safe_regex import when_used
@@ -38,56 +37,33 @@ _BEGUN = when_used(
 _Merged = TypeVar("_Merged", Interface, Address)
 
 
-@dataclass
-class _NetworkReader:
-    """The facts that were read so far, and the readers of each program's lines."""
-
-    rows: list[Row] = field(default_factory=list)
-    undecoded: list[Source] = field(default_factory=list)
-    unknown: list[Source] = field(default_factory=list)  # since the last known line
-    ip: IpReader = field(default_factory=IpReader)
-    ifconfig: IfconfigReader = field(default_factory=IfconfigReader)
-    ping: PingReader = field(default_factory=PingReader)
-    begun: bool = False
-
-    def take(self, text: str, source: Source) -> bool:
-        """Read a line; return whether it is known."""
-        for reader in (self.ifconfig, self.ip):
-            rows = reader.take(text, source)
-            if rows is not None:
-                self.rows += rows
-                return True
-        if self.ping.take(text, source):
-            return True
-        self.ping.take_other_text()
-        return False
-
-    def count_line(self, source: Source, *, known: bool) -> None:
-        """Count unknown lines between known ones as undecoded; other text is ignored."""
-        if known:
-            self.undecoded += self.unknown
-            self.unknown.clear()
-            self.begun = True
-        elif self.begun:
-            self.unknown.append(source)
-
-
 def read(lines: Sequence[str], file: str) -> NetworkFacts:
-    """Return the network facts in the lines."""
-    reader = _NetworkReader()
+    """Return the network facts in the lines; unknown lines are undecoded between known ones, and else ignored."""
+    ifconfig, ip, ping = IfconfigReader(), IpReader(), PingReader()
+    rows: list[Row] = []
+    undecoded: list[Source] = []
+    unknown: list[Source] = []  # since the last known line
+    has_begun = False
     for number, raw in enumerate(lines, start=1):
         text, source = plain(raw).strip(), Source(file, number)
         if not text or len(text) > LONGEST or text.startswith(_COMMAND_MARKS):
-            reader.unknown.clear()
-        else:
-            reader.count_line(source, known=reader.take(text, source))
+            unknown.clear()
+            continue
+        found = ifconfig.take(text, source)
+        found = ip.take(text, source) if found is None else found
+        if found is not None or ping.take(text, source):
+            rows += found or ()
+            undecoded += unknown
+            unknown, has_begun = [], True
+        elif has_begun:
+            unknown.append(source)
     return NetworkFacts(
-        _merged((row.name, row) for row in reader.rows if isinstance(row, Interface)),
-        _merged(((row.interface, row.address), row) for row in reader.rows if isinstance(row, Address)),
-        tuple(row for row in reader.rows if isinstance(row, Route)),
-        tuple(row for row in reader.rows if isinstance(row, Neighbour)),
-        tuple(reader.ping.pings()),
-        tuple(reader.undecoded),
+        _merged((row.name, row) for row in rows if isinstance(row, Interface)),
+        _merged(((row.interface, row.address), row) for row in rows if isinstance(row, Address)),
+        tuple(row for row in rows if isinstance(row, Route)),
+        tuple(row for row in rows if isinstance(row, Neighbour)),
+        tuple(run.build() for run in ping.runs),
+        tuple(undecoded),
     )
 
 

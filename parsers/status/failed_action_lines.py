@@ -35,10 +35,7 @@ def _without_padding(line: StatusLine) -> list[StatusLine]:
     texts = _PADDING.split(line.bare, maxsplit=MOST_PARTS - 1)
     if len(texts) == 1:
         return [line]
-    return [
-        line._replace(bare=texts[0], joint=""),
-        *(line._replace(bare=text, indent=0, joint="") for text in texts[1:]),
-    ]
+    return [line._replace(bare=text, indent=0 if place else line.indent, joint="") for place, text in enumerate(texts)]
 
 
 def _most_complete(parts: Sequence[StatusLine]) -> Failure | None:

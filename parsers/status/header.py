@@ -1,7 +1,6 @@
 """Reads the first lines of crm_mon's output: stack, DC, version, quorum, and time."""
 
 import re
-from dataclasses import dataclass
 from datetime import tzinfo
 
 from ha_report.files.safe_regex import when_used
@@ -28,7 +27,6 @@ _BEGINNING = when_used(
 )
 
 
-@dataclass
 class Header:
     """The fields of the header that were read so far."""
 
@@ -57,17 +55,13 @@ class Header:
             self._take_dc(value)
         elif found["name"] in ("Last updated", "Using the original execution date of"):
             self.time_us = read_time(value, zone)
-        elif value:
-            self._take_name(found["name"], value)
-        return True
-
-    def _take_name(self, name: str, value: str) -> None:
-        if name == "Stack":
+        elif found["name"] == "Stack" and value:
             self.stack = _DAEMON_STATE.sub("", value)
-        elif name == "Version" and value[0].isdigit():
+        elif found["name"] == "Version" and value[:1].isdigit():
             self.version = value
-        elif name == "Cluster name":
+        elif found["name"] == "Cluster name" and value:
             self.name = value
+        return True
 
     def _take_dc(self, value: str) -> None:
         name = value.partition(" ")[0]

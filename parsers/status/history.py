@@ -9,13 +9,13 @@ Sources: tools/crm_mon.c (print_rsc_history, print_op_history), lib/pengine/pe_o
 """
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from datetime import tzinfo
-from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.model import FailCount, OcfRc, OperationRecord, Source
 from ha_report.incident.operations.return_codes import is_masked_probe
+from ha_report.numerals import integer
 from parsers.status.operation_results import PENDING_RCS, is_failure
 from parsers.status.printed_times import duration_ms, read_time
 
@@ -30,46 +30,7 @@ _SUMMARY = when_used(
 _ORPHAN = when_used(r"Orphan resource: (?P<resource>\S+?):?|(?P<name>\S+?):")
 _OPERATION = when_used(r"\((?P<call>-?\d{1,12})\) (?P<task>[a-z][\w-]*):?(?P<rest>.*)")
 _PAIR = when_used(r"""(?<![a-z-])([a-z-]+)=(?:'([^']*)'|"([^"]*)"|(\S+))""")
-_RESULT = when_used(r"\brc=(?P<rc>-?\d{1,6}) \((?P<text>.*)\)")
-
-
-class HistoryEntry(NamedTuple):
-    """One line of a resource's operation history."""
-
-    node: str
-    resource: str
-    operation: str
-    interval_ms: int
-    call: int
-    rc: int | None
-    rc_text: str | None
-    time: str | None  # as printed
-    exec_ms: int | None
-
-    @property
-    def failed(self) -> bool:
-        """Whether the result is a failure for any expected result, as histories do not contain the expected one.
-
-        "Not running" is the right result of a monitor on a stopped resource, and a pending operation has one of the
-        codes for pending.
-        """
-        if self.rc in PENDING_RCS or (self.operation == "monitor" and self.rc == OcfRc.NOT_RUNNING):
-            return False
-        return self.rc is not None and is_failure(self.operation, self.interval_ms, self.rc, None, None)
-
-    def record(self, zone: tzinfo, source: Source) -> OperationRecord:
-        """Return the operation record; times without a zone are in `zone`."""
-        return OperationRecord(
-            self.node, self.resource, self.operation, self.interval_ms, self.call, self.rc, self.rc_text, None,
-            None, read_time(self.time, zone), self.exec_ms, None, "crm_mon", source,
-        )  # fmt: skip
-
-
-class Summary(NamedTuple):
-    """The line above a resource's history."""
-
-    resource: str
-    fail_count: FailCount | None
+_RESULT = when_used(r"\brc=(?P<rc>-?\d{1,6}) \((?P<rc_text>.*)\)")
 
 
 def read_attribute(bare: str) -> tuple[str, str] | None:
@@ -78,33 +39,44 @@ def read_attribute(bare: str) -> tuple[str, str] | None:
     return (found["name"], (found["value"] or "").strip()) if found else None
 
 
-def read_summary(bare: str, node: str) -> Summary | None:
-    """Read the line that names a resource, with its fail count if it has one."""
+def read_summary(bare: str, node: str) -> tuple[str, list[FailCount]] | None:
+    """Read the line above a resource's history; return the resource, and its fail count if it has one."""
     if orphan := _ORPHAN.fullmatch(bare):
-        return Summary(orphan["resource"] or orphan["name"], None)
+        return orphan["resource"] or orphan["name"], []
     found = _SUMMARY.fullmatch(bare)
     if found is None:
         return None
-    count = fail_count(found["count"])
-    if count is None and not found["last"]:
-        return Summary(found["resource"], None)
-    return Summary(
-        found["resource"], FailCount(found["resource"], node, count or "0", found["threshold"], found["last"] or None)
-    )
+    resource, count, last = found["resource"], fail_count(found["count"]), found["last"] or None
+    return resource, [FailCount(resource, node, count or "0", found["threshold"], last)] if count or last else []
 
 
-def read_operation(bare: str, node: str, resource: str) -> HistoryEntry | None:
-    """Read `(call) task: interval=.. rc=N (text)`."""
+def read_operation(bare: str) -> dict[str, str] | None:
+    """Read `(call) task: interval=.. rc=N (text)`; return its fields under the names that crm_mon's XML gives them."""
     found = _OPERATION.fullmatch(bare)
     if found is None:
         return None
     result = _RESULT.search(found["rest"])
     pairs = {name: first or second or third for name, first, second, third in _PAIR.findall(found["rest"])}
-    return HistoryEntry(
-        node=node, resource=resource, operation="monitor" if found["task"] == "probe" else found["task"],
-        interval_ms=duration_ms(pairs.get("interval")) or 0, call=int(found["call"]),
-        rc=int(result["rc"]) if result else None, rc_text=result["text"] if result else None,
-        time=pairs.get("last-rc-change"), exec_ms=duration_ms(pairs.get("exec-time")),
+    return pairs | {"call": found["call"], "task": found["task"]} | (result.groupdict() if result else {"rc": ""})
+
+
+def failure_in_history(
+    fields: Mapping[str, str], node: str, resource: str, zone: tzinfo, source: Source
+) -> OperationRecord | None:
+    """Return the record of an operation that failed whatever result was expected: histories do not contain that one.
+
+    "Not running" is the right result of a monitor on a stopped resource.  Times without a zone are in `zone`.
+    """
+    call, rc, task = integer(fields.get("call")), integer(fields.get("rc")), fields.get("task")
+    if call is None or not task or rc is None or rc in PENDING_RCS:
+        return None
+    operation, interval_ms = "monitor" if task == "probe" else task, duration_ms(fields.get("interval")) or 0
+    if (operation == "monitor" and rc == OcfRc.NOT_RUNNING) or not is_failure(operation, interval_ms, rc, None, None):
+        return None
+    time_us, exec_ms = read_time(fields.get("last-rc-change"), zone), duration_ms(fields.get("exec-time"))
+    return OperationRecord(
+        node, resource, operation, interval_ms, call, rc, fields.get("rc_text"), None, None, time_us, exec_ms, None,
+        "crm_mon", source,
     )  # fmt: skip
 
 
@@ -118,15 +90,13 @@ def fail_count(value: str | None) -> str | None:
     return str(int(bare)) if int(bare) else None
 
 
-def with_history(
-    records: list[OperationRecord], history: Iterable[tuple[HistoryEntry, Source]], zone: tzinfo
-) -> list[OperationRecord]:
+def with_history(records: list[OperationRecord], history: Iterable[OperationRecord | None]) -> list[OperationRecord]:
     """Return the records of the listed failed actions, and of the failures that only the history has.
 
     Lists since 2.1.2 have no call number, which is taken from the history, so that records match those of logs.
     """
     in_list = {_execution(record) for record in records}
-    failed = [entry.record(zone, source) for entry, source in history if entry.failed]
+    failed = [record for record in history if record]
     calls = {_execution(record): record.call for record in failed}
     listed = [
         record if record.call is not None else record._replace(call=calls.get(_execution(record))) for record in records

@@ -21,7 +21,7 @@ ISO = r"(?P<date>\d{4}-\d\d-\d\d)[ T](?P<iso_clock>\d\d:\d\d:\d\d)(?:[.,](?P<fra
 ANY_TIME = when_used(rf"\s*(?:{CTIME}|{ISO})")
 
 UNIT_MS = {"d": 86_400_000, "h": 3_600_000, "m": 60_000, "min": 60_000, "s": 1000, "ms": 1}
-DURATION = when_used(r"(\d{1,9}(?:\.\d{1,9})?)\s*(ms|min|[dhms])(?![a-z])|(\d{1,9}(?:\.\d{1,9})?)(ms|min|[dhms])(?=\d)")
+DURATION = when_used(r"(\d{1,9}(?:\.\d{1,9})?)\s*(ms|min|[dhms])(?![a-z])")
 
 
 def read_time(text: str | None, zone: tzinfo) -> int | None:
@@ -46,9 +46,7 @@ def duration_ms(text: str | None) -> int | None:
     """Return the milliseconds of "1m40s", "10s", "4.908s", "35ms", "10min"; None if `text` is no duration."""
     if not text or not DURATION.sub("", text + " ").isspace():
         return None
-    # The last part of a duration and the earlier parts are matched by different groups.
-    parts = (part[:2] if part[0] else part[2:] for part in DURATION.findall(text))
-    return round(sum(float(number) * UNIT_MS[unit] for number, unit in parts))
+    return round(sum(float(number) * UNIT_MS[unit] for number, unit in DURATION.findall(text)))
 
 
 def _ctime(match: re.Match[str], zone: tzinfo) -> datetime:

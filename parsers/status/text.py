@@ -6,17 +6,16 @@ and after them is ignored.
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field
 from datetime import tzinfo
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.model import NodeState, Snapshot, Source
+from ha_report.incident.model import NodeState, OperationRecord, Snapshot, Source
 from parsers.status import fencing, nodes, resources
 from parsers.status import history as crm_mon_history
 from parsers.status.failed_action_lines import take_entry
-from parsers.status.failed_actions import ENTRY_START, Failure
+from parsers.status.failed_actions import ENTRY_START
 from parsers.status.header import Header, begins_snapshot
-from parsers.status.history import HistoryEntry, with_history
+from parsers.status.history import failure_in_history, with_history
 from parsers.status.pasted_lines import StatusLine, restored
 from parsers.status.resources import Parent
 from parsers.status.sections import Section, is_known, section_of
@@ -36,23 +35,20 @@ def _is_other_text(line: StatusLine) -> bool:
     return not line.bullet and not line.indent and _HEADING.fullmatch(line.bare) is None
 
 
-@dataclass
 class SnapshotReader:
     """Builds a snapshot from lines, and remembers the headings above them."""
 
-    snapshot: Snapshot
-    zone: tzinfo
-    header: Header = field(default_factory=Header)
-    earlier: list[Snapshot] = field(default_factory=list)  # nodes in the outputs before the last one
-    failures: list[tuple[Failure, Source]] = field(default_factory=list)
-    history: list[tuple[HistoryEntry, Source]] = field(default_factory=list)
-    _section: Section | None = None  # None: no line of crm_mon yet
-    _node: str | None = None  # in the heading above the present line
-    _resource: str | None = None  # to which the operations in a history belong
-    _parents: list[Parent] = field(default_factory=list)  # groups and clones around the next resource, outermost first
-    _last_parent: Parent | None = None  # for text that lost its indentation
-    _listing: str | None = None  # the group of _LISTING that matched last
-    _after_blank: bool = False  # an empty line came after the last known line
+    def __init__(self, file: str, zone: tzinfo) -> None:
+        self.snapshot, self.zone, self.header = Snapshot(file, FORMAT), zone, Header()
+        self.earlier: list[Snapshot] = []  # nodes in the outputs before the last one
+        self.history: list[OperationRecord | None] = []  # None: an operation that did not fail
+        self._section: Section | None = None  # None: no line of crm_mon yet
+        self._node: str | None = None  # in the heading above the present line
+        self._resource: str | None = None  # to which the operations in a history belong
+        self._parents: list[Parent] = []  # groups and clones around the next resource, outermost first
+        self._last_parent: Parent | None = None  # for text that lost its indentation
+        self._listing: str | None = None  # the group of _LISTING that matched last
+        self._after_blank = False  # an empty line came after the last known line
 
     def take(self, lines: Sequence[StatusLine], position: int) -> int:
         """Read the entry at `position`; return how many lines it takes."""
@@ -66,7 +62,7 @@ class SnapshotReader:
             self._enter(Section.FORECAST)  # `pcs config`, whose lists of nodes show no state
         if self._section is Section.FORECAST:
             return 1
-        self._note_listing(line.bare)
+        self._listing = listing.lastgroup if (listing := _LISTING.search(line.bare)) else self._listing
         if (section := section_of(line.bare)) is not None:
             if section is Section.NODES and self.snapshot.nodes and self._section is not Section.HEADER:
                 self._begin_snapshot()  # only the lists of nodes were copied
@@ -81,10 +77,6 @@ class SnapshotReader:
             return self._take_entry(lines, position)
         self._count_line(line, known=self._read_line(line))
         return 1
-
-    def _note_listing(self, bare: str) -> None:
-        if found := _LISTING.search(bare):
-            self._listing = found.lastgroup
 
     def is_cut_off(self) -> bool:
         """Say whether the output ends before it has listed the resources that its summary counts."""
@@ -106,18 +98,14 @@ class SnapshotReader:
         self._section = Section.HEADER
         snapshot = self.snapshot
         if snapshot.nodes or snapshot.resources:
-            self._keep_nodes()
+            # Another node may print the nodes differently.
+            self.earlier.append(
+                Snapshot(snapshot.file, FORMAT, self.header.time_us, self.header.facts(), nodes=snapshot.nodes)
+            )
+            self.snapshot = Snapshot(
+                snapshot.file, FORMAT, operations=snapshot.operations, undecoded=snapshot.undecoded
+            )
             self.header, self._listing = Header(), None
-            for rows in (
-                snapshot.nodes, snapshot.resources, snapshot.fail_counts, snapshot.attributes, snapshot.fencings,
-            ):  # fmt: skip
-                rows.clear()
-
-    def _keep_nodes(self) -> None:
-        """Remember how an output shows the nodes: another node may print it differently."""
-        earlier = Snapshot(self.snapshot.file, FORMAT, self.header.time_us, self.header.facts())
-        earlier.nodes = list(self.snapshot.nodes)
-        self.earlier.append(earlier)
 
     def _enter(self, section: Section | None) -> None:
         self._section, self._node, self._resource, self._last_parent = section, None, None, None
@@ -144,7 +132,7 @@ class SnapshotReader:
             return 1
         self._after_blank = False
         self._section = self._section or Section.FAILED
-        self.failures.append((failure, self._source(line)))
+        self.snapshot.operations.append(failure.record(self.zone, self._source(line)))
         return taken
 
     def _read_line(self, line: StatusLine) -> bool:
@@ -240,14 +228,14 @@ class SnapshotReader:
     def _take_history(self, line: StatusLine) -> bool:
         if self._take_heading(line) or self._node is None:
             return self._node is not None
-        summary = crm_mon_history.read_summary(line.bare, self._node)
-        if summary is not None:
-            self._resource = summary.resource
-            self.snapshot.fail_counts += [summary.fail_count] if summary.fail_count else []
+        if summary := crm_mon_history.read_summary(line.bare, self._node):
+            self._resource, fail_counts = summary
+            self.snapshot.fail_counts += fail_counts
             return True
-        entry = crm_mon_history.read_operation(line.bare, self._node, self._resource) if self._resource else None
-        self.history += [(entry, self._source(line))] if entry else []
-        return entry is not None
+        if self._resource and (fields := crm_mon_history.read_operation(line.bare)):
+            self.history.append(failure_in_history(fields, self._node, self._resource, self.zone, self._source(line)))
+            return True
+        return False
 
 
 def read(lines: Sequence[str], file: str, zone: tzinfo) -> Snapshot:
@@ -257,7 +245,7 @@ def read(lines: Sequence[str], file: str, zone: tzinfo) -> Snapshot:
 
 def read_all(lines: Sequence[str], file: str, zone: tzinfo) -> list[Snapshot]:
     """Return the last snapshot in the lines, after those in which another node contradicts it."""
-    reader = SnapshotReader(Snapshot(file, FORMAT), zone)
+    reader = SnapshotReader(file, zone)
     printed = restored(lines)
     position = 0
     while position < len(printed):
@@ -290,6 +278,5 @@ def _completed(reader: SnapshotReader) -> Snapshot:
     ]
     snapshot.resources = resources.without_duplicates(snapshot.resources)
     snapshot.agents = {state.id: state.agent for state in snapshot.resources if state.agent}
-    records = [failure.record(reader.zone, source) for failure, source in reader.failures]
-    snapshot.operations = with_history(records, reader.history, reader.zone)
+    snapshot.operations = with_history(snapshot.operations, reader.history)
     return snapshot

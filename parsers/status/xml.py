@@ -19,10 +19,10 @@ from ha_report.incident.operations.return_codes import status_of
 from ha_report.numerals import integer
 from parsers.status.failed_actions import reason_of
 from parsers.status.fencing import fencing_events
-from parsers.status.history import HistoryEntry, fail_count, with_history
+from parsers.status.history import fail_count, failure_in_history, with_history
 from parsers.status.nodes import NodeFlags
 from parsers.status.operation_results import split_key
-from parsers.status.printed_times import duration_ms, epoch_us, read_time
+from parsers.status.printed_times import epoch_us, read_time
 from parsers.status.resources import without_duplicates
 from parsers.text.xml_tree import Element
 
@@ -47,7 +47,7 @@ def read(root: Element, file: str, zone: tzinfo) -> Snapshot:
     snapshot.fail_counts = [count for name, history in _histories(root) if (count := _fail_count(name, history))]
     snapshot.fencings = list(fencing_events(root.find("fence_history"), file, zone))
     records = [record for failure in _below(root, "failures", "failure") if (record := _failure(failure, file, zone))]
-    snapshot.operations = with_history(records, _operations(root, file), zone)
+    snapshot.operations = with_history(records, _history(root, file, zone))
     return snapshot
 
 
@@ -142,20 +142,10 @@ def _fail_count(node: str, history: Element) -> FailCount | None:
     return FailCount(history.attrib.get("id", ""), node, value or "0", history.get("migration-threshold"), last)
 
 
-def _operations(root: Element, file: str) -> Iterator[tuple[HistoryEntry, Source]]:
+def _history(root: Element, file: str, zone: tzinfo) -> Iterator[OperationRecord | None]:
     for node, history in _histories(root):
-        for element in history.findall("operation_history"):
-            call, task = integer(element.get("call")), element.get("task")
-            if call is not None and task:
-                yield _entry(element, node, history.attrib.get("id", ""), call, task), Source(file, element.line)
-
-
-def _entry(element: Element, node: str, resource: str, call: int, task: str) -> HistoryEntry:
-    return HistoryEntry(
-        node=node, resource=resource, operation="monitor" if task == "probe" else task,
-        interval_ms=duration_ms(element.get("interval")) or 0, call=call, rc=integer(element.get("rc")),
-        rc_text=element.get("rc_text"), time=element.get("last-rc-change"), exec_ms=duration_ms(element.get("exec-time")),
-    )  # fmt: skip
+        for entry in history.findall("operation_history"):
+            yield failure_in_history(entry.attrib, node, history.attrib.get("id", ""), zone, Source(file, entry.line))
 
 
 def _failure(element: Element, file: str, zone: tzinfo) -> OperationRecord | None:

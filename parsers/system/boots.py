@@ -6,8 +6,6 @@
 Sources: --list-boots of journalctl(1); last(1); kernel/panic.c of Linux.  kdump names its folder after the time of the dump.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timezone
 from itertools import pairwise

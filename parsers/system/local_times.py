@@ -1,7 +1,5 @@
 """Makes instants of the times in files that are read as a whole, which often lack the zone and at times the year."""
 
-from __future__ import annotations
-
 from datetime import tzinfo
 
 from ha_report.times import SECOND

@@ -10,8 +10,6 @@ Sources: dpkg(1) on --log, deb-version(7); logs that apt 2.6 wrote; FILE_ACTIONS
 yum/rpmtrans.py; zypp/HistoryLog.cc of libzypp.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import zip_longest

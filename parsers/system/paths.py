@@ -1,7 +1,5 @@
 """Reads the status of paths: paths.txt of ha-report's bundles (docs/bundle.md), and outputs of `ls -l` (ls(1))."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import islice
 

@@ -3,8 +3,6 @@
 Sources: id(1), passwd(5), group(5); ra-api.rng of the OCF resource agent API; lib/fencing/st_rhcs.c of Pacemaker.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from html import unescape

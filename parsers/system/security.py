@@ -3,8 +3,6 @@
 Sources: sestatus(8), aa-status(8), and the kernel's list of profiles; the records of auditd's log.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import when_used

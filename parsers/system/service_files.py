@@ -1,7 +1,5 @@
 """Reads what the collector prints of the services' files: the text of their configurations, and who owns their data."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import when_used

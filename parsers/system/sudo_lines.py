@@ -6,8 +6,6 @@ A command that was refused has the reason before these fields, and is left out. 
 log_command_execution() of sudo-rs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.files.private_words import without_private_arguments

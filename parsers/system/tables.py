@@ -3,8 +3,6 @@
 Sources: hosts(5), fstab(5), proc(5) on /proc/mounts, mount(8), sysctl(8), lvm.conf(5), systemctl(1) on list-unit-files.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from ipaddress import ip_address
 

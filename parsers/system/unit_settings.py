@@ -3,8 +3,6 @@
 Sources: systemctl(1), systemd.syntax(7), systemd.exec(5), systemd.service(5).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 

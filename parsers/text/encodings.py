@@ -7,6 +7,7 @@ from contextlib import suppress
 
 from ha_report.files.safe_regex import when_used
 from parsers.text.dates import MONTHS
+from parsers.text.forms.form import lines_in
 
 _MARKS = (
     (codecs.BOM_UTF32_LE, "utf-32"), (codecs.BOM_UTF32_BE, "utf-32"), (codecs.BOM_UTF8, "utf-8-sig"),
@@ -14,19 +15,10 @@ _MARKS = (
 )  # fmt: skip
 _DECLARED = when_used(rb"\s*<\?xml[^>]{0,200}encoding=[\"']?([\w-]*)")
 # Encodings in which the letters of one script prove the encoding, and those letters.
-_SCRIPTS = (
-    (
-        "euc_jp",
-        when_used("[\u3041-\u30ff\u4e00-\u9fff\u3000-\u3002\u2460-\u25ff\uff01-\uff5e]"),
-        when_used("[\u3041-\u30ff]"),
-    ),
-    (
-        "cp932",
-        when_used("[\u3041-\u30ff\u4e00-\u9fff\u3000-\u3002\u2460-\u25ff\uff01-\uff5e]"),
-        when_used("[\u3041-\u30ff]"),
-    ),
-    ("cp949", when_used("[\uac00-\ud7a3]"), when_used("[\uac00-\ud7a3]")),
-)
+_KANA = when_used("[\u3041-\u30ff]")
+_JAPANESE = when_used("[\u3041-\u30ff\u4e00-\u9fff\u3000-\u3002\u2460-\u25ff\uff01-\uff5e]")
+_HANGUL = when_used("[\uac00-\ud7a3]")
+_SCRIPTS = (("euc_jp", _JAPANESE, _KANA), ("cp932", _JAPANESE, _KANA), ("cp949", _HANGUL, _HANGUL))
 _BY_WORDS = ("iso8859_2", "cp1250", "iso8859_9", "cp1251", "koi8_r", "gb18030", "cp932", "euc_jp", "cp949", "cp1252")
 # A word of two common kanji; a word with Western letters or quotes.
 _LAST_SIGNS = (
@@ -65,11 +57,9 @@ def _legacy(head: bytes) -> str | None:
     """Return the encoding in which the text contains names of months, or the letters of one script."""
     lines = head[: head.rfind(b"\n") + 1] or head
     texts = {}
-    for name in {*_BY_WORDS, *(name for name, _, _ in _SCRIPTS)}:
-        try:
+    for name in _BY_WORDS:
+        with suppress(UnicodeDecodeError):
             texts[name] = lines.decode(name)
-        except UnicodeDecodeError:
-            continue
     for name, script, proof in _SCRIPTS:
         foreign = re.sub(r"[\x00-\x7f]", "", texts.get(name, ""))
         if proof.search(foreign) and len(script.findall(foreign)) >= len(foreign) * _PROVEN:
@@ -98,14 +88,5 @@ def text_of_xml(data: bytes) -> str | None:
 
 def lines_of(blocks: Iterable[bytes], encoding: str | None) -> Iterator[str]:
     """Yield the lines in the blocks of a file without their newlines; bytes that are not text stay as they are (PEP 383)."""
-    decoder = codecs.getincrementaldecoder(encoding or "utf-8")("replace" if encoding else "surrogateescape")
-    parts: list[str] = []  # of a line that goes on
-    for block in blocks:
-        first, *lines = decoder.decode(block).split("\n")
-        parts.append(first)
-        if lines:
-            yield "".join(parts)
-            yield from lines[:-1]
-            parts = [lines[-1]]
-    if rest := "".join(parts) + decoder.decode(b"", final=True):
-        yield rest
+    texts = codecs.iterdecode(blocks, encoding or "utf-8", "replace" if encoding else "surrogateescape")
+    return (line for _, line in lines_in(enumerate(texts), "\n"))

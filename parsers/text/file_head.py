@@ -1,8 +1,6 @@
 """Reads the beginning of a file, compressed or not, and gives the reason if it is damaged or not text."""
 
-from io import BufferedIOBase
 from pathlib import Path
-from typing import cast
 
 from ha_report.files.compression import AT_ONCE, DAMAGE, compression_of, opened
 from parsers.recognise import HEAD, foreign_kind, is_binary
@@ -27,8 +25,7 @@ def read_beginning(path: Path, most: int) -> tuple[bytes, str | None]:
     """Return up to `most` bytes of a file, and the reason if damage ends them."""
     data, damage = bytearray(), None
     try:
-        with opened(path, whole=most > HEAD) as opening:
-            stream = cast("BufferedIOBase", opening)
+        with opened(path, whole=most > HEAD) as stream:
             # read1 returns what was unpacked before a defect; read would discard it.
             while len(data) < most and (more := stream.read1(AT_ONCE)):
                 data += more

@@ -9,9 +9,10 @@ import os
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import lru_cache
 from io import BufferedIOBase
 from pathlib import Path
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from ha_report.errors import UserError
 from ha_report.files.compression import DAMAGE, opened
@@ -54,7 +55,7 @@ _HOLE = b"\0\0"  # with one NUL begins UTF-16, too
 _BLOCK = 1 << 18
 
 
-@dataclass
+@dataclass(eq=False)
 class OriginalSize:
     """How much of a file was read."""
 
@@ -114,7 +115,8 @@ def _after_nuls(path: Path) -> tuple[int, bytes]:
     return nuls, b""
 
 
-def forms_of(head: bytes, encoding: str | None, size: int) -> list[Form | Export]:
+@lru_cache(maxsize=64)  # the nodes of a cluster have many files alike
+def forms_of(head: bytes, encoding: str | None, size: int) -> Sequence[Form | Export]:
     """Return the forms of a text that begins with `head`, in the order in which they are undone."""
     text = head.decode(encoding or "utf-8", "replace" if encoding else "surrogateescape")
     forms: list[Form | Export] = []
@@ -135,9 +137,7 @@ def _write(path: Path, encoding: str | None, forms: Sequence[Form | Export], tex
     """Write the text, and note where its lines stand in the file."""
     with opened(path) as file, text.path.open("xb") as output:
         file.seek(text.size.bytes)
-        lines: Iterator[NumberedLine] = _numbered(
-            lines_of(_blocks(cast("BufferedIOBase", file), text.size), encoding), text.size
-        )
+        lines = _numbered(lines_of(_blocks(file, text.size), encoding), text.size)
         for form in forms:
             lines = _undone(form, lines, text.export)
         for number, line in lines:

@@ -51,7 +51,7 @@ def readings_of(text: str, zone_label: str = "") -> tuple[WrittenTime, ...]:
     if epoch := _EPOCH.fullmatch(text):
         time_us = int(epoch[1]) * SECOND + microseconds(epoch[2] or epoch[3])
         return (WrittenTime(instant(time_us).isoformat(), Moment(time_us, absolute=True, dated=True)),)
-    for spelling in _SPELLINGS:
+    for spelling in _SPELLINGS if text.count(":") > 1 else ():
         if (found := spelling.fullmatch(text.rstrip())) and (readings := _readings(found.groupdict(), zone_label)):
             return readings
     return ()

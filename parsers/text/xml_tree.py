@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, BinaryIO, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 from xml.parsers import expat
 
 from parsers.text.encodings import text_of_xml
@@ -79,16 +79,16 @@ class _EntityDeclared(Exception):
     """The document declares an entity, so that nothing of it is used."""
 
 
-def parse(source: bytes | BinaryIO) -> Document:
+def parse(data: bytes) -> Document:
     """Return the tree of a document; of a damaged one, the part before the damage."""
-    data = source if isinstance(source, bytes) else source.read()
     skipped = _bytes_before_markup(data)
-    document = _parse(data[skipped:], data.count(b"\n", 0, skipped), None)
+    markup, lines_before = data[skipped:], data.count(b"\n", 0, skipped)
+    document = _parse(markup, lines_before, None)
     if document.error is None or (document.root is not None and _is_utf_8(data)):
         return document
-    if (text := text_of_xml(data[skipped:])) is not None:  # expat knows few encodings, and editors keep the declaration
-        return _parse(text.encode(errors="replace"), data.count(b"\n", 0, skipped), "UTF-8")
-    return _parse_damaged(data[skipped:], data.count(b"\n", 0, skipped), document)
+    if (text := text_of_xml(markup)) is not None:  # expat knows few encodings, and editors keep the declaration
+        return _parse(text.encode(errors="replace"), lines_before, "UTF-8")
+    return _parse_damaged(markup, lines_before, document)
 
 
 def _bytes_before_markup(data: bytes) -> int:

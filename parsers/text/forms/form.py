@@ -1,9 +1,7 @@
 """The shape that all forms have."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
-from typing import NamedTuple
+from typing import AnyStr, NamedTuple
 
 NumberedLine = tuple[int, str]  # the line of the original file on which it begins, and its text without the newline
 Lines = Iterable[NumberedLine]
@@ -26,6 +24,21 @@ def numbered(text: str) -> Iterator[NumberedLine]:
 def joined(lines: Lines) -> str:
     """Return lines as one text."""
     return "\n".join(text for _, text in lines)
+
+
+def lines_in(pieces: Iterable[tuple[int, AnyStr]], newline: AnyStr) -> Iterator[tuple[int, AnyStr]]:
+    """Yield the lines in the pieces of a text, each with the number of the piece in which it begins."""
+    begun: list[AnyStr] = []
+    place, empty = 0, newline[:0]
+    for number, piece in pieces:
+        place = place if begun else number
+        *ends, rest = piece.split(newline)
+        for end in ends:
+            yield place, empty.join((*begun, end)) if begun else end
+            begun, place = [], number
+        begun += [rest] if rest else []
+    if begun:
+        yield place, empty.join(begun)
 
 
 def changing(change: Callable[[str], str]) -> Callable[[Lines], Iterator[NumberedLine]]:

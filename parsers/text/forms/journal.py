@@ -112,28 +112,25 @@ def _with_iso_time(text: str) -> str:
     return f"{iso_time(found[1] + found[2])}{text[found.end() :]}" if found else text
 
 
+def _is_json(head: str) -> bool:
+    return '_TIMESTAMP"' in head and _JSON.search(head) is not None
+
+
 def _is_export(head: str) -> bool:
     return "__CURSOR=" in head and _EXPORT.search(head) is not None
 
 
+def _is_verbose(head: str) -> bool:
+    return " [s=" in head and any(map(_VERBOSE.match, head.split("\n")))
+
+
+def _is_unix(head: str) -> bool:
+    return _UNIX.match(head.partition("\n")[2] or head) is not None
+
+
 JOURNAL_FORMS = (
-    Form(
-        "journal-json",
-        lambda head: '_TIMESTAMP"' in head and _JSON.search(head) is not None,
-        _from_json,
-        of_any_size=True,
-    ),
+    Form("journal-json", _is_json, _from_json, of_any_size=True),
     Form("journal-export", _is_export, _from_export, of_any_size=True),
-    Form(
-        "journal-verbose",
-        lambda head: " [s=" in head and any(map(_VERBOSE.match, head.split("\n"))),
-        _from_verbose,
-        of_any_size=True,
-    ),
-    Form(
-        "journal-short-unix",
-        lambda head: _UNIX.match(head.partition("\n")[2] or head) is not None,
-        changing(_with_iso_time),
-        of_any_size=True,
-    ),
+    Form("journal-verbose", _is_verbose, _from_verbose, of_any_size=True),
+    Form("journal-short-unix", _is_unix, changing(_with_iso_time), of_any_size=True),
 )

@@ -13,7 +13,7 @@ from typing import Any
 
 from ha_report.files.safe_regex import when_used
 from parsers.text.forms.export import Entry, Export, ExportFacts, log_lines
-from parsers.text.forms.form import Form, Lines, NumberedLine, joined
+from parsers.text.forms.form import Form, Lines, NumberedLine, joined, lines_in
 from parsers.text.forms.journal import value_text
 from parsers.text.forms.known_text import is_known
 from parsers.text.forms.log_columns import columns_by_name, is_line, row_entry
@@ -152,18 +152,12 @@ def entries_of_document(lines: Lines, *, only_entries: bool = False) -> Iterator
 
 def _from_recording(lines: Lines) -> Iterator[NumberedLine]:
     """Yield what a terminal showed: each line of the file has a time, "o" and some output."""
-    rest, place = "", 0
-    for number, text in lines:
-        event = (_object(text) or (None, 0))[0] if text.startswith("[") else None
-        if not isinstance(event, list) or event[1:2] != ["o"] or not isinstance(event[-1], str):
-            continue
-        place = place if rest else number
-        *complete, rest = (rest + event[-1]).split("\n")
-        for line in complete:
-            yield place, line
-            place = number
-    if rest:
-        yield place, rest
+    events = ((number, (_object(text) or (None, 0))[0]) for number, text in lines if text.startswith("["))
+    return lines_in(((number, event[-1]) for number, event in events if _is_output(event)), "\n")
+
+
+def _is_output(event: Any) -> bool:
+    return isinstance(event, list) and event[1:2] == ["o"] and isinstance(event[-1], str)
 
 
 JSON_FORMS = (

@@ -1,7 +1,5 @@
 """Finds time, host, program and message among the fields of a log viewer, by their names or by what they contain."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Sequence
 from functools import lru_cache

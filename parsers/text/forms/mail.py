@@ -8,13 +8,14 @@ from binascii import Error, a2b_base64, a2b_uu
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from io import BytesIO
+from itertools import chain, takewhile
 from typing import TYPE_CHECKING
 
 from ha_report.files.compression import DAMAGE, compression_of, decompressed
 from ha_report.files.safe_regex import when_used
 from parsers.recognise import HEAD, foreign_kind, is_binary
 from parsers.text.encodings import encoding_of
-from parsers.text.forms.form import Form, Lines, NumberedLine, joined
+from parsers.text.forms.form import Form, Lines, NumberedLine, joined, lines_in
 
 if TYPE_CHECKING:
     from email.message import Message
@@ -78,13 +79,13 @@ def _attached_text(part: Message) -> list[str]:
     return data.decode(encoding or "utf-8", "replace").replace("\r\n", "\n").split("\n")
 
 
-def _decoded(part: Message, lines: list[NumberedLine]) -> Iterable[NumberedLine]:
+def _decoded(part: Message, lines: Lines) -> Iterable[NumberedLine]:
     encoding = str(part.get("Content-Transfer-Encoding", "")).strip().lower()
     charset = part.get_content_charset() or "utf-8"
     if encoding == "base64":
         return _from_base64(lines, charset)
     if encoding == "quoted-printable":
-        lines = list(_from_quoted_printable(lines, charset))
+        lines = _from_quoted_printable(lines, charset)
     elif charset not in ("utf-8", "us-ascii"):
         lines = [(number, _text(text.encode("utf-8", "surrogateescape"), charset)) for number, text in lines]
     if str(part.get_param("format", "")).lower() == "flowed":
@@ -99,55 +100,41 @@ def _text(data: bytes, charset: str) -> str:
         return data.decode("utf-8", "replace")
 
 
+def _lines_of(pieces: Iterable[tuple[int, bytes]], charset: str) -> Iterator[NumberedLine]:
+    """Yield the lines in decoded pieces, each with the encoded line on which it begins."""
+    return ((place, _text(line.rstrip(b"\r"), charset)) for place, line in lines_in(pieces, b"\n"))
+
+
 def _from_base64(lines: Lines, charset: str) -> Iterator[NumberedLine]:
-    """Yield the decoded lines, each with the line of base64 on which it begins."""
-    rest, place, characters = b"", 0, ""
+    """Yield the decoded lines, and then other text that stands among the encoded ones."""
+    pieces, others, characters = [], [], ""
     for number, text in lines:
         characters += text.strip()
         whole = len(characters) // 4 * 4
         try:
-            data = a2b_base64(characters[:whole])
+            pieces.append((number, a2b_base64(characters[:whole])))
+            characters = characters[whole:]
         except (Error, ValueError):
-            yield number, text  # other text between the encoded lines
+            others.append((number, text))
             characters = ""
-            continue
-        characters = characters[whole:]
-        place = place if rest else number
-        *complete, rest = (rest + data).split(b"\n")
-        for line in complete:
-            yield place, _text(line.rstrip(b"\r"), charset)
-            place = number
-    if rest:
-        yield place, _text(rest, charset)
+    return chain(_lines_of(pieces, charset), others)
 
 
 def _from_quoted_printable(lines: Lines, charset: str) -> Iterator[NumberedLine]:
     """Yield the decoded lines; a line that ends in "=" goes on."""
-    data, place = b"", 0
-    for number, text in lines:
-        place = place if data else number
-        goes_on = text.rstrip().endswith("=")
-        data += quopri.decodestring(text.rstrip("\r\n ").removesuffix("=").encode("utf-8", "surrogateescape"))
-        if not goes_on:
-            yield place, _text(data, charset)
-            data = b""
-    if data:
-        yield place, _text(data, charset)
+    encoded = ((number, text.rstrip("\r\n ").encode("utf-8", "surrogateescape")) for number, text in lines)
+    return _lines_of(((number, quopri.decodestring(line + b"\n")) for number, line in encoded), charset)
 
 
 def _from_flowed(lines: Lines, *, deletes_space: bool) -> Iterator[NumberedLine]:
     """Yield the lines as they were typed: one that ends in a space goes on."""
-    flowing, place = "", 0
-    for number, raw in lines:
-        text = raw.removeprefix(" ")
-        place = place if flowing else number
+
+    def piece(text: str) -> str:
         if text.endswith(" ") and text != "-- ":
-            flowing += text[:-1] if deletes_space else text
-            continue
-        yield place, flowing + text
-        flowing = ""
-    if flowing:
-        yield place, flowing
+            return text[:-1] if deletes_space else text
+        return f"{text}\n"
+
+    return lines_in(((number, piece(text.removeprefix(" "))) for number, text in lines), "\n")
 
 
 def _is_uuencoded(head: str) -> bool:
@@ -157,24 +144,18 @@ def _is_uuencoded(head: str) -> bool:
 
 def _from_uuencoded(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the lines of a file that uuencode wrote, and those around it."""
-    encoded, rest, place = False, b"", 0
+    rest = iter(lines)
+    for number, text in rest:
+        if _UU_BEGIN.fullmatch(text):
+            yield from _lines_of(_uudecoded(takewhile(lambda line: line[1].rstrip() != "end", rest)), "utf-8")
+        else:
+            yield number, text
+
+
+def _uudecoded(lines: Lines) -> Iterator[tuple[int, bytes]]:
     for number, text in lines:
-        if not encoded:
-            encoded = _UU_BEGIN.fullmatch(text) is not None
-            yield from () if encoded else ((number, text),)
-            continue
-        place = place if rest else number
-        if text.rstrip() in ("end", "`", ""):
-            encoded = text.rstrip() != "end"
-            continue
         with suppress(Error):
-            rest += a2b_uu(text.encode("ascii", "replace"))
-        *complete, rest = rest.split(b"\n")
-        for line in complete:
-            yield place, line.decode("utf-8", "replace")
-            place = number
-    if rest:
-        yield place, rest.decode("utf-8", "replace")
+            yield number, a2b_uu(text.encode("ascii", "replace")) if text.strip() else b""
 
 
 def _is_quoted_printable(head: str) -> bool:

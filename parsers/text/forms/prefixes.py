@@ -1,7 +1,5 @@
 """Removes what stands before each line: grep's file names, a terminal's time stamps, the ">" of a mail, an indentation."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from functools import lru_cache

@@ -3,8 +3,9 @@
 import re
 from collections.abc import Iterator
 from functools import lru_cache
+from itertools import dropwhile
 
-from parsers.text.forms.form import Form, Lines, NumberedLine
+from parsers.text.forms.form import Form, Lines, NumberedLine, lines_in
 from parsers.text.forms.known_text import XML_BEGIN, is_known_but_for_xml, xml_begin
 
 _LONG = 4096  # characters of a line; tags of Pacemaker's tools are shorter
@@ -20,9 +21,7 @@ def _is_in_long_lines(head: str) -> bool:
 
 def _with_line_breaks(lines: Lines) -> Iterator[NumberedLine]:
     """Yield each element on its own line: "><" stands only between tags, as values contain &lt; instead."""
-    for number, text in lines:
-        for part in text.replace("><", ">\n<").split("\n"):
-            yield number, part
+    return ((number, part) for number, text in lines for part in text.replace("><", ">\n<").split("\n"))
 
 
 @lru_cache(maxsize=4)
@@ -49,15 +48,8 @@ def _ending_in_a_tag(lines: list[str]) -> Iterator[str]:
 def _with_whole_tags(lines: Lines) -> Iterator[NumberedLine]:
     kept = list(lines)
     width = _width("\n".join(text for _, text in kept) + "\n")
-    whole, place = "", 0
-    for number, text in kept:
-        place = place if whole else number
-        whole += text
-        if len(text) != width or text.endswith(">"):
-            yield place, whole
-            whole = ""
-    if whole:
-        yield place, whole
+    pieces = ((number, text if len(text) == width and text[-1] != ">" else f"{text}\n") for number, text in kept)
+    return lines_in(pieces, "\n")
 
 
 def _is_between_text(head: str) -> bool:
@@ -76,13 +68,7 @@ def _end_of(root: str, text: str) -> str:
 
 
 def _document_alone(lines: Lines) -> Iterator[NumberedLine]:
-    end = ""
-    for number, text in lines:
-        if not end:
-            begin = XML_BEGIN.match(text)
-            if begin is None:
-                continue
-            end = "</"
+    for number, text in dropwhile(lambda line: not XML_BEGIN.match(line[1]), lines):
         yield number, text
         if any(f"</{root}>" in text for root in ("cib", "crm_mon", "pacemaker-result")):
             return

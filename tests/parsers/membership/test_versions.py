@@ -21,9 +21,31 @@ def packages(text):
     return {name: version.version for name, version in read(text).packages.items()}
 
 
-@pytest.mark.parametrize("row", ROWS, ids=lambda row: row.example)
-def test_a_row_reads_its_own_example(row):
-    name, version = row.expect
+# The package and the version in the example of each row, in their order.
+EXPECTED = (
+    ("libknet1", "1.25-1"),
+    ("pacemaker", "2.1.5-1+deb12u1"),
+    ("cluster-glue", "1.0.12+v1.git.1600000000.0a1b2c3d-3.1"),
+    ("cluster-glue", "1.0.12-21+b2"),
+    ("pacemaker", "1.1.23-1.el7_9.1"),
+    ("heartbeat", "3.0.5-1.1.el5"),
+    ("pacemaker", "2.1.5"),
+    ("pacemaker", "1.0.12"),
+    ("pacemaker", "1.0.12"),
+    ("corosync", "1.4.7"),
+    ("heartbeat", "3.0.6"),
+    ("cluster-glue", "1.0.9"),
+    ("cluster-glue", "1.0.12"),
+    ("crmsh", "4.4.1"),
+    ("resource-agents", "3.9.2"),
+    ("drbd", "8.4.11"),
+    ("corosync", "3.1.7"),
+)
+
+
+@pytest.mark.parametrize(("row", "expected"), [*zip(ROWS, EXPECTED, strict=True)], ids=[row.example for row in ROWS])
+def test_a_row_reads_its_own_example(row, expected):
+    name, version = expected
     assert read(row.example).packages == {name: Version(version, Source("file", 1))}
 
 

@@ -1,5 +1,3 @@
-import io
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -43,10 +41,6 @@ def test_what_a_shell_printed_before_is_skipped_and_its_lines_are_counted():
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
 def test_a_byte_order_mark_is_no_obstacle(encoding):
     assert parse(CIB.decode().encode(encoding)).root.get("epoch") == "7"
-
-
-def test_a_stream_is_read_like_bytes():
-    assert parse(io.BytesIO(CIB)) == parse(CIB)
 
 
 def test_find_looks_at_children_and_iter_at_everything_below():
