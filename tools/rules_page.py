@@ -11,6 +11,7 @@ from ha_report.diagnosis.engine import rules
 from ha_report.diagnosis.in_words import in_general, summary
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.model import Symptom
+from ha_report.knowledge.toml_files import rule_texts
 
 PAGE = Path(__file__).resolve().parents[1] / "docs/reference/rules.md"
 HEAD = """# Rules
@@ -39,8 +40,8 @@ def page() -> str:
     parts = [HEAD]
     for rule in sorted(rules(), key=lambda row: row.id):
         more = f"\n\n{more_on(rule)}" if more_on(rule) else ""
-        looks_at = "\n".join(f"- {line}" for line in rule.looks_at)
-        example = rule.example.expandtabs(1).strip()
+        looks_at = "\n".join(f"- {line}" for line in rule_texts()[rule.id]["looks_at"])
+        example = rule_texts()[rule.id]["example"]
         parts.append(
             f"## {rule.id}\n\n{capital(summary(rule))}.{more}\n\nLooks at:\n\n{looks_at}\n\n```text\n{example}\n```\n"
         )

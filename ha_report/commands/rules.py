@@ -30,6 +30,7 @@ from ha_report.knowledge.model import Advice, Step, Symptom
 from ha_report.knowledge.schema import SCHEMA
 from ha_report.knowledge.site import symptom_paths
 from ha_report.knowledge.symptom_file import SymptomFile
+from ha_report.knowledge.toml_files import rule_texts
 
 _PIPED_WIDTH = 100
 _MARKED = when_used(r"'?<([A-Z_0-9]+)>'?")
@@ -156,11 +157,11 @@ def explained(rule: Rule) -> Iterator[str]:
         yield _filled(more_on(rule))
     yield ""
     yield "Looks at:"
-    for subject in rule.looks_at:
+    for subject in rule_texts()[rule.id]["looks_at"]:
         yield _filled(subject, "  - ", "    ")
     yield ""
     yield "Example:"
-    yield f"  {rule.example.expandtabs(1).strip()}"
+    yield "  " + rule_texts()[rule.id]["example"]
 
 
 def agents_of(row: Symptom) -> str:

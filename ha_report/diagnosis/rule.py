@@ -1,8 +1,7 @@
-"""Defines a rule, a function from the incident to findings with its description, and how sure these findings are."""
+"""Defines a rule, a function from the incident to findings, and how sure these findings are."""
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from ha_report.incident.finding import Depth, Finding, Topic
 from ha_report.incident.incident import Incident
@@ -13,18 +12,15 @@ __all__ = ["CONFIDENCES", "OPEN_CAUSE", "Rule", "rank_of", "rule", "with_shown_c
 CONFIDENCES = ("certain", "likely", "possible")
 
 
-@dataclass(frozen=True)
-class Rule:
-    """A rule with everything that belongs to it.
+class Rule(NamedTuple):
+    """A rule, and how the engine treats its findings.
 
-    `docs/reference/rules.md` and `ha-report rules` show these fields and the docstring of `find`.
+    `ha-report rules` shows the docstring of `find`, and the texts in `ha_report/knowledge/data/rules.toml`.
     """
 
     id: str  # stable: it is in report.json
     # Its arguments are the incident, and with `after_others` or `last_resort` the findings of all other rules.
     find: Callable[..., Iterator[Finding]]
-    looks_at: tuple[str, ...]  # the evidence that it needs, and how it differs from similar rules
-    example: str  # real lines
     topic: Topic = Topic.FAULT  # of its claims
     depth: Depth = Depth.CAUSE  # the most that they explain
     repeats: bool = False  # repeated findings on a node or resource are merged into one with a count
@@ -40,9 +36,9 @@ class Rule:
             yield finding._replace(rule=self.id, claim=claim)
 
 
-def rule(name: str, **description: Any) -> Callable[[Callable[..., Iterator[Finding]]], Rule]:
-    """Return the decorator that makes a rule of a function; `description` has the other fields of `Rule`."""
-    return lambda find: Rule(name, find, **description)
+def rule(name: str, **traits: Any) -> Callable[[Callable[..., Iterator[Finding]]], Rule]:
+    """Return the decorator that makes a rule of a function; `traits` are the other fields of `Rule`."""
+    return lambda find: Rule(name, find, **traits)
 
 
 def rank_of(confidence: str) -> int:

@@ -60,3 +60,9 @@ def built_in_rows(name: str) -> dict[str, Table]:
 def shared_candidates() -> dict[str, list[Table]]:
     """Return the lists of candidates that several rows have, by name."""
     return built_in("candidates.toml")
+
+
+@cache
+def rule_texts() -> dict[str, Table]:
+    """Return what each rule looks at, and an example, by the rule's id."""
+    return built_in("rules.toml")

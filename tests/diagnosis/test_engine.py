@@ -33,7 +33,7 @@ def failed():
 def diagnosed_with(monkeypatch, incident, *findings):
     """Return what the engine makes of `findings`, as if rules had made them."""
     rows = {rule.id: rule for rule in rules()}
-    made = [replace(rows[finding.rule], find=lambda *_, finding=finding: iter([finding])) for finding in findings]
+    made = [rows[finding.rule]._replace(find=lambda *_, finding=finding: iter([finding])) for finding in findings]
     monkeypatch.setattr(engine, "rules", lambda: tuple(made))
     return [finding._replace(claim=Claim(), parts=()) for finding in findings_of(incident)]
 

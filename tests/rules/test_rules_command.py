@@ -10,6 +10,7 @@ from click.testing import CliRunner
 from ha_report.commands.rules import rules
 from ha_report.diagnosis.engine import rules as every
 from ha_report.knowledge.base import daemon_symptoms, symptoms
+from ha_report.knowledge.toml_files import rule_texts
 
 SYMPTOMS = [*symptoms(), *daemon_symptoms()]
 DOCS = runpy.run_path(str(Path(__file__).resolve().parents[2] / "tools/rules_page.py"))
@@ -45,8 +46,13 @@ def test_a_symptom_is_explained_with_its_agents_versions_remedy_and_an_example(r
 def test_a_rule_is_explained_with_what_it_looks_at_and_an_example(rule):
     output = ran(rule.id).output
     assert output.startswith(f"{rule.id}\n")
-    assert rule.example.expandtabs(1).strip() in output
-    assert all(" ".join(source.split()[:3]) in output for source in rule.looks_at)
+    assert rule_texts()[rule.id]["example"] in output
+    assert all(" ".join(source.split()[:3]) in output for source in rule_texts()[rule.id]["looks_at"])
+
+
+def test_each_rule_has_its_texts_and_each_text_its_rule():
+    filled = {name: {key for key, text in texts.items() if text} for name, texts in rule_texts().items()}
+    assert filled == {rule.id: {"looks_at", "example"} for rule in every()}
 
 
 def test_a_rule_that_is_none_is_refused():

@@ -53,19 +53,7 @@ def _fixes(faults: list[Fault]) -> tuple[str, ...]:
     return tuple(step for fix in unique.values() for step in fix)
 
 
-@rule(
-    "ipaddr2-no-route",
-    looks_at=(
-        "a failed start of IPaddr2 or IPaddr with rc 1 or 5",
-        (
-            'the agent\'s messages "Unable to find nic or netmask", "Unable to find cidr_netmask", "[findif] failed" (from'
-            ' resource-agents 3.9.4 on), "findif -C] failed", "Cannot use default route w/o netmask", "No interface found" before'
-        ),
-        "the parameters nic and cidr_netmask",
-        "addresses and routes of all nodes, and whether the interface in the segment is down",
-    ),
-    example="Nov 23 02:01:35  IPaddr2(r_ip)[158]:    ERROR: Unable to find nic or netmask.",
-)
+@rule("ipaddr2-no-route")
 def no_route(incident: Incident) -> Iterator[Finding]:
     """Say that an address could not start because no interface of the node is in its network segment.
 
@@ -252,15 +240,7 @@ def _before_it_fails(incident: Incident) -> Iterator[Finding]:
             )
 
 
-@rule(
-    "ipaddr2-nic-missing",
-    looks_at=(
-        "a failed start of IPaddr2 with rc 6 (2 of IPaddr)",
-        'the agent\'s messages "Invalid interface name [NIC]", "Device NIC does not exist", "NIC: unknown interface"',
-        "the parameter nic, and the interfaces of all nodes",
-    ),
-    example='Nov 23 02:01:53  IPaddr2(r_ip)[169]:    ERROR: Invalid interface name [eth1]: Device "eth1" does not exist.',
-)
+@rule("ipaddr2-nic-missing")
 def no_nic(incident: Incident) -> Iterator[Finding]:
     """Say that the parameter nic names an interface that the node does not have.
 

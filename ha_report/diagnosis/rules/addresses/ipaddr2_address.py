@@ -29,11 +29,7 @@ _NOT_ANNOUNCED = when_used(
 )
 
 
-@rule(
-    "ipaddr2-no-static-address",
-    looks_at=("the other addresses on the interface that holds a cluster address",),
-    example="    inet 192.168.200.200/24 brd 192.168.200.255 scope global eth1",
-)
+@rule("ipaddr2-no-static-address")
 def no_static_address(incident: Incident) -> Iterator[Finding]:
     """Say that an address of the cluster is the only one on its interface.
 
@@ -108,14 +104,7 @@ def _only(
     )
 
 
-@rule(
-    "status-disagrees",
-    looks_at=(
-        "the node on which crm_mon shows an address started",
-        "the addresses of that node, collected together with crm_mon, and whether their interface is up",
-    ),
-    example=" p_ip\t(ocf::heartbeat:IPaddr2):\tStarted node01",
-)
+@rule("status-disagrees")
 def status_disagrees(incident: Incident) -> Iterator[Finding]:
     """Say that crm_mon shows an address started on a node that does not have it, or has it on an interface without a link.
 
@@ -238,14 +227,7 @@ def _disagreement(
     )
 
 
-@rule(
-    "ipaddr2-not-announced",
-    looks_at=(
-        'the agent\'s messages "Could not send gratuitous arps", "Could not send ICMPv6 Unsolicited Neighbor Advertisements"',
-        "the parameters nic and ip",
-    ),
-    example="Nov 23 02:01:37  IPaddr2(r_ip)[2240]:    ERROR: Could not send gratuitous arps: rc=1",
-)
+@rule("ipaddr2-not-announced")
 def not_announced(incident: Incident) -> Iterator[Finding]:
     """Say that an address was started but not announced to the network, so that connections can still fail.
 

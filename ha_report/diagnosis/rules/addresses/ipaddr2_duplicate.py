@@ -32,16 +32,7 @@ _SAME_TIME = 120 * SECOND
 _REFERENCE = "IPaddr2: an address that is up already is taken for its own, and ip_stop removes it whoever set it"
 
 
-@rule(
-    "ipaddr2-duplicate-address",
-    looks_at=(
-        "resources with the same address, and the stop of one that removed it from the other",
-        'the agent\'s messages "IPv4 address collision", "IPv6 address collision" (run_arping, DAD)',
-        "addresses of all nodes that were collected within two minutes",
-        "that no partition of the cluster explains it",
-    ),
-    example="IPaddr2(r_ip)[169]:    ERROR: IPv4 address collision 192.168.200.50 [DAD]",
-)
+@rule("ipaddr2-duplicate-address")
 def duplicate_address(incident: Incident) -> Iterator[Finding]:
     """Say that an address is up on two nodes, that another host has it, or that two resources share it.
 

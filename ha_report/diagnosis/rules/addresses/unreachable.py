@@ -18,14 +18,7 @@ _SINGLE_HOST = {4: 32, 6: 128}  # the prefix of an address that is routed to the
 _USUAL_INTERVAL_S = 1.0  # of ping, if it is not known
 
 
-@rule(
-    "ping-outage",
-    looks_at=(
-        "the output of ping: missing sequence numbers, and late answers",
-        "the interval between two pings",
-    ),
-    example="64 bytes from 192.168.200.200: icmp_seq=17 ttl=64 time=0.163 ms",
-)
+@rule("ping-outage")
 def ping_outage(incident: Incident) -> Iterator[Finding]:
     """Say how long pings went unanswered, judging by the missing sequence numbers.
 
@@ -96,14 +89,7 @@ def _lines(incident: Incident, ping: Ping) -> tuple[Evidence, ...]:
     return quotes(incident, [*sources, *(reply.source for reply in ping.late), ping.source])
 
 
-@rule(
-    "address-outside-network",
-    looks_at=(
-        "cluster addresses that are up, and the other addresses on the same interface",
-        "whether a missing, added or changed digit would put the address into their network",
-    ),
-    example="    inet 192.168.20.50/24 scope global eth1",
-)
+@rule("address-outside-network")
 def address_outside_network(incident: Incident) -> Iterator[Finding]:
     """Say that a cluster address is up on an interface whose other addresses are in another network.
 

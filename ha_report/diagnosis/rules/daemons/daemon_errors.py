@@ -38,15 +38,7 @@ _TIMEOUT = re.compile(r"^Timeout \(watchdog\) *: *(\d{1,6})\s*$")
 _REACH = 400  # lines from the beginning of a file in which the output of sbd is looked for
 
 
-@rule(
-    "daemon-error",
-    topic=Topic.MESSAGE,
-    looks_at=(
-        "messages of corosync, Pacemaker's daemons, sbd, the quorum device, booth and Heartbeat that name the reason",
-        "whether the cluster started again on that node afterwards",
-    ),
-    example="Nov 23 02:05:03 node01 corosync[840]:   [MAIN  ] parse error in config: No interfaces defined",
-)
+@rule("daemon-error", topic=Topic.MESSAGE)
 def daemon_error(incident: Incident) -> Iterator[Finding]:
     """Say that a cluster daemon failed to start, exited or has a fault, why, and what is down as a result.
 

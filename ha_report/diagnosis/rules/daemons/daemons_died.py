@@ -44,18 +44,7 @@ _COMMAND = when_used(
 _SOON = 30 * SECOND  # a daemon logs the signal at once, and may log its last line later
 
 
-@rule(
-    "daemon-died",
-    until_node_returns=True,
-    looks_at=(
-        "a daemon that was terminated by a signal, other than those for a normal stop",
-        "whether it was started again",
-        "that no partition of the cluster had just ended",
-    ),
-    example="Nov 23 02:09:40 node01 pacemakerd          [905] (pcmk_child_exit) \twarning: pacemaker-controld[912] terminated"
-    " with signal 9 (core=0)",
-    repeats=True,
-)
+@rule("daemon-died", until_node_returns=True, repeats=True)
 def daemon_died(incident: Incident) -> Iterator[Finding]:
     """Say that a cluster daemon crashed or was killed, and which failures and lost nodes followed from it.
 
@@ -205,15 +194,7 @@ def _lost(departure: Departure) -> Phrase:
     )
 
 
-@rule(
-    "daemon-killed-by-agent",
-    looks_at=(
-        "processes to which the agent Filesystem sent a signal",
-        "whether they are daemons of the cluster, by the command in the line or by the process ID in what they logged",
-    ),
-    example="Nov 23 02:01:20 node02 Filesystem(r_home)[812]: INFO: sending signal TERM to: root      2107     1  0 Nov22 ?  00:00:12"
-    " /usr/sbin/pacemakerd",
-)
+@rule("daemon-killed-by-agent")
 def killed_by_agent(incident: Incident) -> Iterator[Finding]:
     """Say that an agent sent a signal to daemons of the cluster, which terminated the cluster software on its node."""
     signals = [event for event in distinct_events(events_of(incident, "process-signalled")) if event.resource]

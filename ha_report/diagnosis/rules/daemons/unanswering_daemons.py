@@ -25,14 +25,7 @@ _ITEMS = {
 }
 
 
-@rule(
-    "daemon-unanswering",
-    looks_at=(
-        "commands that timed out while the bundle was being collected",
-        "the state of the daemons in a list of processes",
-    ),
-    example='"name": "crm_mon.txt", "status": "timed-out"',
-)
+@rule("daemon-unanswering")
 def daemon_unanswering(incident: Incident) -> Iterator[Finding]:
     """Say that a cluster daemon is frozen, or did not respond on a node while the logs were being collected."""
     frozen = list(_frozen_daemons(incident))

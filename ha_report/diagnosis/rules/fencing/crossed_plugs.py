@@ -30,15 +30,7 @@ class _Hit(NamedTuple):
     victim: Departure
 
 
-@rule(
-    "wrong-node-fenced",
-    topic=Topic.FENCING,
-    looks_at=(
-        "an entry of pcmk_host_map whose plug is the name or the plug of another node",
-        "that this other node left without a shutdown within half a minute of a successful fencing",
-    ),
-    example='params pcmk_host_map="node01:node02;node02:node01"',
-)
+@rule("wrong-node-fenced", topic=Topic.FENCING)
 def wrong_node_fenced(incident: Incident) -> Iterator[Finding]:
     """Say that a fence device fenced a healthy node because pcmk_host_map maps the target to that node's plug."""
     for device in fence_devices(incident):

@@ -36,17 +36,7 @@ _MARGIN_S, _START_TIMEOUT_S = 10, 90  # the second is systemd's default
 _RESET = 30 * SECOND  # a machine can boot this long before the first result of its fencing
 
 
-@rule(
-    "fenced-alive",
-    until_node_returns=True,
-    looks_at=(
-        "the controller's message that its own node was fenced",
-        "the fencing in the logs of the other nodes",
-        "whether the node's own log continues during the fencing",
-    ),
-    example="Nov 23 02:53:09 node02 pacemaker-controld[1323]:  crit: We were allegedly just fenced by node01 for node01!",
-    repeats=True,
-)
+@rule("fenced-alive", until_node_returns=True, repeats=True)
 def fenced_alive(incident: Incident) -> Iterator[Finding]:
     """Say that a node was notified of its own fencing while it was running, and that its cluster has been stopped since.
 

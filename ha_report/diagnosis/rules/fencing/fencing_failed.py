@@ -76,21 +76,7 @@ class _Attempt(NamedTuple):
         )
 
 
-@rule(
-    "fencing-failed",
-    topic=Topic.FENCING,
-    until_node_returns=True,
-    looks_at=(
-        "failed results of fencing, and whether a later attempt worked",
-        "which device was used, its result, and the output of its agent",
-        "failed starts and monitors of fence devices, also from before the node was lost",
-        "a fence agent's own lines, if nothing else was pasted",
-        "whether the node was lost before, or an administrator requested the fencing",
-    ),
-    example="Nov 23 02:07:18.379 node01 pacemaker-fenced    [90] (log_op_output) \tinfo: fence_halab_reboot_1of2[266] error"
-    " output [ Failed: Unable to connect/login to fencing device ]",
-    repeats=True,
-)
+@rule("fencing-failed", topic=Topic.FENCING, until_node_returns=True, repeats=True)
 def fencing_failed(incident: Incident) -> Iterator[Finding]:
     """Say that a node could not be fenced, or a fence device does not work, and why.
 

@@ -78,17 +78,7 @@ class UnusableDevice(NamedTuple):
     remedy: tuple[str, ...]  # none: it is rightly for another node
 
 
-@rule(
-    "fencing-unconfigured",
-    looks_at=(
-        "stonith-enabled (fencing-enabled from 3.0.2 on), and the configured fence devices",
-        "nodes that are UNCLEAN, or for whose fencing no device was found",
-        "devices that are disabled, or whose pcmk_host_list or pcmk_host_map lacks the node",
-        "nodes that were lost meanwhile, or a cluster in which no resource is started",
-        "failures of the lock manager (DLM), which needs fencing",
-    ),
-    example='        <nvpair id="cib-bootstrap-options-stonith-enabled" name="stonith-enabled" value="false"/>',
-)
+@rule("fencing-unconfigured")
 def fencing_unconfigured(incident: Incident) -> Iterator[Finding]:
     """Say that a node cannot be fenced because no fence device is configured for it, and which resources wait for that.
 

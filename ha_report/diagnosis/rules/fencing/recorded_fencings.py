@@ -21,16 +21,7 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 
-@rule(
-    "sbd-slot-not-clear",
-    looks_at=(
-        "the slots that `sbd list` shows, and the last message in each",
-        "that the node is not online",
-        "SBD_STARTMODE in the settings of sbd",
-    ),
-    example="1\tnode02\treset\tnode01",
-    until_node_returns=True,
-)
+@rule("sbd-slot-not-clear", until_node_returns=True)
 def slot_not_clear(incident: Incident) -> Iterator[Finding]:
     """Say that a node's slot on the sbd disk still holds the message that fenced it.
 
@@ -90,14 +81,7 @@ def _remedy(incident: Incident, node: str, sender: str | None, *, refuses: bool 
     yield from fence_devices.CLEAR_SBD_SLOT.for_each_disk({"target": node, "devices": disks.value if disks else ""})
 
 
-@rule(
-    "fenced-without-log",
-    looks_at=(
-        "a successful fencing in the history of a status, between the first and the last time in the files",
-        "that no log of the cluster covers that time; with one, the finding is node-lost",
-    ),
-    example="* reboot of node02 successful: delegate=node01, client=pacemaker-controld.96, origin=node01",
-)
+@rule("fenced-without-log")
 def fenced_without_log(incident: Incident) -> Iterator[Finding]:
     """Say that a node that is back up was fenced in the period that the files cover, and no log shows why.
 

@@ -61,26 +61,7 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 
-@rule(
-    "start-refused",
-    topic=Topic.HELD_BACK,
-    looks_at=(
-        "nodes in standby or maintenance, and maintenance-mode and stop-all-resources of the cluster",
-        "resources that are missing from a configuration whose version has gone back",
-        "stopped resources without a failure: target-role and is-managed, also of their groups and clones",
-        "location constraints with -INFINITY and fail counts at the migration threshold, on every node",
-        "constraints that an earlier move or ban left behind: cli-ban, cli-prefer",
-        "constraints with which DRBD forbids a promotion: drbd-fence-by-handler",
-        "stopped resources on which it depends by an order or colocation constraint",
-        "node attributes in location rules, such as those of lost ping targets",
-        "a partition without quorum; a cluster that waits for all members after a start, or is stopped on all nodes",
-        "ticket constraints; clones without a promoted instance; nodes with red health",
-        "without a CIB: red health attributes, a locked resource, a revoked ticket, an opt-in cluster without locations",
-        "the newest CIB, evaluated as the scheduler does: capacity, symmetric-cluster, shutdown-lock, loops of orders",
-        "if none of these is found, the scheduler's message that a stopped resource cannot run anywhere",
-    ),
-    example="Node node02 (c260b6a9-d4fd-46d9-8aaf-5a6a073ddcdc): standby",
-)
+@rule("start-refused", topic=Topic.HELD_BACK)
 def start_refused(incident: Incident) -> Iterator[Finding]:
     """Say that resources do not run although nothing failed, and why: standby, maintenance, target-role, a ban, no quorum, a ticket.
 

@@ -42,15 +42,7 @@ _QUOTED = 4
 _LEFTOVER = when_used(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `crm_resource --move` and `--ban` give
 
 
-@rule(
-    "lone-report",
-    looks_at=(
-        "messages of the cluster, the kernel and systemd that report a problem by themselves",
-        "later starts, promotions and transitions, nodes that came back, and a later status in which nothing is down",
-    ),
-    example="Nov 23 02:01:35 node01 pacemaker-controld[95]:  warning: Too many failures (10) to fence node02, giving up",
-    after_others=True,
-)
+@rule("lone-report", after_others=True)
 def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Say what the most serious message in a log means, if no other rule concludes anything and no recovery follows it."""
     if not is_unanswered(incident, findings):

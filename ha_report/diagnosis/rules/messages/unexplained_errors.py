@@ -57,15 +57,7 @@ class _Complaint(NamedTuple):
     times: int
 
 
-@rule(
-    "unexplained-errors",
-    looks_at=(
-        "lines of level error or worse from cluster daemons and agents",
-        "whether another finding quotes the line, or healthy clusters have it, too",
-    ),
-    example="Nov 23 02:01:35 node01 pacemaker-based[123]:  error: Could not write the configuration: No space left on device",
-    after_others=True,
-)
+@rule("unexplained-errors", after_others=True)
 def unexplained_errors(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Quote the errors of cluster daemons and agents that no other finding explains, the clearest first.
 

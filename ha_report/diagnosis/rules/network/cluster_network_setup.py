@@ -23,15 +23,7 @@ _PORT = 5405
 _DEFAULTS = {"mcastport": str(_PORT), "knet_transport": "udp"}  # the others depend on the version
 
 
-@rule(
-    "cluster-network-setup",
-    looks_at=(
-        "transport, port, encryption and node list in corosync.conf of each node",
-        "whether each node has the addresses that corosync.conf gives it, on an interface that is up",
-        "rules of nftables and iptables that drop corosync's port or the address of a node",
-    ),
-    example="udp dport 5405 drop",
-)
+@rule("cluster-network-setup")
 def cluster_network_setup(incident: Incident) -> Iterator[Finding]:
     """Say why nodes cannot reach each other: corosync.conf differs, a node lacks its address, or a firewall blocks it.
 

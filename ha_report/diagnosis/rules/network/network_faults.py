@@ -38,20 +38,7 @@ from ha_report.translation import Phrase
 _NEAR = 20 * SECOND
 
 
-@rule(
-    "network-link-lost",
-    topic=Topic.NETWORK,
-    looks_at=(
-        "a node that was cut off: it and the others reported each other lost, and it lost quorum or was fenced",
-        "links of corosync or Heartbeat that went down",
-        "a ping attribute that fell to 0",
-        "an interface that ethmonitor reports as failed",
-        "pauses of a process or a virtual machine",
-    ),
-    example="Nov 23 02:09:06.623 node03 pacemaker-controld  [95] (quorum_notification_cb) \twarning: Quorum lost |"
-    " membership=13 members=1",
-    repeats=True,
-)
+@rule("network-link-lost", topic=Topic.NETWORK, repeats=True)
 def network_link_lost(incident: Incident) -> Iterator[Finding]:
     """Say that a node was cut off, lost a link or its ping target, or was frozen for some time.
 

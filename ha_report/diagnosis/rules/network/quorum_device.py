@@ -14,11 +14,7 @@ from ha_report.incident.incident import Incident
 from ha_report.translation import Phrase
 
 
-@rule(
-    "quorum-device-silent",
-    looks_at=("the row of the quorum device in the output of corosync-quorumtool",),
-    example="         0          0            Qdevice (votes 1)",
-)
+@rule("quorum-device-silent")
 def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
     """Say that the configured quorum device gives no vote: the nodes do not reach its server, or it votes for others."""
     outputs = [file.facts for file in incident.facts if isinstance(file.facts, StackFacts)]

@@ -60,20 +60,7 @@ _NETWORK_OR_KEYS = Phrase(
 )
 
 
-@rule(
-    "split-brain",
-    topic=Topic.SPLIT,
-    looks_at=(
-        "nodes that reported each other lost at the same time, while both kept logging",
-        '"Another DC detected", "returning after partition"',
-        'resources that ran on both sides at once; "active on 2 nodes" after the partition',
-        "outputs of crm_mon on two nodes that show each other offline at the same time; packets that corosync refused",
-        "stonith-enabled and no-quorum-policy",
-    ),
-    example="Nov 23 02:04:40.047 node01 pacemaker-controld  [95] (crmd_ha_msg_filter) \twarning: Another DC detected: node02"
-    " (op=noop)",
-    repeats=True,
-)
+@rule("split-brain", topic=Topic.SPLIT, repeats=True)
 def split_brain(incident: Incident) -> Iterator[Finding]:
     """Say that parts of the cluster ran separately, each with its own DC, and which resources ran on both, and for how long."""
     for partition in partitions(incident):

@@ -128,15 +128,7 @@ def _pairs(incident: Incident) -> Iterator[tuple[Event, Event]]:
             )
 
 
-@rule(
-    "clock-skew",
-    looks_at=(
-        "each node's clock, as ha-report compared it while it collected the bundle",
-        "operations that a DC requested from another node, and that node's own line on starting them",
-    ),
-    example="Nov 23 02:01:35.499 node01 pacemaker-controld  [95] (execute_rsc_action) \tnotice: Initiating start operation"
-    " r_ip_start_0 on node02 | action 3",
-)
+@rule("clock-skew")
 def clock_skew(incident: Incident) -> Iterator[Finding]:
     """Say that the clocks of two nodes differ, so that times in their logs cannot be compared.
 

@@ -21,11 +21,7 @@ _WRITTEN_BY_CLUSTER = (
 )  # fmt: skip
 
 
-@rule(
-    "disk-full",
-    looks_at=("the output of df in a bundle", '"No space left on device" in the logs of that node'),
-    example="/dev/sda3        20G   20G     0 100% /var",
-)
+@rule("disk-full")
 def disk_full(incident: Incident) -> Iterator[Finding]:
     """Say that a file system to which the cluster writes is full, if no daemon reports it."""
     reported = {

@@ -44,17 +44,7 @@ class Frame(NamedTuple):
     line: Evidence
 
 
-@rule(
-    "node-hung",
-    looks_at=(
-        "operations of several resources that timed out on a node within two minutes",
-        (
-            "agents that could not be killed; processes or processors that the kernel reports as stuck; disk errors,"
-            " an unresponsive NFS server, a lack of memory"
-        ),
-    ),
-    example="Jul 09 11:45:15 node01 lrmd[2089]:     crit: r_db_monitor_60000 process (PID 2254) will not die!",
-)
+@rule("node-hung")
 def node_hung(incident: Incident) -> Iterator[Finding]:
     """Say that a whole node is hung: several resources timed out there together, and the machine itself reports trouble.
 
@@ -176,11 +166,7 @@ def _frame(lines: Iterable[Evidence]) -> Frame | None:
     return next((Frame(match["function"], match["module"], line) for line, match in found if match), None)
 
 
-@rule(
-    "kernel-bug",
-    looks_at=("the kernel's report of a bug of its own (BUG, Oops), with the module and the process in it",),
-    example="Jul 15 08:35:03 node02 kernel: [62041.157204] invalid opcode: 0000 [#1] SMP",
-)
+@rule("kernel-bug")
 def kernel_bug(incident: Incident) -> Iterator[Finding]:
     """Say that the kernel of a node hit a bug, and in which module and process.
 

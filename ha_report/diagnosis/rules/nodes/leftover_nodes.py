@@ -17,14 +17,7 @@ from ha_report.incident.status_lines import lines_marking
 from ha_report.translation import Phrase
 
 
-@rule(
-    "node-listed-twice",
-    looks_at=(
-        "a status that lists a name as online and as offline",
-        "crm_node -l with a member and a lost node of the same name",
-    ),
-    example="Node node01 (169082895): UNCLEAN (offline)",
-)
+@rule("node-listed-twice")
 def node_listed_twice(incident: Incident) -> Iterator[Finding]:
     """Say that a node is listed twice: it is a member, and an old entry with another id is left over."""
     for node in leftover_nodes(incident):
@@ -55,16 +48,7 @@ def node_listed_twice(incident: Incident) -> Iterator[Finding]:
         )
 
 
-@rule(
-    "node-left-over",
-    topic=Topic.RISK,
-    depth=Depth.ADVICE,
-    looks_at=(
-        "a node that a status lists as offline",
-        "the names, addresses and ids in the node list of corosync.conf",
-    ),
-    example="OFFLINE: [ node1 ]",
-)
+@rule("node-left-over", topic=Topic.RISK, depth=Depth.ADVICE)
 def node_left_over(incident: Incident) -> Iterator[Finding]:
     """Say that the cluster lists a node that corosync.conf does not have, so that it stays offline forever."""
     ids = {name: number for snapshot in incident.snapshots for name, number in snapshot.node_ids.items()}

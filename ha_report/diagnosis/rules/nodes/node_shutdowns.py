@@ -25,17 +25,7 @@ from ha_report.translation import Phrase
 _SOON = 120 * SECOND
 
 
-@rule(
-    "node-shutdown",
-    until_node_returns=True,
-    looks_at=(
-        'a request for a shutdown: the attribute shutdown, a shutdown request, "Shutting down Pacemaker"',
-        "the node's own log, which reports the stop",
-        "that Heartbeat reports a node dead after a shutdown, too",
-    ),
-    example="Nov 23 02:05:03.567 node02 pacemakerd          [85] (pcmk_shutdown_worker) \tnotice: Shutting down Pacemaker",
-    repeats=True,
-)
+@rule("node-shutdown", until_node_returns=True, repeats=True)
 def node_shutdown(incident: Incident) -> Iterator[Finding]:
     """Say that the cluster was shut down cleanly on a node, or that corosync was stopped while Pacemaker ran."""
     unclean = stops_under_pacemaker(incident)

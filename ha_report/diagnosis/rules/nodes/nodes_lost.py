@@ -54,21 +54,7 @@ _SOON = 120 * SECOND
 _CLOCKS = 2 * SECOND  # difference between the clocks of nodes, and because of whole seconds
 
 
-@rule(
-    "node-lost",
-    topic=Topic.LOST_NODE,
-    until_node_returns=True,
-    looks_at=(
-        "a node that the others report lost or dead, without a request for a shutdown before",
-        '"Failed to receive the leave message" of corosync, 2.3.5 and later',
-        "the node's own log, which just ends; if it continues, the node was cut off (network-link-lost, split-brain)",
-        "the cluster's lost connection to a Pacemaker Remote node",
-        "whether the node was fenced before or after that",
-        "a status output that shows a node as offline, UNCLEAN or pending",
-    ),
-    example="Nov 23 02:04:10 [66] node01 corosync notice  [TOTEM ] Failed to receive the leave message. failed: 2",
-    repeats=True,
-)
+@rule("node-lost", topic=Topic.LOST_NODE, until_node_returns=True, repeats=True)
 def node_lost(incident: Incident) -> Iterator[Finding]:
     """Say that a node was lost without a shutdown: it crashed, froze, lost power or its network.
 

@@ -34,18 +34,7 @@ from ha_report.translation import Phrase
 _SWITCHED_OFF = when_used(r"(?:Created symlink|Removed) .*/(?:pacemaker|corosync)\.service\W*(?:/dev/null\W*)?$")
 
 
-@rule(
-    "node-rebooted",
-    topic=Topic.LOST_NODE,
-    until_node_returns=True,
-    looks_at=(
-        "boots: the kernel's first line, or the list of boots",
-        "the last lines before each: a shutdown and who asked for it, or what sbd had lost",
-        "what kdump or pstore saved of a panic",
-    ),
-    example="Nov 23 02:05:03 node02 sbd[2107]:    emerg: do_exit: Rebooting system: reboot",
-    repeats=True,
-)
+@rule("node-rebooted", topic=Topic.LOST_NODE, until_node_returns=True, repeats=True)
 def node_rebooted(incident: Incident) -> Iterator[Finding]:
     """Say how a machine went down before a boot, where the finding on its loss or shutdown does not.
 
@@ -105,15 +94,7 @@ def _went_down(incident: Incident, end: BootEnd, severity: str) -> Finding:
     )
 
 
-@rule(
-    "node-outside",
-    until_node_returns=True,
-    looks_at=(
-        "a boot after which Pacemaker logged nothing, on a node that is no member at the end",
-        "whether pacemaker.service and corosync.service are enabled",
-    ),
-    example="pacemaker.service                          disabled        enabled",
-)
+@rule("node-outside", until_node_returns=True)
 def node_outside(incident: Incident) -> Iterator[Finding]:
     """Say that a machine is up, and Pacemaker has not started there since it booted, and why."""
     for node in cluster_nodes(incident):

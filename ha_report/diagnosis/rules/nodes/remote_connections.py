@@ -18,11 +18,7 @@ from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
 
 
-@rule(
-    "remote-connection-failed",
-    looks_at=("a failed operation of the agent ocf:pacemaker:remote, or of a resource that has the name of a node",),
-    example="  * guest01_monitor_30000 on node01 'error' (1): call=7, status='Error', exitreason='Lost connection to remote executor'",
-)
+@rule("remote-connection-failed")
 def remote_connection_failed(incident: Incident) -> Iterator[Finding]:
     """Say that the cluster cannot connect to a remote or guest node, or lost the connection, and what failed with it."""
     lost = {departure.node for departure in departures(incident)}

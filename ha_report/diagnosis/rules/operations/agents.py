@@ -69,14 +69,7 @@ _PARAMETERS = (
 )
 
 
-@rule(
-    "agent-missing",
-    looks_at=(
-        "an operation that returned 5 (not installed), or 4 because the executor could not run the agent",
-        "the program that the agent reports missing",
-    ),
-    example="Nov 23 02:08:23  apache(r_web)[213]:    ERROR: apache httpd program not found",
-)
+@rule("agent-missing")
 def agent_missing(incident: Incident) -> Iterator[Finding]:
     """Say that a program, or the agent itself, is not installed on the node.
 
@@ -263,14 +256,7 @@ def _provide(first: Failure, nodes: str) -> Iterator[str]:
         )
 
 
-@rule(
-    "agent-misconfigured",
-    looks_at=(
-        "an operation that returned 2 (invalid parameter) or 6 (not configured)",
-        "the parameter that the agent names, or that is clearly wrong, and its value",
-    ),
-    example="Nov 23 02:08:06  IPaddr2(r_ip)[200]:    ERROR: IP address [192.168.300.50] not valid.",
-)
+@rule("agent-misconfigured")
 def agent_misconfigured(incident: Incident) -> Iterator[Finding]:
     """Say that a parameter is invalid or missing.
 

@@ -59,33 +59,14 @@ def _of(*operations: str) -> Callable[[Failure], bool]:
     )
 
 
-@rule(
-    "promote-failed",
-    looks_at=(
-        "a promote with a return code other than 0; repeated attempts count as one failure",
-        "the agent's exit reason",
-    ),
-    example="Nov 23 02:05:41.819 node01 pacemaker-controld  [95] (log_executor_event) \tnotice: Result of promote operation for"
-    " p_state on node01: error (database is not consistent)",
-    general=True,
-)
+@rule("promote-failed", general=True)
 def promote_failed(incident: Incident) -> Iterator[Finding]:
     """Say that an instance could not be promoted, with the agent's reason and the number of attempts."""
     for group in related_failures(incident, _of("promote")):
         yield from _findings(incident, group)
 
 
-@rule(
-    "demote-failed",
-    looks_at=(
-        "a demote with a return code other than 0",
-        "the agent's exit reason",
-        "a stop of the same instance that failed within the next minute",
-    ),
-    example="Nov 23 02:05:59.683 node01 pacemaker-controld  [95] (log_executor_event) \tnotice: Result of demote operation for"
-    " p_state on node01: error (still serving clients)",
-    general=True,
-)
+@rule("demote-failed", general=True)
 def demote_failed(incident: Incident) -> Iterator[Finding]:
     """Say that an instance could not be demoted; a stop that fails right after is a consequence.
 
@@ -115,29 +96,14 @@ def _followed(incident: Incident, reported: list[Failure]) -> list[Failure]:
     ]
 
 
-@rule(
-    "migrate-failed",
-    looks_at=("a migrate_to or migrate_from with a return code other than 0", "the agent's exit reason"),
-    example="Nov 23 02:53:06.867 node01 pacemaker-controld  [95] (log_executor_event) \tnotice: Result of migrate_to operation"
-    " for r_vm on node01: Error occurred (cannot connect to destination host)",
-    general=True,
-)
+@rule("migrate-failed", general=True)
 def migrate_failed(incident: Incident) -> Iterator[Finding]:
     """Say that a live migration failed; the cluster then stops the resource on both nodes and starts it again."""
     for group in related_failures(incident, _of("migrate_to", "migrate_from")):
         yield from _findings(incident, group)
 
 
-@rule(
-    "start-failed",
-    looks_at=(
-        "a failed start that no rule for its agent explains",
-        "the agent's exit reason, or its lines of level error",
-    ),
-    example="Nov 23 02:54:48.591 node02 pacemaker-controld  [95] (log_executor_event) \tnotice: Result of start operation for"
-    " r_cl on node02: Error occurred (license server refused)",
-    general=True,
-)
+@rule("start-failed", general=True)
 def start_failed(incident: Incident) -> Iterator[Finding]:
     """Say that a start failed, with the reason that the agent or the service logged.
 
@@ -148,16 +114,7 @@ def start_failed(incident: Incident) -> Iterator[Finding]:
             yield from _findings(incident, group)
 
 
-@rule(
-    "monitor-failed",
-    looks_at=(
-        "a recurring monitor or a probe with an unexpected return code other than 7",
-        "the agent's exit reason",
-        "failures that somebody reports with crm_resource --fail (asyncmon)",
-    ),
-    example="pgsql_monitor_10000 on db1 'unknown error' (1): call=40, status=complete, exitreason='Failed to show my xlog location.'",
-    general=True,
-)
+@rule("monitor-failed", general=True)
 def monitor_failed(incident: Incident) -> Iterator[Finding]:
     """Say that a monitor found a problem other than a stopped service."""
     for group in related_failures(incident, _of("monitor", "asyncmon")):
@@ -214,17 +171,7 @@ def _by_hand(incident: Incident, failures: list[Failure]) -> Finding:
     )
 
 
-@rule(
-    "stop-failed",
-    looks_at=(
-        "a stop with a return code other than 0",
-        "the agent's messages and output",
-        "whether the node was then fenced, or the resource is shown as blocked or unmanaged",
-    ),
-    example="Nov 23 02:02:59.927 node02 pacemaker-execd     [92] (log_op_output) \tinfo: r_app_stop_0[139] error output [ badapp: cannot"
-    " stop, session still open ]",
-    general=True,
-)
+@rule("stop-failed", general=True)
 def stop_failed(incident: Incident) -> Iterator[Finding]:
     """Say that a stop failed, why, and whether the resource is blocked or its node was fenced.
 
@@ -234,12 +181,7 @@ def stop_failed(incident: Incident) -> Iterator[Finding]:
         yield from _findings(incident, group)
 
 
-@rule(
-    "unexplained",
-    looks_at=("every failed operation that no other rule explains",),
-    example="res_IPaddr2_web_start_0 (node=node01, call=14, rc=1, status=complete): unknown error",
-    last_resort=True,
-)
+@rule("unexplained", last_resort=True)
 def unexplained(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Say that an operation failed and its cause is not known.
 

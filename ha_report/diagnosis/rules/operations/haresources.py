@@ -49,14 +49,7 @@ class _Reason(NamedTuple):
     confidence: str = "certain"
 
 
-@rule(
-    "haresources-failed",
-    looks_at=(
-        "resource scripts of Heartbeat that returned an error or are missing",
-        "the errors of their agents just before",
-    ),
-    example="ResourceManager(default)[57922]:\t2018/02/28_03:12:44 ERROR: Return code 5 from /etc/ha.d/resource.d/Filesystem",
-)
+@rule("haresources-failed")
 def haresources_failed(incident: Incident) -> Iterator[Finding]:
     """Say that a resource of Heartbeat could not be started or stopped, with the reason that its script reports."""
     for failed in failed_scripts(incident):

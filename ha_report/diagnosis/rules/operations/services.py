@@ -52,16 +52,7 @@ _OF_PROCESS = when_used(r"(?i)\bpid|\bprocess|\bdaemon|\bservice")
 _REPLICATION_SERVER = when_used(r"ERS(?:_|-)?\d\d(?!\d)|(?:^|[_-])ERS(?:[_-]|$)")
 
 
-@rule(
-    "address-removed-outside",
-    looks_at=(
-        "a recurring monitor of an address that returned 7 (not running)",
-        "that the cluster started it there and did not stop it before",
-        "lines of the kernel, NetworkManager, DHCP or the network service in the same half minute",
-    ),
-    example="Nov 23 02:02:17.047 node01 pacemaker-controld  [94] (log_executor_event) \tnotice: Result of monitor operation"
-    " for r_ip on node01: not running | CIB update 25, graph action unconfirmed; call=11 key=r_ip_monitor_5000 rc=7",
-)
+@rule("address-removed-outside")
 def address_removed(incident: Incident) -> Iterator[Finding]:
     """Say that an administrator or a program outside the cluster removed an address.
 
@@ -72,15 +63,7 @@ def address_removed(incident: Incident) -> Iterator[Finding]:
             yield finding_from(incident, failures, _address(incident, failures))
 
 
-@rule(
-    "service-died",
-    looks_at=(
-        "a recurring monitor that returned 7 (not running), of anything but an address",
-        "that the cluster started it there and did not stop it before",
-        "lines of the OOM killer, of systemd, or of a crash in the same half minute",
-    ),
-    example="Nov 23 02:01:35 node01 crmd[912]:  notice: Result of monitor operation for r_db on node01: 7 (not running)",
-)
+@rule("service-died")
 def service_died(incident: Incident) -> Iterator[Finding]:
     """Say that a service that the cluster had started is no longer running: it was killed, crashed, or stopped by hand."""
     for failures in related_failures(incident, lambda failure: is_gone(failure) and not _is_address(incident, failure)):

@@ -47,15 +47,7 @@ class ShortRun(NamedTuple):
         return max(round((self.end_us - (self.start.time_us or 0)) / SECOND), 1)
 
 
-@rule(
-    "ends-after-start",
-    looks_at=(
-        "successful starts after which a recurring monitor found the service stopped within two minutes, at least twice",
-        "that no known message of the agent explains it",
-    ),
-    example="Nov 23 02:02:17.047 node01 pacemaker-controld  [94] (log_executor_event) \tnotice: Result of monitor operation"
-    " for r_app on node01: not running | CIB update 25, graph action unconfirmed; call=11 key=r_app_monitor_5000 rc=7",
-)
+@rule("ends-after-start")
 def ends_after_start(incident: Incident) -> Iterator[Finding]:
     """Say that a service exits within two minutes of each start.
 

@@ -27,12 +27,7 @@ _LINES_OF_START = 400
 _USUAL_START = 20 * SECOND  # Pacemaker's default timeout of an operation
 
 
-@rule(
-    "start-pending",
-    depth=Depth.STATE,
-    looks_at=("resources that the last status shows as Starting", "that the start began at least 20 s before it"),
-    example="  * db\t(ocf:heartbeat:pgsql):\t Starting node01",
-)
+@rule("start-pending", depth=Depth.STATE)
 def start_pending(incident: Incident) -> Iterator[Finding]:
     """Say that a start has been running for some time, and had not ended when the last status was taken."""
     for start, length_us in starts_under_way(incident):
@@ -67,16 +62,7 @@ def start_pending(incident: Incident) -> Iterator[Finding]:
         )
 
 
-@rule(
-    "failure-still-listed",
-    topic=Topic.OLD_RECORD,
-    looks_at=(
-        "failures in the last crm_mon that are at least ten minutes old",
-        "that it shows the resource running on the same node, neither failed nor blocked",
-        "the successful start since then",
-    ),
-    example="  * r_app 5s-interval monitor on node01 returned 'not running' at Mon Nov 23 14:10:24 2026",
-)
+@rule("failure-still-listed", topic=Topic.OLD_RECORD)
 def failure_still_listed(incident: Incident) -> Iterator[Finding]:
     """Say that crm_mon still lists a failure although the resource has long been running again.
 
@@ -146,15 +132,7 @@ def _remedy(incident: Incident, stale: StaleFailure) -> Iterator[str]:
         yield from forget_failures(incident, failure.resource)
 
 
-@rule(
-    "shown-failed",
-    depth=Depth.STATE,
-    looks_at=(
-        "resources that a status output marks as FAILED",
-        "that no failed operation of theirs is known",
-    ),
-    example="     pgsqld\t(ocf::heartbeat:pgsqlms):\tFAILED node01",
-)
+@rule("shown-failed", depth=Depth.STATE)
 def shown_failed(incident: Incident) -> Iterator[Finding]:
     """Say that a status shows a resource as FAILED, if nothing shows which operation failed and why.
 

@@ -32,16 +32,7 @@ _LRM_OP_ERROR = "Error"  # status of a run without an answer
 _ENDED = Phrase("The agent returned no result: it exited unexpectedly, or another process or the kernel killed it.")
 
 
-@rule(
-    "agent-killed",
-    looks_at=(
-        "a start or monitor that failed before its timeout",
-        "the executor's message that a signal ended exactly this run",
-        "messages of the kernel about a lack of memory within three seconds",
-    ),
-    example="Nov 23 10:36:08.054 node01 pacemaker-execd     [91] (async_action_complete) \tinfo: r_quiet_start_0[1306]"
-    " terminated with signal 9 (Killed)",
-)
+@rule("agent-killed")
 def agent_killed(incident: Incident) -> Iterator[Finding]:
     """Say that a signal killed an agent before it returned, and whether the node was out of memory at that time.
 
@@ -122,16 +113,7 @@ def _for_memory(event: Event) -> Phrase:
     )
 
 
-@rule(
-    "agent-silent",
-    looks_at=(
-        "a start or monitor with return code 1 and no exit reason, except for addresses and fence devices",
-        "that the executor's own log has exactly this run, and no line of the agent",
-        "that no log of the node lost lines in that half minute",
-    ),
-    example="Nov 23 10:35:21.850 node01 pacemaker-execd     [91] (log_finished) \tinfo: r_quiet start (call 10, PID 231) exited"
-    " with status 1 (execution time 12ms)",
-)
+@rule("agent-silent")
 def agent_silent(incident: Incident) -> Iterator[Finding]:
     """Say that an agent returned 1 (error) and neither logged nor printed anything.
 

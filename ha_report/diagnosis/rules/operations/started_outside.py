@@ -17,16 +17,7 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 
-@rule(
-    "started-outside",
-    looks_at=(
-        "probes that found a resource running which the cluster had not started",
-        "that the resource was new in the configuration, or ran on several nodes",
-        "that no partition and no death of a daemon explains it",
-    ),
-    example="Nov 23 14:36:00.865 node01 pacemaker-controld  [92] (log_executor_event) \tnotice: Result of probe operation for r_app on"
-    " node01: ok | CIB update 350, graph action confirmed; call=114 key=r_app_monitor_0 rc=0",
-)
+@rule("started-outside")
 def started_outside(incident: Incident) -> Iterator[Finding]:
     """Say that a resource ran before the cluster started it, which means that another program also starts it.
 

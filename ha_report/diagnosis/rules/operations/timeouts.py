@@ -37,17 +37,7 @@ _SHORTEST_ADVISED_S = 60
 _LOAD_BEFORE = 60 * SECOND  # the controller looks at the load twice a minute
 
 
-@rule(
-    "operation-timeout",
-    looks_at=(
-        "an operation with the status Timed Out (rc -2 in Pacemaker 1.0)",
-        "its timeout, from the configuration or the log",
-        "the agent's last messages",
-        "unless the service had given up or come to a halt, signs of load in the same half minute: throttling, blocked tasks, lockups",
-    ),
-    example="Nov 23 02:03:45.735 node01 pacemaker-controld  [95] (log_executor_event) \terror: Result of start operation for"
-    " r_delay on node01: Timed Out after 5s (Resource agent did not complete within 5s)",
-)
+@rule("operation-timeout")
 def operation_timeout(incident: Incident) -> Iterator[Finding]:
     """Say that an operation did not finish within its timeout.
 

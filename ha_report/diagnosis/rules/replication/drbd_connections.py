@@ -25,14 +25,7 @@ _BEHIND = ("Outdated", "Inconsistent")
 _Side = tuple[str | None, DrbdConnection]
 
 
-@rule(
-    "drbd-disconnected",
-    looks_at=(
-        "the connections in /proc/drbd or drbdadm status: one is StandAlone, not only waiting for the other node",
-        "the state of each disk, which shows whose data is current",
-    ),
-    example=" 0: cs:StandAlone ro:Secondary/Unknown ds:Outdated/DUnknown   r-----",
-)
+@rule("drbd-disconnected")
 def drbd_disconnected(incident: Incident) -> Iterator[Finding]:
     """Say that a node dropped the connection of a DRBD device, most likely after a split brain, and whose data is current."""
     sides: dict[str, list[_Side]] = {}

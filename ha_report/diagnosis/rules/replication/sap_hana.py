@@ -33,14 +33,7 @@ class Replication(NamedTuple):
     alone: list[str]  # nodes with a database without replication
 
 
-@rule(
-    "hana-replication",
-    looks_at=(
-        "node attributes hana_SID_sync_state and hana_SID_roles, of crm_mon -A or SAPHanaSR-showAttr",
-        "failed operations of the database's resource",
-    ),
-    example="    + hana_ha1_sync_state              : SFAIL",
-)
+@rule("hana-replication")
 def hana_replication(incident: Incident) -> Iterator[Finding]:
     """Say that the databases of SAP HANA are not in sync, and which failures of their resource follow from that.
 

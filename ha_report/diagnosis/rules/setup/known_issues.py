@@ -35,16 +35,7 @@ _WEEK_MS = 7 * 24 * 3600 * 1000
 _MOST_QUOTED = 2  # lines of a kind
 
 
-@rule(
-    "known-issue",
-    topic=Topic.KNOWN_BUG,
-    depth=Depth.ADVICE,
-    looks_at=(
-        "versions of packages and programs on each node",
-        "the symptoms of the known bugs of these versions",
-    ),
-    example="resource-agents 4.16.0, and: ERROR: More than 1 routes match 192.168.200.50. Unable to decide which route to use.",
-)
+@rule("known-issue", topic=Topic.KNOWN_BUG, depth=Depth.ADVICE)
 def known_issue(incident: Incident) -> Iterator[Finding]:
     """Name the known bugs of the versions in the cluster, and the releases that fix them.
 

@@ -26,18 +26,7 @@ def _logs(incident: Incident) -> dict[str, list[InputFile]]:
     return found
 
 
-@rule(
-    "log-gap",
-    topic=Topic.MISSING_DATA,
-    depth=Depth.ADVICE,
-    looks_at=(
-        "nodes of the cluster without a log",
-        "failures at a time that the logs of their node do not cover",
-        "damaged or truncated files",
-        "files that the manifest of a bundle lists, and the bundle lacks",
-    ),
-    example="Online: [ node01 node02 ], and no log of node02",
-)
+@rule("log-gap", topic=Topic.MISSING_DATA, depth=Depth.ADVICE)
 def log_gap(incident: Incident) -> Iterator[Finding]:
     """Say for which nodes there is no log, or none from the time of the failure."""
     yield from _absent_files(incident)
@@ -119,13 +108,7 @@ def _gap(title: str, cause: str, node: str | None, remedy: tuple[str, ...], impa
     )
 
 
-@rule(
-    "rate-limited",
-    topic=Topic.MISSING_DATA,
-    depth=Depth.ADVICE,
-    looks_at=("messages of rsyslog and journald about dropped lines",),
-    example="rsyslogd: imuxsock lost 361 messages from pid 2204 due to rate-limiting",
-)
+@rule("rate-limited", topic=Topic.MISSING_DATA, depth=Depth.ADVICE)
 def rate_limited(incident: Incident) -> Iterator[Finding]:
     """Say that the logging service dropped lines, so that a missing message proves nothing."""
     by_node: dict[str | None, list[Event]] = defaultdict(list)

@@ -39,20 +39,7 @@ _AFTER_FAILURE = (("resources", "order-and-colocation"), ("machines", "mounted-a
 _AFTER_TIMEOUT = (("resources", "advised-timeouts"),)
 
 
-@rule(
-    "risky-configuration",
-    topic=Topic.RISK,
-    depth=Depth.ADVICE,
-    looks_at=(
-        "stonith-enabled and stonith-action (fencing-enabled and fencing-action from 3.0.2 on), no-quorum-policy",
-        "addresses without nic, and the interfaces of all nodes",
-        "resources without a recurring monitor, or with two of the same interval; on-fail=block; timeouts below 20 s",
-        "migration-threshold without failure-timeout",
-        "after the loss of a node: token and consensus, the delay of fencing, the timeouts of SBD, the fencing of DRBD",
-        "for a resource that failed: its order and colocation, /etc/fstab, the timeouts that its agent recommends",
-    ),
-    example="\tstonith-enabled=false \\",
-)
+@rule("risky-configuration", topic=Topic.RISK, depth=Depth.ADVICE)
 def risky_configuration(incident: Incident) -> Iterator[Finding]:
     """Say which settings are a risk: some in any cluster, and those that bear on what happened.
 
