@@ -19,6 +19,7 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
+from ha_report.audit.parts import Parts
 from ha_report.audit.play import is_tie
 from ha_report.audit.stage import Stage, instances_of
 from ha_report.placement import what_if
@@ -81,7 +82,8 @@ def cached(folder, path, node):
 
 def differences(stage, node, expected):
     """Return the services on which the two differ: whether the audit says that it is not sure, and what only each has."""
-    after = stage.decide(what_if.without_node(stage.root, node))
+    parts = Parts(stage)
+    after = parts.decide(parts.whole(), what_if.without_node(stage.root, node))
     found = {}
     for top in after.moment.resources:
         if stage.running.get(top.id):

@@ -1,7 +1,5 @@
 """The file in which a site accepts deviations, each with its reason."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date, datetime
 from pathlib import Path

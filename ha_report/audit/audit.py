@@ -1,11 +1,8 @@
 """Joins the rehearsal and the checks into one result."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 from functools import reduce
-from typing import TYPE_CHECKING
 
 from ha_report import __version__
 from ha_report.audit.accepted import Deviation, with_acceptance
@@ -17,12 +14,10 @@ from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of
 from ha_report.incident.audit_result import Audit, Problem, Trial
 from ha_report.incident.check_result import CheckOutcome, CheckResult, Level
 from ha_report.incident.configuration_lookups import known_nodes
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.times import local_zone, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 # Checks whose faults the rehearsal can show with their consequences, and the kinds of causes that it then has.
 _ALSO_REHEARSED = {

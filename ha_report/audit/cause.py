@@ -1,7 +1,5 @@
 """One reason why a failover goes wrong, with its proof and its fix."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from ha_report.incident.model import Source

@@ -1,45 +1,31 @@
 """Why a service is down after a rehearsed failure: the last causes behind the scheduler's reasons."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ha_report.audit.cause import Cause, in_cib
+from ha_report.audit.play import Played
 from ha_report.diagnosis.advice import networking, watch_attributes
 from ha_report.diagnosis.checks.cluster import using
 from ha_report.diagnosis.placement_remedies import is_after_failure, remedies
 from ha_report.incident.audit_result import Ending, Fate
+from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import agent_type, primitives_in
 from ha_report.incident.constraints import constraints
+from ha_report.incident.incident import Incident
 from ha_report.placement.cib.values import line_of
+from ha_report.placement.cluster_model import Moment
+from ha_report.placement.model import Node
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.nodes import node_reasons
 from ha_report.placement.reasons.reason import Answer, NodeVerdict, Reason
 from ha_report.translation import Phrase
 
-if TYPE_CHECKING:
-    from ha_report.audit.play import Played
-    from ha_report.incident.incident import Incident
-    from ha_report.placement.cluster_model import Moment
-
 # The agent can set a promotion score at any time, and what is not explained is not proven.
 _UNCERTAIN = ("no-promotion-score", "unexplained", "node-pending", "waits-for-node")
 # Preferences and counts: they say where a resource would rather be, and only matter if nothing else explains.
-_MINOR = (
-    "apart",
-    "avoids",
-    "equal",
-    "near",
-    "prefers",
-    "score",
-    "stickiness",
-    "clone-max",
-    "clone-node-max",
-    "promoted-max",
-    "unexplained",
-)
+_PREFERENCES = ("apart", "avoids", "equal", "near", "prefers", "score", "stickiness")
+_MINOR = (*_PREFERENCES, "clone-max", "clone-node-max", "promoted-max", "unexplained")
 _PLACED_BY_DESIGN = ("location", "opt-in", "discovery", "remote-node", "anti-colocation")
 # Agents that measure a node's network, with the attribute that they set unless the parameter name has another.
 _OF_CONNECTIVITY = {"ping": "pingd", "pingd": "pingd", "ethmonitor": "ethmonitor-{interface}"}
@@ -104,46 +90,50 @@ class Explanation:
         named = {word for row in rows for word in re.findall(r"[\w.-]+", row.text) if word not in row.resources}
         for resource in using(incident, *_OF_CONNECTIVITY, "attribute"):
             default = _OF_CONNECTIVITY.get(agent_type(resource.agent) or "", f"opa-{resource.id}")
-            name = resource.parameters.get("name") or default.replace(
-                "{interface}", resource.parameters.get("interface", "")
-            )
-            if name not in named or node is None:
-                continue
-            if agent_type(resource.agent) not in _OF_CONNECTIVITY:
-                return cause._replace(kind="node-attribute")
-            value = node.attributes.get(name)
-            words = {
-                "node": node.name,
-                "name": name,
-                "resource": resource.id,
-                "id": reason.element,
-                "other": reason.resource,
-            }
-            sentence = (
-                Phrase(
-                    "{resource} has not measured the connectivity of {node} ({name} is not set), so {id} keeps {other} away.",
-                    **words,
+            default = default.replace("{interface}", resource.parameters.get("interface", ""))
+            name = resource.parameters.get("name") or default
+            if name in named and node is not None:
+                is_measured = agent_type(resource.agent) in _OF_CONNECTIVITY
+                return (
+                    self._cut_off(cause, reason, node, resource, name)
+                    if is_measured
+                    else cause._replace(kind="node-attribute")
                 )
-                if value is None
-                else Phrase(
-                    "{node} lacks connectivity: {resource} has set {name} to {value}, so {id} keeps {other} away.",
-                    value=str(value),
-                    **words,
-                )
-            )
-            step = Phrase(
-                "Repair the network of {node}, and make sure that {resource} runs there. Then check {name}:", **words
-            )
-            hosts = resource.parameters.get("host_list", "").split()[:1]
-            fix = (
-                step,
-                *(networking.REACHABLE.given(ip=host).on(node.name) for host in hosts),
-                watch_attributes(incident),
-            )
-            sources = (*in_cib(self._file, line_of(value)), *cause.sources)
-            return cause._replace(kind="no-connectivity", sentence=sentence, sources=sources, fix=fix)
         attributes = (name for other in self._played.after.moment.nodes for name in other.attributes)
         return cause if named.isdisjoint(attributes) else cause._replace(kind="node-attribute", is_certain=False)
+
+    def _cut_off(self, ban: Cause, reason: Reason, node: Node, resource: ConfiguredResource, name: str) -> Cause:
+        """Return a ban by the attribute `name`, in which a resource has what it measured of a node's network."""
+        value = node.attributes.get(name)
+        words = {
+            "node": node.name,
+            "name": name,
+            "resource": resource.id,
+            "id": reason.element,
+            "other": reason.resource,
+        }
+        sentence = (
+            Phrase(
+                "{resource} has not measured the connectivity of {node} ({name} is not set), so {id} keeps {other} away.",
+                **words,
+            )
+            if value is None
+            else Phrase(
+                "{node} lacks connectivity: {resource} has set {name} to {value}, so {id} keeps {other} away.",
+                value=str(value),
+                **words,
+            )
+        )
+        step = Phrase(
+            "Repair the network of {node}, and make sure that {resource} runs there. Then check {name}:", **words
+        )
+        hosts = resource.parameters.get("host_list", "").split()[:1]
+        pings = (networking.REACHABLE.given(ip=host).on(node.name) for host in hosts)
+        sources, fix = (
+            (*in_cib(self._file, line_of(value)), *ban.sources),
+            (step, *pings, watch_attributes(self._incident)),
+        )
+        return ban._replace(kind="no-connectivity", sentence=sentence, sources=sources, fix=fix)
 
 
 def absent_nodes(incident: Incident, file: str, moment: Moment) -> list[Cause]:
@@ -154,16 +144,9 @@ def absent_nodes(incident: Incident, file: str, moment: Moment) -> list[Cause]:
 
 
 def _cause(incident: Incident, file: str, reason: Reason) -> Cause:
+    sentence, is_certain = Phrase("{sentence}.", sentence=reason.text), reason.kind not in _UNCERTAIN
     lines, fix = in_cib(file, reason.line), remedies(incident, reason)
-    return Cause(
-        reason.kind,
-        Phrase("{sentence}.", sentence=reason.text),
-        lines,
-        fix,
-        reason.kind not in _UNCERTAIN,
-        reason.resource,
-        reason.node,
-    )
+    return Cause(reason.kind, sentence, lines, fix, is_certain, reason.resource, reason.node)
 
 
 def _last_reasons(reason: Reason) -> Iterator[Reason]:

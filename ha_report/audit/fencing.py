@@ -3,14 +3,13 @@
 Sources: `register_if_fencing_device()`, `can_fence_host_with_device()` and `topology_matches()` in daemons/fenced of Pacemaker.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.audit.cause import Cause, in_cib
 from ha_report.audit.last_proof import last_proof_of_device
+from ha_report.audit.stage import Stage
 from ha_report.audit.trials import refusal
 from ha_report.diagnosis.advice import (
     add_fence_devices,
@@ -24,7 +23,10 @@ from ha_report.diagnosis.advice import (
 from ha_report.diagnosis.checks.cluster import allowed_nodes
 from ha_report.diagnosis.checks.fencing import HOST_LISTS, NO_SWITCHES, resets_itself, wrong_targets
 from ha_report.incident.audit_result import Answer, Holds, Precondition, Trial
+from ha_report.incident.cib_tree import Element
 from ha_report.incident.configuration_lookups import machine_facts
+from ha_report.incident.incident import Incident
+from ha_report.incident.nodes.fence_devices import listed_hosts
 from ha_report.incident.nodes.node_lookups import agent_on
 from ha_report.incident.phrases import listed
 from ha_report.placement.cib.elements import children
@@ -36,11 +38,6 @@ from ha_report.placement.model import Node, Role
 from ha_report.placement.reasons.limits import locations_of
 from ha_report.placement.reasons.reason import shown_name
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.audit.stage import Stage
-    from ha_report.incident.cib_tree import Element
-    from ha_report.incident.incident import Incident
 
 _OF_SBD = ("external/sbd", "fence_sbd")
 _OF_PLUGINS = ("hostlist", "hostname")  # parameters from which the plugins of cluster-glue make their list
@@ -133,8 +130,7 @@ class Fencing:
         parameters = parameters_on(self._stage.moment, device, survivors[0])
         lists = [parameter for parameter in HOST_LISTS if parameter in parameters]
         check = parameters.get("pcmk_host_check", "static-list" if lists else "").lower()
-        hosts = [host for parameter in lists for host in HOST_LISTS[parameter].findall(parameters[parameter])]
-        if check == "static-list" and lost.key not in map(str.lower, hosts):
+        if check == "static-list" and lost.key not in map(str.lower, listed_hosts(parameters)):
             return Device(name, covers=False, fault=None, hosts=self._hosts(name, parameters, lists, lost))
         named = (host for key in _OF_PLUGINS for host in parameters.get(key, "").lower().replace(",", " ").split())
         covers = True if check in ("static-list", "none") or lost.key in named else None

@@ -1,24 +1,18 @@
 """The last real proof that a failover can work: when a service ran on its spare node, and when a fence device worked."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from ha_report.incident.audit_result import Ending, Fate
 from ha_report.incident.configuration_lookups import primitives_in
-from ha_report.incident.event_lookups import results_of
+from ha_report.incident.event_lookups import events_of, results_of
 from ha_report.incident.history.model import State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import stays_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc
-from ha_report.incident.nodes.fencing import fencings
+from ha_report.incident.nodes.fencing import worked
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.run_periods import last_good_stay
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 _MINUTE, _HOUR, _DAY = 60 * SECOND, 3600 * SECOND, 86400 * SECOND
 
@@ -46,10 +40,11 @@ def _last_ran(incident: Incident, name: str, node: str) -> int | None:
 
 def last_proof_of_device(incident: Incident, device: str) -> str:
     """Return when a fence device last fenced a node, and when it last passed its start or monitor."""
-    done = [row for row in fencings(incident) if row.done and device in row.devices]
+    results = (row for row in events_of(incident, "fencing-device-result") if row.value == device and row.time_us)
+    done = [row.time_us or 0 for row in results if row.rc == 0 or (row.rc is None and worked(row))]
     words = {"device": device}
     fenced = (
-        Phrase("{device} last fenced a node {when}.", when=_ago(incident, done[-1].end_us), **words)
+        Phrase("{device} last fenced a node {when}.", when=_ago(incident, done[-1]), **words)
         if done
         else Phrase("These files show no fencing by {device}.", **words)
     )

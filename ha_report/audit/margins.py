@@ -7,11 +7,10 @@ from typing import TYPE_CHECKING
 
 from ha_report.diagnosis.checks.measurements import NEAR, durations_of, has_pandas, pauses_of
 from ha_report.incident.audit_result import Margin
+from ha_report.incident.incident import Incident
 
 if TYPE_CHECKING:
     import pandas as pd
-
-    from ha_report.incident.incident import Incident
 
 _MOST_ROWS = 8  # of each table
 _FARTHEST = 1.25  # of the limit: the end of the plot

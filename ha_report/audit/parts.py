@@ -3,8 +3,6 @@
 Constraints tie resources together.  A clone that runs on all nodes passes no failure from one of its dependents to another.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
 

@@ -1,27 +1,26 @@
 """Plays one failure through: the scheduler decides, starts that cannot work fail, and it decides again."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
+from ha_report.audit.cause import Cause
 from ha_report.audit.stage import Instance, Stage, instances_of
-from ha_report.audit.start import obstacles
+from ha_report.diagnosis.investigation.faults.spare import spare_faults
+from ha_report.diagnosis.investigation.faults.start import start_proof
 from ha_report.incident.audit_result import Ending, Fate, Start
+from ha_report.incident.cib_tree import Element
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc
+from ha_report.incident.nodes.node_network import network_at
+from ha_report.incident.nodes.node_system import system_of
 from ha_report.placement import what_if
 from ha_report.placement.cib.operations import OnFail, on_fail_of
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.cluster_model import Moment
 from ha_report.placement.model import Kind, Node, Resource
-
-if TYPE_CHECKING:
-    from ha_report.audit.cause import Cause
-    from ha_report.incident.cib_tree import Element
-    from ha_report.incident.incident import Incident
-    from ha_report.placement.reasons.reason import Situation
+from ha_report.placement.reasons.reason import Situation
 
 _MOST_ROUNDS = 8
 
@@ -160,3 +159,25 @@ def is_tie(after: Situation, instance: Instance) -> bool:
     best = after.score(instance.resource, instance.node)
     others = (node for node in after.moment.nodes if node is not instance.node and node.is_available)
     return any(after.score(instance.resource, node) == best for node in others)
+
+
+def obstacles(incident: Incident, instance: Instance, node: Node) -> tuple[Cause, ...] | None:
+    """Return what keeps a primitive from starting on a node, or may; None if the files have no facts for it."""
+    if instance.resource.is_bundled:
+        return None
+    name, is_address = instance.name, instance.resource.element.attrib.get("type") in ("IPaddr2", "IPaddr")
+    found = tuple(
+        Cause(
+            fault.kind,
+            fault.parts[0].sentence,
+            start_proof(incident, name, fault),
+            (*fault.fix, *fault.verify),
+            fault.rc is not None,
+            name,
+            node.name,
+            fault.rc,
+        )
+        for fault in spare_faults(incident, name, node.name)
+    )
+    has_facts = network_at(incident, node.name, None) if is_address else system_of(incident, node.name).agents
+    return found if found or has_facts else None

@@ -1,23 +1,19 @@
 """Puts what goes wrong in the rehearsal into words: one problem for each cause, however many failures and services show it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from enum import Enum
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
+from ha_report.audit.cause import Cause
 from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.incident.audit_result import Ending, Fate, Problem, Scenario, worst
 from ha_report.incident.check_result import Level
 from ha_report.incident.event_lookups import quotes
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc
 from ha_report.incident.phrases import listed, some
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.audit.cause import Cause
-    from ha_report.incident.incident import Incident
 
 _MOST_CAUSES, _MOST_LINES = 10, 12
 _DOWN = (Ending.DOWN, Ending.PARTLY_DOWN, Ending.UNPROMOTED, Ending.WAITS)

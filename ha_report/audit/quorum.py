@@ -3,25 +3,20 @@
 Source: `are_we_quorate()` and `calculate_quorum()` in exec/votequorum.c of corosync; votequorum(5).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.audit.cause import Cause
+from ha_report.audit.stage import Stage
 from ha_report.diagnosis.advice import QUORUM, start_cluster
 from ha_report.incident.audit_result import Holds, Precondition
 from ha_report.incident.configuration import Member, StackFacts
-from ha_report.incident.configuration_lookups import node_list
-from ha_report.incident.incident import per_incident
+from ha_report.incident.configuration_lookups import node_list, stack_facts
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Source
 from ha_report.incident.phrases import listed
+from ha_report.placement.model import Node
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.audit.stage import Stage
-    from ha_report.incident.incident import Incident
-    from ha_report.placement.model import Node
 
 _PAIR = 2
 
@@ -71,7 +66,7 @@ def quorum_after(incident: Incident, stage: Stage, lost: Node) -> tuple[Precondi
 
 @per_incident
 def _votes(incident: Incident) -> Votes:
-    stacks = [file.facts for file in reversed(incident.facts) if isinstance(file.facts, StackFacts)]
+    stacks = stack_facts(incident)[::-1]
     running = [stack for stack in stacks if stack.total_votes is not None and stack.expected_votes]
     running.sort(key=lambda stack: -(stack.total_votes or 0))
     settings = {row.name: row for stack in reversed(stacks) for row in (*stack.settings, *stack.loaded)}
@@ -124,21 +119,19 @@ def _fix(incident: Incident, votes: Votes, absent: list[str], nodes: int) -> Ite
     if absent:
         yield Phrase("Start the cluster on {node}:", node=listed(absent))
         yield from (start_cluster(incident).on(name) for name in absent)
-    elif votes.has_device:
+        return
+    if votes.has_device:
         yield Phrase("Repair the quorum device. This must then show its vote on each node:")
-        yield QUORUM
     elif nodes == _PAIR and votes.tie_breaker:
         yield Phrase(
             "Replace auto_tie_breaker with two_node: 1 or a quorum device in /etc/corosync/corosync.conf on both nodes, and"
             " restart corosync. This must then show the flag 2Node or Qdevice:"
         )
-        yield QUORUM
     elif nodes == _PAIR:
         yield Phrase(
             "Set two_node: 1 in the quorum section of /etc/corosync/corosync.conf on both nodes, or add a quorum device, and"
             " restart corosync. This must then show the flag 2Node or Qdevice:"
         )
-        yield QUORUM
     else:
         yield Phrase("Correct expected_votes and the votes of the nodes in corosync.conf. This shows them:")
-        yield QUORUM
+    yield QUORUM

@@ -1,10 +1,8 @@
 """Rehearses the loss of each node and the failure of each resource."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.audit.cause import Cause, in_cib
 from ha_report.audit.explanation import Explanation, absent_nodes
@@ -17,16 +15,14 @@ from ha_report.audit.quorum import quorum_after
 from ha_report.audit.resource_failures import Reaction, failing_instances, monitor_interval_ms, reaction_to
 from ha_report.audit.stage import Instance, Stage
 from ha_report.incident.audit_result import Ending, Fate, Holds, Rehearsal, Scenario, Service, Trial
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import OcfRc
 from ha_report.incident.phrases import listed
 from ha_report.placement import what_if
 from ha_report.placement.cib.operations import OnFail
+from ha_report.placement.model import Node
 from ha_report.placement.moments import Evaluated, StateFile, latest, latest_configuration, time_of
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
-    from ha_report.placement.model import Node
 
 _DOWN = (Ending.DOWN, Ending.PARTLY_DOWN, Ending.UNPROMOTED)
 _MOST_WORK = 300_000  # resources times nodes, over all failures of resources: some seconds

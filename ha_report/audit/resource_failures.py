@@ -3,15 +3,16 @@
 Source: "Failure Response" and "Operation Properties" in Pacemaker Explained.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.audit.play import moves_after_failures
+from ha_report.audit.stage import Instance, Stage
 from ha_report.diagnosis.advice import set_default, set_meta, show_resource
 from ha_report.diagnosis.placement_remedies import remedies
 from ha_report.incident.audit_result import Ending
+from ha_report.incident.cib_tree import Element
+from ha_report.incident.incident import Incident
 from ha_report.placement.cib.operations import OnFail, on_fail_of
 from ha_report.placement.cib.options import option
 from ha_report.placement.cib.resources import role_of
@@ -21,11 +22,6 @@ from ha_report.placement.model import Kind, Role
 from ha_report.placement.reasons.nodes import node_reasons
 from ha_report.placement.reasons.settings import setting_reasons
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.audit.stage import Instance, Stage
-    from ha_report.incident.cib_tree import Element
-    from ha_report.incident.incident import Incident
 
 _NO_RECOVERY = {OnFail.IGNORE: "ignore", OnFail.BLOCK: "block", OnFail.STOP: "stop"}
 _OF_CONTAINERS_MS = 60_000  # the monitor that a bundle gives them

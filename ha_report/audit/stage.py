@@ -14,7 +14,7 @@ from ha_report.placement.cib.values import is_true
 from ha_report.placement.cluster_model import Moment
 from ha_report.placement.model import Kind, Node, Resource, Role
 from ha_report.placement.reasons.reason import Situation, shown_name
-from ha_report.placement.schedule import assign_all, evaluate, read_moment, situation_of
+from ha_report.placement.schedule import evaluate, read_moment, situation_of
 
 
 class Instance(NamedTuple):
@@ -102,11 +102,6 @@ class Stage:
     def read(self, root: Element) -> Moment:
         """Read a changed copy of the CIB."""
         return read_moment(self.document.with_root(root), self.moment.now)
-
-    def decide(self, root: Element) -> Situation:
-        """Return what the scheduler makes of a changed copy of the CIB."""
-        moment = self.read(root)
-        return situation_of(moment, assign_all(moment, with_all_scores=False))
 
 
 def _is_settled(top: Resource, instances: list[Instance]) -> bool:

@@ -1,9 +1,7 @@
 """Which node asks which fence device for the power state of which other node, and what the answers mean."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.audit.cause import Cause
 from ha_report.diagnosis.advice import Command, list_fence_plugs, try_fence_device
@@ -11,13 +9,11 @@ from ha_report.diagnosis.checks.cluster import allowed_nodes, instances_of
 from ha_report.diagnosis.checks.fencing import devices_for, plug_of
 from ha_report.incident.audit_result import Answer, Trial
 from ha_report.incident.configuration_lookups import agent_type, resource_of
+from ha_report.incident.incident import Incident
 from ha_report.incident.phrases import listed
 from ha_report.placement.cib.resources import parameters_on
 from ha_report.placement.moments import scheduled
 from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
 
 
 class Question(NamedTuple):

@@ -308,6 +308,11 @@ def collected_nodes(incident: Incident) -> list[CollectedNode]:
     return [node for _, facts in machine_facts(incident) for node in facts.nodes]
 
 
+def stack_facts(incident: Incident) -> list[StackFacts]:
+    """Return what each file shows of corosync or Heartbeat, the latest last."""
+    return [file.facts for file in incident.facts if isinstance(file.facts, StackFacts)]
+
+
 def machine_facts(incident: Incident) -> list[tuple[str | None, MachineFacts]]:
     """Return what each file shows of a machine, with the node that the file is of, if that is known."""
     return [(file.node, file.facts) for file in incident.facts if isinstance(file.facts, MachineFacts)]

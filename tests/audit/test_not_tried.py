@@ -10,6 +10,7 @@ from click.testing import CliRunner
 from collectors import fence_trial
 from collectors.node.ssh import Access
 from ha_report.audit.audit import audit_of
+from ha_report.audit.last_proof import last_proof_of_device
 from ha_report.audit.trials import questions_of
 from ha_report.commands.main import main
 from ha_report.incident.audit_result import Answer, Holds, Trial
@@ -127,3 +128,15 @@ def test_a_real_agent_only_reports_the_state_whatever_action_the_configuration_n
     monkeypatch.setenv("CIB_file", str(tmp_path / "cib.xml"))
     answer = fence_trial.ask(Access(), None, "st", "fence_dummy", "node01", plug="1", parameters=parameters)
     assert (answer, power.read_text()) == ((fence_trial.ON, "Status: ON"), "on")
+
+
+def test_a_device_that_failed_is_not_credited_with_the_fencing_by_another(tmp_path):
+    head = "2026-03-01T10:00:0{}+00:00 node01 pacemaker-fenced[7]: notice: Operation 'reboot' "
+    log = (
+        f"{head.format(0)}[211] targeting node02 using st returned 1\n"
+        f"{head.format(3)}[212] targeting node02 using pdu returned 0\n"
+        f"{head.format(3)}targeting node02 by node01 for pacemaker-controld.95@node01: OK (complete)\n"
+    )
+    with reading(tmp_path, files={"node01/messages": log}) as (incident, _):
+        assert last_proof_of_device(incident, "st").startswith("These files show no fencing by st.")
+        assert last_proof_of_device(incident, "pdu").startswith("pdu last fenced a node")

@@ -94,6 +94,7 @@ RESOURCES = [
     Case("monitors-of-roles.promoted", "at risk", "promoted instance of p_db", [STATEFUL], cib("more", PROMOTED)),
     Case("monitors-of-roles.unpromoted", "at risk", "instances of p_db", [STATEFUL, edit("cib.xml", '"p_db-monitor"', '"p_db-monitor" role="Master"')], cib("more", PROMOTED.replace("Prom", "Unprom"))),
     Case("short-timeouts.short", "advice", "web stop (19 s)", [operation("stop", 0, 19)], edit("cib.xml", 'timeout="19"', 'timeout="20"')),
+    Case("short-timeouts.short", "advice", "p_db demote (5 s)", [STATEFUL, cib("more", '<op id="demote" name="demote" interval="0" timeout="5"/>')], edit("cib.xml", 'timeout="5"', 'timeout="10"')),
     Case("short-timeouts.short", "advice", "web stop", [operation("stop", 0, 19), META_DATA], edit("agents.txt", "20s", "10s")),
     Case("advised-timeouts.stop", "at risk", "stop of web has a timeout of 20 s, and its agent recommends 60 s", [META_DATA, edit("agents.txt", 'stop" timeout="20s', 'stop" timeout="60s')], operation("stop", 0, "1min")),
     Case("advised-timeouts.stop", "at risk", "timeout of 10 s", [META_DATA, edit("agents.txt", 'start" timeout="20s', 'start" timeout="10s'),

@@ -1,14 +1,11 @@
 """What several checks ask about the cluster: its nodes, its resources, where these may run, and corosync's settings."""
 
-from __future__ import annotations
-
 from collections import defaultdict
-from collections.abc import Callable, Iterable
-from functools import wraps
+from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from ha_report.diagnosis.advice.tools_and_versions import package_version
-from ha_report.diagnosis.checks.verdicts import NO_CIB, Verdicts
+from ha_report.diagnosis.checks.verdicts import NO_CIB, Unmet
 from ha_report.incident.configuration import Configuration, ConfiguredResource, StackFacts
 from ha_report.incident.configuration_lookups import (
     CLONES,
@@ -17,6 +14,7 @@ from ha_report.incident.configuration_lookups import (
     known_nodes,
     node_list,
     parents_of,
+    stack_facts,
 )
 from ha_report.incident.constraints import LEFT_BY_MOVES
 from ha_report.incident.incident import Incident, per_incident
@@ -42,14 +40,9 @@ def configuration_of(incident: Incident) -> Configuration:
     return next(configurations(incident), Configuration("none"))
 
 
-def needs_configuration(check: Callable[[Incident], Verdicts]) -> Callable[[Incident], Verdicts]:
-    """Return a check that is not made if no file has the configuration."""
-
-    @wraps(check)
-    def guarded(incident: Incident) -> Verdicts:
-        return check(incident) if any(configurations(incident)) else iter([NO_CIB])
-
-    return guarded
+def needs_configuration(incident: Incident) -> Unmet:
+    """Return what a check lacks if no file has the configuration."""
+    return None if any(configurations(incident)) else [NO_CIB]
 
 
 @per_incident
@@ -257,10 +250,8 @@ def node_count(incident: Incident) -> int:
 
 def has_quorum_device(incident: Incident) -> bool:
     """Say whether any file shows a quorum device."""
-    stacks = (file.facts for file in incident.facts if isinstance(file.facts, StackFacts))
-    return "quorum.device.model" in corosync_settings(incident) or any(
-        facts.device_votes is not None for facts in stacks
-    )
+    has_votes = any(facts.device_votes is not None for facts in stack_facts(incident))
+    return has_votes or "quorum.device.model" in corosync_settings(incident)
 
 
 def token_ms(incident: Incident) -> int | None:

@@ -1,10 +1,7 @@
 """Checks of corosync and of quorum."""
 
-from __future__ import annotations
-
 from collections import defaultdict
-from collections.abc import Callable, Mapping
-from functools import wraps
+from collections.abc import Mapping
 from typing import Any
 
 from ha_report.diagnosis.advice import (
@@ -31,7 +28,7 @@ from ha_report.diagnosis.checks.cluster import (
     token_ms,
     using,
 )
-from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, Words, failing_if
+from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Unmet, Verdicts, Words, check, failing_if
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Link, StackFacts
 from ha_report.incident.configuration_lookups import node_list, properties_of, property_source
@@ -50,16 +47,10 @@ _DOWN = when_used(r"^disconnected|FAULTY|^dead")
 _MOST_SETTINGS = 3  # that get a fault of their own
 
 
-def _with_corosync(check: Callable[[Incident], Verdicts]) -> Callable[[Incident], Verdicts]:
-    """Return a check that needs corosync's settings, and does not apply to Heartbeat."""
-
-    @wraps(check)
-    def guarded(incident: Incident) -> Verdicts:
-        if corosync_settings(incident):
-            return check(incident)
-        return iter([] if is_heartbeat(incident) else [Lacks("corosync.conf")])
-
-    return guarded
+def _needs_corosync(incident: Incident) -> Unmet:
+    if corosync_settings(incident):
+        return None
+    return [] if is_heartbeat(incident) else [Lacks("corosync.conf")]
 
 
 def _comparable(settings: Mapping[str, Setting]) -> dict[str, Setting]:
@@ -78,6 +69,7 @@ def _value(setting: Setting | None) -> str:
     return setting.value if setting else Phrase("not set")
 
 
+@check("corosync-same-files", _needs_corosync)
 def _same_files(incident: Incident) -> Verdicts:
     files = {node: _comparable(rows) for node, rows in corosync_files(incident, "settings").items() if node}
     yield PASSED if len(files) >= min(TWO, node_count(incident)) else Lacks("corosync.conf")
@@ -89,6 +81,7 @@ def _same_files(incident: Incident) -> Verdicts:
         yield Fault("differ", sources, [COROSYNC_FILES], setting=name, values=values)
 
 
+@check("corosync-loaded", _needs_corosync)
 def _loaded(incident: Incident) -> Verdicts:
     dumps = {node: rows for node, rows in corosync_files(incident, "loaded").items() if "totem.version" in rows}
     files = corosync_files(incident, "settings")
@@ -103,6 +96,7 @@ def _loaded(incident: Incident) -> Verdicts:
             yield Fault("differs", sources, node=node, setting=name, **words)
 
 
+@check("token", _needs_corosync)
 def _token(incident: Incident) -> Verdicts:
     guide = _guide(incident, check_texts("corosync")["token"].values["guides"])
     token = token_ms(incident)
@@ -125,6 +119,7 @@ def _guide(incident: Incident, guides: list[dict[str, Any]]) -> dict[str, Any] |
     )
 
 
+@check("consensus", _needs_corosync)
 def _consensus(incident: Incident) -> Verdicts:
     consensus, token = corosync_number(incident, "totem.consensus"), token_ms(incident)
     if consensus is not None and token is None:
@@ -141,6 +136,7 @@ def _consensus(incident: Incident) -> Verdicts:
         )
 
 
+@check("links")
 def _links(incident: Incident) -> Verdicts:
     names = {str(member.id): member.name for member in node_list(incident)}
     states: dict[tuple[str | None, str], dict[str | None, Link]] = defaultdict(dict)
@@ -165,6 +161,7 @@ def _has_votequorum(incident: Incident) -> bool:
     return provider is not None and provider.value == "corosync_votequorum"
 
 
+@check("two-node", _needs_corosync)
 def _two_node(incident: Incident) -> Verdicts:
     count, is_set = node_count(incident), corosync_number(incident, "quorum.two_node")
     sources = [corosync_source(incident, "quorum.two_node", "quorum.provider")]
@@ -187,6 +184,7 @@ def _two_node(incident: Incident) -> Verdicts:
         yield PASSED
 
 
+@check("even-nodes", _needs_corosync)
 def _even_nodes(incident: Incident) -> Verdicts:
     count = node_count(incident)
     if count <= TWO or not _has_votequorum(incident):
@@ -198,7 +196,7 @@ def _even_nodes(incident: Incident) -> Verdicts:
         yield Fault("even", [corosync_source(incident, "quorum.provider")], verify=[QUORUM], votes=votes)
 
 
-@needs_configuration
+@check("quorum-policy", needs_configuration)
 def _quorum_policy(incident: Incident) -> Verdicts:
     has_more = len(full_nodes(incident)) > TWO
     if properties_of(incident).get("no-quorum-policy") != "ignore":
@@ -209,15 +207,3 @@ def _quorum_policy(incident: Incident) -> Verdicts:
         yield Fault("more-nodes" if has_more else "two-nodes", sources, steps, verify=[QUORUM])
     else:
         yield PASSED  # fencing decides which of the two goes on
-
-
-CHECKS = {
-    "corosync-same-files": _with_corosync(_same_files),
-    "corosync-loaded": _with_corosync(_loaded),
-    "token": _with_corosync(_token),
-    "consensus": _with_corosync(_consensus),
-    "links": _links,
-    "two-node": _with_corosync(_two_node),
-    "even-nodes": _with_corosync(_even_nodes),
-    "quorum-policy": _quorum_policy,
-}

@@ -23,7 +23,7 @@ from ha_report.diagnosis.checks.cluster import (
     needs_configuration,
     services,
 )
-from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, failing_if
+from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, check, failing_if
 from ha_report.incident.configuration import Constraint
 from ha_report.incident.configuration_lookups import primitives_in, properties_of, property_source, states_of
 from ha_report.incident.constraints import LEFT_BY_MOVES, is_of_promotion
@@ -39,7 +39,7 @@ from ha_report.placement.model import Kind, Resource
 from ha_report.placement.moments import Scheduled, scheduled
 
 
-@needs_configuration
+@check("leftover-constraints", needs_configuration)
 def _leftover_constraints(incident: Incident) -> Verdicts:
     yield PASSED if is_whole(incident) else NO_CIB
     for constraint in configuration_of(incident).constraints:
@@ -77,6 +77,7 @@ def _node_in(incident: Incident, constraint: Constraint) -> str | None:
     return next((node for node in full_nodes(incident) if node in constraint.text.split()), None)
 
 
+@check("fail-counts")
 def _fail_counts(incident: Incident) -> Verdicts:
     cib = scheduled(incident)
     if cib is None or not cib.has_state:
@@ -102,7 +103,7 @@ def _fail_counts(incident: Incident) -> Verdicts:
         )
 
 
-@needs_configuration
+@check("maintenance", needs_configuration)
 def _maintenance(incident: Incident) -> Verdicts:
     configuration = configuration_of(incident)
     if is_true(properties_of(incident).get("maintenance-mode")):
@@ -136,6 +137,7 @@ def _node_lines(incident: Incident, name: str, attribute: str) -> list[Source | 
     return [Source(line.file, line.line) for line in status_line(incident, name)]
 
 
+@check("spare-node")
 def _spare_node(incident: Incident) -> Verdicts:
     states = {node.name: (node.state or "").lower() for node in incident.nodes if node.name in full_nodes(incident)}
     is_listed = any(node.state for snapshot in incident.snapshots for node in snapshot.nodes)  # logs may omit nodes
@@ -157,6 +159,7 @@ def _spare_node(incident: Incident) -> Verdicts:
         )
 
 
+@check("capacity")
 def _capacity(incident: Incident) -> Verdicts:
     cib = scheduled(incident)
     if cib is None or (strategy(cib.moment) != "default" and not cib.has_state):
@@ -189,12 +192,3 @@ def _room_for(incident: Incident, cib: Scheduled, lost: str, resources: list[Res
             sources = map(cib.source, [*lines, *(node.line for node in others)])
             return Fault("short", sources, [show_utilization(incident)], node=lost, kind=kind, need=need, free=free)
     return None
-
-
-CHECKS = {
-    "leftover-constraints": _leftover_constraints,
-    "fail-counts": _fail_counts,
-    "maintenance": _maintenance,
-    "spare-node": _spare_node,
-    "capacity": _capacity,
-}

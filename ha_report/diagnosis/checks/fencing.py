@@ -1,7 +1,5 @@
 """Checks of fencing."""
 
-import re
-
 from ha_report.diagnosis.advice import (
     add_fence_devices,
     constraints_of,
@@ -28,7 +26,7 @@ from ha_report.diagnosis.checks.cluster import (
     primitives,
     using,
 )
-from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, Words, failing_if
+from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Unmet, Verdicts, Words, check, failing_if
 from ha_report.incident.configuration import ConfiguredResource
 from ha_report.incident.configuration_lookups import (
     agent_type,
@@ -39,7 +37,7 @@ from ha_report.incident.configuration_lookups import (
     states_of,
 )
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Source, base_name
+from ha_report.incident.model import base_name
 from ha_report.incident.nodes.fence_devices import (
     BOARD_AGENTS,
     STORAGE_AGENTS,
@@ -48,14 +46,13 @@ from ha_report.incident.nodes.fence_devices import (
     fences_by_watchdog,
     fencing_is_off,
     host_map,
+    listed_hosts,
 )
 from ha_report.incident.phrases import listed
 from ha_report.placement.cib.values import boolean, milliseconds, score_of
 from ha_report.placement.moments import scheduled
 
-_NAME = re.compile(r"[^\s,;]+")
-HOST_LISTS = {"pcmk_host_list": _NAME, "pcmk_host_map": re.compile(r"(?:^|[\s;])([^\s;:=]+)[:=]")}
-_PLUGIN_LISTS = {"hostname": _NAME}  # the node of a management board, for the plugins of cluster-glue
+HOST_LISTS = ("pcmk_host_list", "pcmk_host_map")
 _DEFAULT_FENCING_MS = 60_000
 _SHORTEST_FENCING_MS = 5000  # to log in, switch, and see the new state
 _RANDOM_DELAY = "15s"
@@ -68,33 +65,15 @@ _OF_ADDRESS = ("ipport", "target", "switch", "systems_uri", "managed", "region",
 _READS = ("monitor", "status", "metadata", "list")
 
 
+def _needs_fencing(incident: Incident) -> Unmet:
+    return [] if fencing_is_off(incident) else None
+
+
+@check("fencing-enabled")
 def _fencing_enabled(incident: Incident) -> Verdicts:
     name, value = fencing_option(incident, "enabled")
     if fencing_is_off(incident):
         yield Fault("off", [property_source(incident, name)], turn_on_fencing(incident), setting=f"{name}={value}")
-    else:
-        yield PASSED if is_whole(incident) else NO_CIB
-
-
-@needs_configuration
-def _fencing_action(incident: Incident) -> Verdicts:
-    name, value = fencing_option(incident, "action")
-    if fencing_is_off(incident) or not fence_devices(incident):
-        return
-    if value in ("off", "poweroff"):
-        steps = set_property(incident, name, "reboot")
-        yield Fault("off", [property_source(incident, name)], steps, setting=f"{name}={value}")
-    else:
-        yield PASSED
-
-
-@needs_configuration
-def _startup_fencing(incident: Incident) -> Verdicts:
-    if fencing_is_off(incident):
-        return
-    if boolean(properties_of(incident).get("startup-fencing")) is False:
-        steps = set_property(incident, "startup-fencing", "true")
-        yield Fault("off", [property_source(incident, "startup-fencing")], steps)
     else:
         yield PASSED if is_whole(incident) else NO_CIB
 
@@ -104,17 +83,18 @@ def _targets(incident: Incident) -> dict[str, set[str] | None]:
     """Return the nodes of each device, in lower case; None if the device is asked for them, or takes any."""
     found: dict[str, set[str] | None] = {}
     for device in devices(incident):
-        lists = _host_lists(device)
-        hosts = {host.lower() for name, regex in lists.items() for host in regex.findall(device.parameters[name])}
+        board = device.parameters["hostname"] if _host_lists(device) == ["hostname"] else ""
+        hosts = {host.lower() for host in listed_hosts(device.parameters) or board.replace(",", " ").split()}
         is_static = device.parameters.get("pcmk_host_check", "static-list") == "static-list"
         found[device.id] = hosts if hosts and is_static and not device.by_rule else None
     return found
 
 
-def _host_lists(device: ConfiguredResource) -> dict[str, re.Pattern[str]]:
-    lists = {name: regex for name, regex in HOST_LISTS.items() if name in device.parameters}
+def _host_lists(device: ConfiguredResource) -> list[str]:
+    """Return the parameters that name a device's nodes; the plugin of cluster-glue for a management board has its own."""
+    lists = [name for name in HOST_LISTS if name in device.parameters]
     is_board = device.agent == "stonith:external/ipmi" and "hostname" in device.parameters
-    return lists or (_PLUGIN_LISTS if is_board else {})
+    return lists or (["hostname"] if is_board else [])
 
 
 def devices_for(incident: Incident, node: str) -> list[ConfiguredResource]:
@@ -187,17 +167,8 @@ def _nodes_of(incident: Incident, device: ConfiguredResource) -> set[str]:
     return {node for node in full_nodes(incident) if device in devices_for(incident, node)}
 
 
-@needs_configuration
-def _device_targets(incident: Incident) -> Verdicts:
-    if not fencing_is_off(incident) and any(_targets(incident).values()):
-        yield PASSED if full_nodes(incident) else NO_CIB
-        yield from (fault for fault, _ in wrong_targets(incident))
-
-
-@needs_configuration
+@check("device-for-each-node", needs_configuration, _needs_fencing)
 def _device_for_each_node(incident: Incident) -> Verdicts:
-    if fencing_is_off(incident):
-        return
     if fences_by_watchdog(incident) and not using(incident, WATCHDOG):
         yield PASSED
     elif not is_whole(incident) or not full_nodes(incident):
@@ -222,28 +193,23 @@ def _uncovered(incident: Incident, node: str, *, is_remote: bool) -> Fault:
     return Fault("uncovered", sources, steps, at_most=failing_if(not is_remote), node=node)
 
 
-@needs_configuration
+@check("device-state", needs_configuration, _needs_fencing)
 def _device_state(incident: Incident) -> Verdicts:
     failed = {*failed_devices(incident), *(base_name(row.resource) for row in incident.fail_counts if row.value != "0")}
-    for device in devices(incident) if not fencing_is_off(incident) else ():
+    for device in devices(incident):
         if is_disabled(incident, device.id):
             yield Fault("disabled", [device.source], [enable_fence_device(incident, device.id)], resource=device.id)
         elif device.id in failed:
-            sources = [*_failures(incident, device.id), device.source]
+            last = [row for row in incident.failed_operations if base_name(row.resource) == device.id][-1:]
+            sources = [*(source for row in last for source in row.sources[:1]), device.source]
             yield Fault("failed", sources, try_fence_device(incident, device.id), resource=device.id)
         else:
             yield PASSED if any(state.role for state in states_of(incident, device.id)) else Lacks("crm_mon.txt")
 
 
-def _failures(incident: Incident, device: str) -> tuple[Source, ...]:
-    """Return a line on the last failure of a device."""
-    failures = [row for row in incident.failed_operations if base_name(row.resource) == device]
-    return failures[-1].sources[:1] if failures else ()
-
-
-@needs_configuration
+@check("device-placement", needs_configuration, _needs_fencing)
 def _device_placement(incident: Incident) -> Verdicts:
-    if fencing_is_off(incident) or fences_by_watchdog(incident) or not devices(incident):
+    if fences_by_watchdog(incident) or not devices(incident):
         return
     cib, instances = scheduled(incident), instances_of(incident)
     if cib is None or any(device.id not in instances for device in devices(incident)):
@@ -260,11 +226,18 @@ def _device_placement(incident: Incident) -> Verdicts:
             yield Fault("only-target", map(cib.source, lines), steps, resource=name, node=node)
 
 
-@needs_configuration
+@check("device-targets", needs_configuration, _needs_fencing)
+def _device_targets(incident: Incident) -> Verdicts:
+    if any(_targets(incident).values()):
+        yield PASSED if full_nodes(incident) else NO_CIB
+        yield from (fault for fault, _ in wrong_targets(incident))
+
+
+@check("fence-delay", needs_configuration, _needs_fencing)
 def _fence_delay(incident: Incident) -> Verdicts:
     switches = [device for device in devices(incident) if agent_type(device.agent) not in _NEED_NO_DELAY]
     is_decided = has_quorum_device(incident) or corosync_number(incident, "quorum.auto_tie_breaker")
-    if fencing_is_off(incident) or not switches or is_decided or node_count(incident) not in (0, TWO):
+    if not switches or is_decided or node_count(incident) not in (0, TWO):
         return
     if _has_priorities(incident) or any(_has_own_delays(device) for device in switches):
         yield PASSED
@@ -277,10 +250,10 @@ def _fence_delay(incident: Incident) -> Verdicts:
         yield Fault("none", [device.source for device in switches], steps, devices=listed(row.id for row in switches))
 
 
-@needs_configuration
+@check("fence-timeout", needs_configuration, _needs_fencing)
 def _fence_timeout(incident: Incident) -> Verdicts:
     own = "pcmk_reboot_timeout" if fencing_option(incident, "action")[1] in (None, "reboot") else "pcmk_off_timeout"
-    for device in devices(incident) if not fencing_is_off(incident) else ():
+    for device in devices(incident):
         name, value = (own, device.parameters[own]) if own in device.parameters else fencing_option(incident, "timeout")
         waits = [wait for wait in ("delay", "power_wait") if wait in device.parameters]  # the agent sleeps for both
         least_ms = sum(milliseconds(device.parameters[wait]) for wait in waits) + _SHORTEST_FENCING_MS
@@ -314,14 +287,22 @@ def _fixed_delay_ms(incident: Incident, node: str) -> int:
     return sum(milliseconds(values.get(name)) for values in parameters for name in ("pcmk_delay_base", "delay"))
 
 
-CHECKS = {
-    "fencing-enabled": _fencing_enabled,
-    "device-for-each-node": _device_for_each_node,
-    "device-state": _device_state,
-    "device-placement": _device_placement,
-    "device-targets": _device_targets,
-    "fence-delay": _fence_delay,
-    "fence-timeout": _fence_timeout,
-    "startup-fencing": _startup_fencing,
-    "fencing-action": _fencing_action,
-}
+@check("startup-fencing", needs_configuration, _needs_fencing)
+def _startup_fencing(incident: Incident) -> Verdicts:
+    if boolean(properties_of(incident).get("startup-fencing")) is False:
+        steps = set_property(incident, "startup-fencing", "true")
+        yield Fault("off", [property_source(incident, "startup-fencing")], steps)
+    else:
+        yield PASSED if is_whole(incident) else NO_CIB
+
+
+@check("fencing-action", needs_configuration, _needs_fencing)
+def _fencing_action(incident: Incident) -> Verdicts:
+    name, value = fencing_option(incident, "action")
+    if not fence_devices(incident):
+        return
+    if value in ("off", "poweroff"):
+        steps = set_property(incident, name, "reboot")
+        yield Fault("off", [property_source(incident, name)], steps, setting=f"{name}={value}")
+    else:
+        yield PASSED

@@ -14,7 +14,7 @@ from ha_report.diagnosis.checks.cluster import (
     rows_of_node,
     using,
 )
-from ha_report.diagnosis.checks.verdicts import PASSED, Fault, Lacks, Verdict, Verdicts
+from ha_report.diagnosis.checks.verdicts import PASSED, Fault, Lacks, Verdict, Verdicts, check
 from ha_report.incident.check_result import Level
 from ha_report.incident.configuration import ConfiguredResource, FileSystem, Version, VersionFacts
 from ha_report.incident.configuration_lookups import agent_type, machine_facts, node_list
@@ -30,6 +30,7 @@ _FULL_PERCENT = 90
 _CLUSTER_FOLDERS = ("/", "/var/lib/pacemaker", "/var/log", "/run", "/dev/shm", "/tmp")  # noqa: S108 - only names
 
 
+@check("hosts-file")
 def _hosts_file(incident: Incident) -> Verdicts:
     nodes = full_nodes(incident)
     files = {node: rows for node in nodes if (rows := system_of(incident, node).hosts)}
@@ -62,6 +63,7 @@ def _other_addresses(name: str, entries: dict[str, list[HostEntry]]) -> Verdicts
         yield Fault("differs", sources, [cluster_daemons.HOSTS_FILE], node=name, values=values)
 
 
+@check("free-space")
 def _free_space(incident: Incident) -> Verdicts:
     disks: dict[str | None, dict[tuple[str, bool], FileSystem]] = defaultdict(dict)
     for node, facts in machine_facts(incident):
@@ -83,7 +85,7 @@ def _mount_of(folder: str, mounts: set[str]) -> str | None:
     return next((str(outer) for outer in (path, *path.parents) if str(outer) in mounts), None)
 
 
-@needs_configuration
+@check("started-at-boot", needs_configuration)
 def _started_at_boot(incident: Incident) -> Verdicts:
     usual = check_texts("machines")["started-at-boot"].values
     for resource in primitives(incident):
@@ -113,7 +115,7 @@ def _units_of(incident: Incident, resource: ConfiguredResource, usual: list[str]
         )
 
 
-@needs_configuration
+@check("mounted-at-boot", needs_configuration)
 def _mounted_at_boot(incident: Incident) -> Verdicts:
     nodes = full_nodes(incident)
     for resource in using(incident, "Filesystem"):
@@ -132,6 +134,7 @@ def _in_fstab(incident: Incident, node: str, resource: ConfiguredResource) -> Ve
     return PASSED if fstab else Lacks("fstab")
 
 
+@check("same-versions")
 def _same_versions(incident: Incident) -> Verdicts:
     compared = list(_versions(incident))
     yield PASSED if compared else Lacks("versions.txt")
@@ -149,12 +152,3 @@ def _versions(incident: Incident) -> Iterator[tuple[str, dict[str, Version]]]:
             for package, version in file.facts.packages.items():
                 found[package, PurePosixPath(file.file).name][file.node] = version
     yield from ((package, rows) for (package, _), rows in found.items() if len(rows) > 1)
-
-
-CHECKS = {
-    "hosts-file": _hosts_file,
-    "free-space": _free_space,
-    "started-at-boot": _started_at_boot,
-    "mounted-at-boot": _mounted_at_boot,
-    "same-versions": _same_versions,
-}

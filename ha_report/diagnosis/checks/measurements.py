@@ -11,11 +11,11 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import cluster_daemons, set_timeout, system
 from ha_report.diagnosis.checks.cluster import devices, primitives, seconds, timeout_ms, token_ms
-from ha_report.diagnosis.checks.verdicts import PASSED, Fault, Lacks, Verdicts, Words
+from ha_report.diagnosis.checks.verdicts import PASSED, Fault, Lacks, Unmet, Verdicts, Words, check
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import StackFacts
+from ha_report.incident.configuration_lookups import stack_facts
 from ha_report.incident.event_lookups import between, distinct_events, events_of
-from ha_report.incident.incident import per_incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, Source, base_name
 from ha_report.incident.nodes.stalls import milliseconds
 from ha_report.placement.cib.elements import children
@@ -25,8 +25,6 @@ from ha_report.times import SECOND
 
 if TYPE_CHECKING:
     import pandas as pd
-
-    from ha_report.incident.incident import Incident
 
 NEAR = 0.75  # of its limit; corosync warns at this share of the token timeout, too
 _DURATION = when_used(r"(?:exec-time:|execution time )((?:[\d.]{1,15}(?:ms|s|m|h)?){1,4})")
@@ -152,8 +150,7 @@ _token_ms = per_incident(token_ms)
 
 @per_incident
 def _deadtime_ms(incident: Incident) -> float | None:
-    stacks = (file.facts for file in reversed(incident.facts) if isinstance(file.facts, StackFacts))
-    return next((facts.deadtime_s * 1000 for facts in stacks if facts.deadtime_s), None)
+    return next((facts.deadtime_s * 1000 for facts in reversed(stack_facts(incident)) if facts.deadtime_s), None)
 
 
 def _table(rows: Iterable[tuple[object, ...]], *names: str) -> pd.DataFrame:
@@ -177,10 +174,12 @@ def _near_their_limit(table: pd.DataFrame, *names: str) -> Iterator[tuple[pd.Ser
         yield rows.iloc[0], sources, len(rows)
 
 
+def _needs_pandas(_incident: Incident) -> Unmet:
+    return None if has_pandas() else [Lacks("pandas")]
+
+
+@check("durations", _needs_pandas)
 def _durations(incident: Incident) -> Verdicts:
-    if not has_pandas():
-        yield Lacks("pandas")
-        return
     table = durations_of(incident)
     yield PASSED if len(table) else Lacks("pacemaker.log" if primitives(incident) else "cib.xml")
     for worst, sources, _ in _near_their_limit(table, "resource", "operation"):
@@ -197,10 +196,8 @@ def _durations(incident: Incident) -> Verdicts:
         )
 
 
+@check("pauses", _needs_pandas)
 def _pauses_near_token(incident: Incident) -> Verdicts:
-    if not has_pandas():
-        yield Lacks("pandas")
-        return
     table = pauses_of(incident)
     logs = (entry.path.rpartition("/")[2] for entry in incident.inputs if entry.is_log)
     has_log = any(name.startswith(_COROSYNC_LOGS) for name in logs) or any(
@@ -214,6 +211,3 @@ def _pauses_near_token(incident: Incident) -> Verdicts:
         steps = [system.UPTIME.on(node), cluster_daemons.KERNEL_MESSAGES.on(node)]
         times: Words = {"seconds": seconds(worst["seconds"] * 1000), "limit": seconds(worst["limit_s"] * 1000)}
         yield Fault("near", sources, steps, node=node, count=count, **times)
-
-
-CHECKS = {"durations": _durations, "pauses": _pauses_near_token}

@@ -1,7 +1,6 @@
 """Checks of resources: monitors, timeouts, parameters, constraints, stickiness and thresholds."""
 
 from collections.abc import Iterator
-from difflib import get_close_matches
 
 from ha_report.diagnosis.advice import (
     add_colocation,
@@ -30,7 +29,7 @@ from ha_report.diagnosis.checks.cluster import (
     timeout_ms,
     using,
 )
-from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, Words
+from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, Words, check
 from ha_report.incident.check_result import Level
 from ha_report.incident.configuration import ConfiguredOperation, ConfiguredResource, Constraint
 from ha_report.incident.configuration_lookups import (
@@ -55,12 +54,6 @@ from ha_report.translation import Phrase
 _SHORT_MS = 20_000  # Pacemaker's own default; most agents of resource-agents advise as much or more
 # ocf_suse_SAPStartSrv(7) forbids a monitor, as its failure would restart the SAP instance.
 _NEVER_MONITORED = ("pingd", "SysInfo", "ClusterMon", "MailTo", "SAPStartSrv")
-# Agents of resource-agents and Pacemaker whose meta-data advise less for some operation.
-_ADVISE_LESS = frozenset(
-    "AoEtarget AudibleAlarm EvmsSCC HealthCPU HealthIOWait HealthSMART MailTo ManageRAID ManageVE Stateful WinPopup Xinetd"
-    " docker-compose gcp-ilb gcp-pd-move gcp-vpc-move-vip iSCSILogicalUnit iSCSITarget ldirectord lxc nvmet-namespace"
-    " nvmet-port nvmet-subsystem pgagent portblock sfex storage-mon symlink".split()
-)
 _TIMED = ("start", "stop", "monitor", "promote", "demote")
 _NEVER_REACHED = 1000  # a migration-threshold from here on only says that the resource is not to move
 _STORAGE = ("Filesystem", "LVM", "LVM-activate", "drbd", "Raid1", "mdraid", "ZFS", "crypt", "iscsi")
@@ -79,7 +72,7 @@ def _complete(incident: Incident) -> list[ConfiguredResource]:
     return primitives(incident)[:-1] if is_cut_off(incident) else primitives(incident)
 
 
-@needs_configuration
+@check("monitors", needs_configuration)
 def _monitors(incident: Incident) -> Verdicts:
     watched = [resource for resource in _complete(incident) if agent_type(resource.agent) not in _NEVER_MONITORED]
     yield from [PASSED] if watched else []
@@ -92,7 +85,7 @@ def _monitors(incident: Incident) -> Verdicts:
         yield Fault("none", sources, steps, resource=bare[0].id, resources=names, count=len(bare))
 
 
-@needs_configuration
+@check("monitor-intervals", needs_configuration)
 def _monitor_intervals(incident: Incident) -> Verdicts:
     for resource in primitives(incident):
         monitors = _monitors_of(resource)
@@ -104,7 +97,7 @@ def _monitor_intervals(incident: Incident) -> Verdicts:
             yield PASSED
 
 
-@needs_configuration
+@check("monitors-of-roles", needs_configuration)
 def _monitors_of_roles(incident: Incident) -> Verdicts:
     for resource in _complete(incident):
         promoted = {row.role in PROMOTED for row in _monitors_of(resource)}
@@ -127,7 +120,7 @@ def _advised_ms(incident: Incident, resource: ConfiguredResource, operation: str
     return min((row.timeout_ms for row in actions if row.name == operation and row.timeout_ms), default=None)
 
 
-@needs_configuration
+@check("short-timeouts", needs_configuration)
 def _short_timeouts(incident: Incident) -> Verdicts:
     operations = [(resource, operation) for resource in primitives(incident) for operation in resource.operations]
     short = [(resource, operation) for resource, operation in operations if _is_short(incident, resource, operation)]
@@ -149,12 +142,17 @@ def _short_timeouts(incident: Incident) -> Verdicts:
 def _is_short(incident: Incident, resource: ConfiguredResource, operation: ConfiguredOperation) -> bool:
     if operation.name not in _TIMED or not 0 < (operation.timeout_ms or 0) < _SHORT_MS:
         return False
-    # Other makers advise less, such as SUSE for SAPHanaFilesystem.
-    provider = (resource.agent or "").split(":")[1:-1]
-    advised = _advised_ms(incident, resource, operation.name)
-    if advised:
-        return (operation.timeout_ms or 0) < advised
-    return provider in ([], ["heartbeat"], ["pacemaker"]) and agent_type(resource.agent) not in _ADVISE_LESS
+    advised = _advised_ms(incident, resource, operation.name) or _usual_ms(resource.agent or "", operation.name)
+    return (operation.timeout_ms or 0) < advised
+
+
+def _usual_ms(agent: str, operation: str) -> int:
+    """Return what an agent advises if no file has its meta-data; 0 for other makers, of which some advise little."""
+    if agent.split(":")[1:-1] not in ([], ["heartbeat"], ["pacemaker"]):
+        return 0
+    less = check_texts("resources")["short-timeouts"].values
+    advised: dict[str, int] = less.get(agent) or less.get(agent_type(agent) or "", {})
+    return advised.get(operation, _SHORT_MS // 1000) * 1000
 
 
 def _of_ocf(incident: Incident) -> list[ConfiguredResource]:
@@ -163,7 +161,7 @@ def _of_ocf(incident: Incident) -> list[ConfiguredResource]:
     return [resource for resource in found if (resource.agent or "").startswith("ocf:")]
 
 
-@needs_configuration
+@check("advised-timeouts", needs_configuration)
 def _advised_timeouts(incident: Incident) -> Verdicts:
     for resource in _of_ocf(incident):
         described = _described(incident, resource.agent or "")
@@ -186,8 +184,10 @@ def _advised_timeouts(incident: Incident) -> Verdicts:
                 )
 
 
-@needs_configuration
+@check("parameters", needs_configuration)
 def _parameters(incident: Incident) -> Verdicts:
+    from difflib import get_close_matches  # noqa: PLC0415 - a report makes other checks of this module, but not this one
+
     for resource in _of_ocf(incident):
         described = _described(incident, resource.agent or "")
         yield PASSED if described else Lacks("agents.txt")
@@ -224,7 +224,7 @@ def _mandatory_pairs(incident: Incident, kind: str) -> Iterator[tuple[str, str, 
             yield tie.needed, tie.dependent, tie.constraint
 
 
-@needs_configuration
+@check("order-and-colocation", needs_configuration)
 def _order_and_colocation(incident: Incident) -> Verdicts:
     if not is_whole(incident):
         yield NO_CIB
@@ -255,7 +255,7 @@ def _share_their_only_node(incident: Incident, *names: str) -> bool:
     return all(instances) and len(nodes) == 1
 
 
-@needs_configuration
+@check("stickiness", needs_configuration)
 def _stickiness(incident: Incident) -> Verdicts:
     for constraint in configuration_of(incident).constraints:
         name, score = next(iter(constraint.resources), ""), score_of(constraint.score)
@@ -305,7 +305,7 @@ def _hana_stickiness(incident: Incident) -> Verdicts:
         yield PASSED if score_of(value) >= guide["advised"] else fault
 
 
-@needs_configuration
+@check("failures-expire", needs_configuration)
 def _failures_expire(incident: Incident) -> Verdicts:
     limited = [resource for resource in primitives(incident) if _can_reach_threshold(incident, resource)]
     lasting = [row for row in limited if not milliseconds(meta_of(incident, row, "failure-timeout")[0])]
@@ -326,7 +326,7 @@ def _can_reach_threshold(incident: Incident, resource: ConfiguredResource) -> bo
     return 0 < score_of(meta_of(incident, resource, "migration-threshold")[0]) < _NEVER_REACHED
 
 
-@needs_configuration
+@check("on-fail-block", needs_configuration)
 def _on_fail_block(incident: Incident) -> Verdicts:
     operations = [(resource, operation) for resource in primitives(incident) for operation in resource.operations]
     if blocks := [(resource, operation) for resource, operation in operations if operation.on_fail == "block"]:
@@ -336,7 +336,7 @@ def _on_fail_block(incident: Incident) -> Verdicts:
         yield PASSED
 
 
-@needs_configuration
+@check("on-fail-ignore", needs_configuration)
 def _on_fail_ignore(incident: Incident) -> Verdicts:
     for resource in primitives(incident):
         monitors = _monitors_of(resource)
@@ -345,18 +345,3 @@ def _on_fail_ignore(incident: Incident) -> Verdicts:
             yield Fault("ignore", [monitor.source for monitor in monitors], steps, resource=resource.id)
         elif monitors:
             yield PASSED
-
-
-CHECKS = {
-    "monitors": _monitors,
-    "monitor-intervals": _monitor_intervals,
-    "monitors-of-roles": _monitors_of_roles,
-    "short-timeouts": _short_timeouts,
-    "advised-timeouts": _advised_timeouts,
-    "parameters": _parameters,
-    "order-and-colocation": _order_and_colocation,
-    "stickiness": _stickiness,
-    "failures-expire": _failures_expire,
-    "on-fail-block": _on_fail_block,
-    "on-fail-ignore": _on_fail_ignore,
-}

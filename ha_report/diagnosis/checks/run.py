@@ -1,10 +1,11 @@
 """Runs the checks, and puts their verdicts into words."""
 
 import importlib
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator
+from functools import cache
 
 from ha_report.diagnosis.advice import for_this_cluster
-from ha_report.diagnosis.checks.verdicts import Fault, Lacks, Verdicts
+from ha_report.diagnosis.checks.verdicts import Check, Fault, Lacks
 from ha_report.incident.check_result import CheckOutcome, CheckResult, Level
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident, per_incident
@@ -16,21 +17,17 @@ SUBJECTS = ("failover", "spares", "machines", "fencing", "sbd", "corosync", "res
 _MOST_LINES = 8  # of proof
 
 
-def checks_in(subject: str) -> Mapping[str, Callable[[Incident], Verdicts]]:
-    """Return the functions of a subject's checks, by their ids."""
-    checks: Mapping[str, Callable[[Incident], Verdicts]] = importlib.import_module(f"{__package__}.{subject}").CHECKS
-    return checks
+@cache
+def checks_in(subject: str) -> dict[str, Check]:
+    """Return the checks of a subject by their ids, in the order of their module."""
+    module = importlib.import_module(f"{__package__}.{subject}")
+    return {value.id: value for value in vars(module).values() if isinstance(value, Check)}
 
 
 @per_incident
 def checks_of(incident: Incident) -> tuple[CheckResult, ...]:
     """Return the results of all checks: the faults, worst first, then those not made, passed and not applicable."""
-    results = (
-        result
-        for subject in SUBJECTS
-        for check in checks_in(subject)
-        for result in results_of(incident, subject, check)
-    )
+    results = (result for subject in SUBJECTS for result in _results_in(incident, subject))
     outcomes, levels = list(CheckOutcome), [*Level, None]
     return tuple(sorted(results, key=lambda result: (outcomes.index(result.outcome), levels.index(result.level))))
 
@@ -38,8 +35,11 @@ def checks_of(incident: Incident) -> tuple[CheckResult, ...]:
 @per_incident
 def faults_in(incident: Incident, subject: str) -> list[CheckResult]:
     """Return the faults that the checks of one subject find."""
-    results = (result for check in checks_in(subject) for result in results_of(incident, subject, check))
-    return [result for result in results if result.outcome is CheckOutcome.FAILED]
+    return [result for result in _results_in(incident, subject) if result.outcome is CheckOutcome.FAILED]
+
+
+def _results_in(incident: Incident, subject: str) -> Iterator[CheckResult]:
+    return (result for check in checks_in(subject) for result in results_of(incident, subject, check))
 
 
 def results_of(incident: Incident, subject: str, check: str) -> Iterator[CheckResult]:

@@ -1,11 +1,7 @@
 """Checks of SBD, with and without disks."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
-from collections.abc import Callable
-from functools import wraps
 
 from ha_report.diagnosis.advice import QUORUM, cluster_daemons, fence_devices, set_parameter, set_property
 from ha_report.diagnosis.checks.cluster import (
@@ -17,14 +13,24 @@ from ha_report.diagnosis.checks.cluster import (
     full_nodes,
     has_quorum_device,
     is_whole,
-    needs_configuration,
     node_count,
     on_each,
     rows_of_node,
     seconds,
     using,
 )
-from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdict, Verdicts, Words, failing_if
+from ha_report.diagnosis.checks.verdicts import (
+    NO_CIB,
+    PASSED,
+    Fault,
+    Lacks,
+    Unmet,
+    Verdict,
+    Verdicts,
+    Words,
+    check,
+    failing_if,
+)
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import ConfiguredResource, SbdHeader, SbdSetting, SbdSlot
 from ha_report.incident.configuration_lookups import (
@@ -64,15 +70,15 @@ def _each(incident: Incident, name: str) -> dict[str | None, SbdSetting]:
     return {node: rows[name] for node, rows in _settings(incident).items() if name in rows and rows[name].value}
 
 
-def _with_sbd(check: Callable[[Incident], Verdicts]) -> Callable[[Incident], Verdicts]:
-    """Return a check that applies only if the cluster uses sbd.  Its package alone brings a file of settings."""
+def _needs_sbd(incident: Incident) -> Unmet:
+    """The cluster must use sbd: its package alone brings a file of settings."""
+    if is_true(properties_of(incident).get("have-watchdog")) or _sbd_devices(incident):
+        return None
+    return [] if is_whole(incident) else [NO_CIB]
 
-    @wraps(check)
-    def guarded(incident: Incident) -> Verdicts:
-        runs = is_true(properties_of(incident).get("have-watchdog"))
-        return check(incident) if runs or _sbd_devices(incident) else iter([] if is_whole(incident) else [NO_CIB])
 
-    return needs_configuration(guarded)
+def _needs_disks(incident: Incident) -> Unmet:
+    return None if _has_disks(incident) else []
 
 
 def _has_disks(incident: Incident) -> bool:
@@ -88,6 +94,7 @@ def _headers(incident: Incident) -> list[SbdHeader]:
     return list({row.disk: row for _, facts in machine_facts(incident) for row in facts.sbd_headers}.values())
 
 
+@check("sbd-watchdog", _needs_sbd)
 def _watchdog(incident: Incident) -> Verdicts:
     yield _has_settings(incident)
     listed_on = {node: facts.watchdogs for node, facts in machine_facts(incident) if facts.watchdogs}
@@ -104,9 +111,9 @@ def _watchdog(incident: Incident) -> Verdicts:
         yield Fault("not-seen", [property_source(incident, "have-watchdog")], [fence_devices.SBD_SERVICE])
 
 
+@check("sbd-msgwait", _needs_sbd, _needs_disks)
 def _msgwait(incident: Incident) -> Verdicts:
-    if _has_disks(incident):
-        yield PASSED if _headers(incident) else _NO_HEADER
+    yield PASSED if _headers(incident) else _NO_HEADER
     for header in _headers(incident):
         if header.msgwait_s < 2 * header.watchdog_s:
             steps = [fence_devices.SBD_HEADER.given(sbd_device=header.disk)] if header.disk else []
@@ -114,6 +121,7 @@ def _msgwait(incident: Incident) -> Verdicts:
             yield Fault("short", header.sources, steps, disk=header.disk, **times)
 
 
+@check("sbd-fencing-timeout", _needs_sbd)
 def _fencing_timeout(incident: Incident) -> Verdicts:
     header = max(_headers(incident), key=lambda row: row.msgwait_s, default=None)
     for device in _sbd_devices(incident):
@@ -141,9 +149,9 @@ def _timeout_of(incident: Incident, device: ConfiguredResource, header: SbdHeade
     )
 
 
+@check("sbd-disk-names", _needs_sbd, _needs_disks)
 def _disk_names(incident: Incident) -> Verdicts:
-    if _has_disks(incident):
-        yield _has_settings(incident)
+    yield _has_settings(incident)
     for setting in {row.value: row for row in _each(incident, "SBD_DEVICE").values()}.values():
         disks = _DISK.findall(setting.value)
         if unstable := [disk for disk in disks if _UNSTABLE.fullmatch(disk)]:
@@ -152,9 +160,8 @@ def _disk_names(incident: Incident) -> Verdicts:
             yield Fault("separator", [setting.source], [cluster_daemons.SBD_SETTINGS])
 
 
+@check("sbd-slots", _needs_sbd, _needs_disks)
 def _slots(incident: Incident) -> Verdicts:
-    if not _has_disks(incident):
-        return
     disks: dict[str | None, dict[str, SbdSlot]] = defaultdict(dict)
     for slot in (slot for _, facts in machine_facts(incident) for slot in facts.sbd_slots):
         disks[slot.disk][slot.node.lower()] = slot
@@ -187,9 +194,8 @@ def _without_slot(
     )
 
 
+@check("sbd-same-disks", _needs_sbd, _needs_disks)
 def _same_disks(incident: Incident) -> Verdicts:
-    if not _has_disks(incident):
-        return
     lists = {node or row.source.file: (row.value, row.source) for node, row in _each(incident, "SBD_DEVICE").items()}
     for device in _sbd_devices(incident):
         for name in {"sbd_device", "devices"} & device.parameters.keys():
@@ -205,6 +211,7 @@ def _same_disks(incident: Incident) -> Verdicts:
         yield PASSED if len(lists) > 1 else _NO_SETTINGS
 
 
+@check("sbd-watches-pacemaker", _needs_sbd)
 def _watches_pacemaker(incident: Incident) -> Verdicts:
     yield _has_settings(incident)
     for node, setting in _each(incident, "SBD_PACEMAKER").items():
@@ -220,6 +227,7 @@ def _watchdog_timeouts(incident: Incident) -> list[tuple[int, SbdSetting | None]
     return [(whole_number(row.value if row else None) or _DEFAULT_WATCHDOG_S, row) for row in rows]
 
 
+@check("sbd-diskless-timeout", _needs_sbd)
 def _diskless_timeout(incident: Incident) -> Verdicts:
     name, value = fencing_option(incident, "watchdog-timeout")
     is_derived = (value or "").startswith("-")  # Pacemaker then takes twice the watchdog's
@@ -245,6 +253,7 @@ def _diskless_timeout(incident: Incident) -> Verdicts:
     )
 
 
+@check("sbd-diskless-quorum", _needs_sbd)
 def _diskless_quorum(incident: Incident) -> Verdicts:
     if _has_disks(incident) or not fences_by_watchdog(incident):
         return
@@ -259,6 +268,7 @@ def _diskless_quorum(incident: Incident) -> Verdicts:
         yield Fault("two-nodes", [*sources, property_source(incident, "have-watchdog")], verify=[QUORUM])
 
 
+@check("sbd-quorum-device", _needs_sbd)
 def _quorum_device(incident: Incident) -> Verdicts:
     if _has_disks(incident):
         return
@@ -277,17 +287,3 @@ def _quorum_device(incident: Incident) -> Verdicts:
         yield (
             PASSED if watchdog_s * 1000 > sync_ms else Fault("short", sources, [cluster_daemons.SBD_SETTINGS], **times)
         )
-
-
-CHECKS = {
-    "sbd-watchdog": _with_sbd(_watchdog),
-    "sbd-msgwait": _with_sbd(_msgwait),
-    "sbd-fencing-timeout": _with_sbd(_fencing_timeout),
-    "sbd-disk-names": _with_sbd(_disk_names),
-    "sbd-slots": _with_sbd(_slots),
-    "sbd-same-disks": _with_sbd(_same_disks),
-    "sbd-watches-pacemaker": _with_sbd(_watches_pacemaker),
-    "sbd-diskless-timeout": _with_sbd(_diskless_timeout),
-    "sbd-diskless-quorum": _with_sbd(_diskless_quorum),
-    "sbd-quorum-device": _with_sbd(_quorum_device),
-}

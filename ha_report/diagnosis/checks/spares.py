@@ -1,13 +1,12 @@
 """Checks of whether the spare nodes have what the resources need: networks, agents, files and accounts."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
+from functools import partial
 from itertools import pairwise
 
 from ha_report.diagnosis.advice import add_order, cluster_daemons, look_again, networking, system
 from ha_report.diagnosis.checks.cluster import Service, needs_configuration, on_each, services, using
-from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdicts, Words, failing_if
+from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Check, Fault, Lacks, Verdicts, Words, check, failing_if
 from ha_report.diagnosis.investigation.faults import inquiry
 from ha_report.diagnosis.investigation.faults.start import start_faults, start_proof
 from ha_report.incident.addresses import addresses, interfaces_in_segment, needs_route
@@ -28,16 +27,16 @@ _SOON_US = 30 * 86400 * SECOND
 _ACCOUNTS = ("user", "pgdba")
 
 
-def _of_each_service(check: Callable[[Incident, Service], Verdicts]) -> Callable[[Incident], Verdicts]:
-    """Return a check of all services, which is not made without a CIB."""
+def _of_each_service(name: str) -> Callable[[Callable[[Incident, Service], Verdicts]], Check]:
+    """Return the decorator that makes a check of all services of a function that looks at one."""
+    return lambda look: Check(name, partial(_of_all, look), ())
 
-    def of_all(incident: Incident) -> Verdicts:
-        if scheduled(incident) is None:
-            yield NO_CIB
-        for service in services(incident):
-            yield from check(incident, service)
 
-    return of_all
+def _of_all(look: Callable[[Incident, Service], Verdicts], incident: Incident) -> Verdicts:
+    if scheduled(incident) is None:
+        yield NO_CIB
+    for service in services(incident):
+        yield from look(incident, service)
 
 
 def _faults(incident: Incident, service: Service, *kinds: str) -> Iterator[Fault]:
@@ -79,19 +78,19 @@ def _of_address(incident: Incident, service: Service, *kinds: str) -> Verdicts:
         yield from _faults(incident, service, *kinds)
 
 
-@_of_each_service
+@_of_each_service("address-network")
 def _address_network(incident: Incident, service: Service) -> Verdicts:
     if needs_route(service.configured.parameters):
         yield from _of_address(incident, service, "no-segment", "interface-down")
 
 
-@_of_each_service
+@_of_each_service("address-interface")
 def _address_interface(incident: Incident, service: Service) -> Verdicts:
     if service.configured.parameters.get("nic"):
         yield from _of_address(incident, service, "no-interface")
 
 
-@needs_configuration
+@check("interface-names", needs_configuration)
 def _interface_names(incident: Incident) -> Verdicts:
     for resource, address in addresses(incident):
         if resource.parameters.get("nic") or "nic" in resource.by_rule:
@@ -112,7 +111,7 @@ def _interface_names(incident: Incident) -> Verdicts:
         )
 
 
-@_of_each_service
+@_of_each_service("agents-installed")
 def _agents_installed(incident: Incident, service: Service) -> Verdicts:
     name, agent, cib = service.configured.id, service.configured.agent, scheduled(incident)
     bans = (ban for instance in service.instances for ban in instance.bans if ban.operation != "start")
@@ -125,15 +124,13 @@ def _agents_installed(incident: Incident, service: Service) -> Verdicts:
     faults = list(_faults(incident, service, "no-agent", "unit-masked"))
     yield from faults
     if cib and not faults and (nodes := [node for node in service.spares if node in refused]):
-        sources, steps = (
-            [cib.source(refused[node]) for node in nodes],
-            [look_again(incident, name, node) for node in nodes],
-        )
+        sources = [cib.source(refused[node]) for node in nodes]
+        steps = [look_again(incident, name, node) for node in nodes]
         level = failing_if(service.has_no_spare_but(nodes))
         yield Fault("refused", sources, steps, at_most=level, resource=name, nodes=listed(nodes))
 
 
-@_of_each_service
+@_of_each_service("files-present")
 def _files_present(incident: Incident, service: Service) -> Verdicts:
     resource = service.configured
     yield from _faults(incident, service, "no-path")
@@ -149,7 +146,7 @@ def _files_present(incident: Incident, service: Service) -> Verdicts:
                 yield Fault("differs", sources, steps, resource=resource.id, path=path, nodes=listed(sums))
 
 
-@_of_each_service
+@_of_each_service("accounts-present")
 def _accounts_present(incident: Incident, service: Service) -> Verdicts:
     resource = service.configured
     yield from _faults(incident, service, "no-account")
@@ -165,7 +162,7 @@ def _accounts_present(incident: Incident, service: Service) -> Verdicts:
             )
 
 
-@_of_each_service
+@_of_each_service("certificates")
 def _certificates(incident: Incident, service: Service) -> Verdicts:
     name = service.configured.id
     for node in (*service.runs_on, *service.spares):
@@ -188,7 +185,7 @@ def _servers(incident: Incident) -> dict[int, dict[str, ListeningPort]]:
     return found
 
 
-@_of_each_service
+@_of_each_service("order-of-clients")
 def _order_of_clients(incident: Incident, service: Service) -> Verdicts:
     name, node = service.configured.id, next(iter(service.runs_on), "")
     wanted = [(host, port, source) for host, port, source in hosts_named(incident, node, name) if port]
@@ -202,15 +199,3 @@ def _order_of_clients(incident: Incident, service: Service) -> Verdicts:
             steps = add_order(incident, server, name)
             fault = Fault("none", [source, listener.source], steps, resource=name, first=server, port=str(port))
             yield PASSED if is_ordered else fault
-
-
-CHECKS = {
-    "address-network": _address_network,
-    "address-interface": _address_interface,
-    "interface-names": _interface_names,
-    "agents-installed": _agents_installed,
-    "files-present": _files_present,
-    "accounts-present": _accounts_present,
-    "certificates": _certificates,
-    "order-of-clients": _order_of_clients,
-}

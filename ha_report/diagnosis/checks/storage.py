@@ -14,7 +14,7 @@ from ha_report.diagnosis.advice import (
     watch_attributes,
 )
 from ha_report.diagnosis.checks.cluster import TWO, clone_of, full_nodes, is_whole, meta_of, needs_configuration, using
-from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdict, Verdicts, failing_if
+from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Fault, Lacks, Verdict, Verdicts, check, failing_if
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import ConfiguredResource, DrbdConnection
 from ha_report.incident.configuration_lookups import machine_facts, properties_of, property_source
@@ -48,7 +48,7 @@ def _value(options: dict[str, Setting], name: str, default: str) -> str:
     return options[name].value if name in options else default
 
 
-@needs_configuration
+@check("drbd-fencing", needs_configuration)
 def _drbd_fencing(incident: Incident) -> Verdicts:
     for resource in using(incident, "drbd"):
         if (found := _drbd_options(incident, resource)) is None:
@@ -66,7 +66,7 @@ def _drbd_fencing(incident: Incident) -> Verdicts:
             yield Fault("no-handler" if has_policy else "none", sources, steps, resource=resource.id)
 
 
-@needs_configuration
+@check("drbd-protocol", needs_configuration)
 def _drbd_protocol(incident: Incident) -> Verdicts:
     for resource in using(incident, "drbd"):
         if (found := _drbd_options(incident, resource)) is None:
@@ -78,7 +78,7 @@ def _drbd_protocol(incident: Incident) -> Verdicts:
             yield Fault("asynchronous", [found[0]["protocol"].source], steps, resource=resource.id, protocol=protocol)
 
 
-@needs_configuration
+@check("drbd-state", needs_configuration)
 def _drbd_state(incident: Incident) -> Verdicts:
     if not using(incident, "drbd"):
         return
@@ -103,7 +103,7 @@ def _drbd_fault(incident: Incident, node: str | None, row: DrbdConnection) -> Fa
     return None if is_connected else Fault("apart", [row.source], steps, node=node, device=row.device, state=row.state)
 
 
-@needs_configuration
+@check("drbd-clone", needs_configuration)
 def _drbd_clone(incident: Incident) -> Verdicts:
     for resource in using(incident, "drbd"):
         clone = clone_of(incident, resource.id)
@@ -127,7 +127,7 @@ def _shared(incident: Incident) -> list[ConfiguredResource]:
     return [resource for resource in file_systems if resource.parameters.get("fstype") in _CLUSTER_FILE_SYSTEMS]
 
 
-@needs_configuration
+@check("freeze-without-quorum", needs_configuration)
 def _freeze_without_quorum(incident: Incident) -> Verdicts:
     policy = properties_of(incident).get("no-quorum-policy", "stop")
     for resource in _shared(incident)[:1]:
@@ -141,7 +141,7 @@ def _freeze_without_quorum(incident: Incident) -> Verdicts:
             yield PASSED if is_whole(incident) else NO_CIB
 
 
-@needs_configuration
+@check("lock-manager", needs_configuration)
 def _lock_manager(incident: Incident) -> Verdicts:
     managers = using(incident, "controld", "dlm", "dlm.service")  # the agent, or the unit
     for resource in _shared(incident):
@@ -165,7 +165,7 @@ def _after_lock_manager(incident: Incident, resource: ConfiguredResource, manage
     return Fault("unbound", [resource.source, manager.source], steps, resource=then, first=first) if steps else PASSED
 
 
-@needs_configuration
+@check("cloned-file-system", needs_configuration)
 def _cloned_file_system(incident: Incident) -> Verdicts:
     for resource in using(incident, "Filesystem"):
         clone, kind = clone_of(incident, resource.id), resource.parameters.get("fstype")
@@ -185,7 +185,7 @@ def _cloned_file_system(incident: Incident) -> Verdicts:
         )
 
 
-@needs_configuration
+@check("hana-in-sync", needs_configuration)
 def _hana_replication(incident: Incident) -> Verdicts:
     for resource in using(incident, *_HANA):
         sid = resource.parameters.get("SID", "").lower()
@@ -222,15 +222,3 @@ def _attribute_line(incident: Incident, node: str, name: str) -> Source | None:
     if cib and in_cib and in_cib.attributes.get(name) == value:
         return cib.source(line_of(in_cib.attributes[name]))
     return next((Source(line.file, line.line) for line in status_line(incident, "", name, value)), None)
-
-
-CHECKS = {
-    "drbd-fencing": _drbd_fencing,
-    "drbd-protocol": _drbd_protocol,
-    "drbd-state": _drbd_state,
-    "drbd-clone": _drbd_clone,
-    "freeze-without-quorum": _freeze_without_quorum,
-    "lock-manager": _lock_manager,
-    "cloned-file-system": _cloned_file_system,
-    "hana-in-sync": _hana_replication,
-}

@@ -1,9 +1,10 @@
-"""What the function of a check yields for each thing that it looks at.  One that yields nothing does not apply."""
+"""A check, and what its function yields for each thing that it looks at.  One that yields nothing does not apply."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from typing import Any, NamedTuple
 
 from ha_report.incident.check_result import Level
+from ha_report.incident.incident import Incident
 from ha_report.incident.model import Source
 
 Words = dict[str, Any]
@@ -48,6 +49,28 @@ PASSED = Passed()
 Verdict = Fault | Lacks | Passed
 Verdicts = Iterator[Verdict]
 NO_CIB = Lacks("cib.xml")
+# None if a check can be made; else the files that it lacks, which are none if it does not apply.
+Unmet = list[Lacks] | None
+
+
+class Check(NamedTuple):
+    """A function that looks at the set-up, with the conditions under which it is called."""
+
+    id: str  # also the name of its texts
+    look: Callable[[Incident], Verdicts]
+    conditions: tuple[Callable[[Incident], Unmet], ...]
+
+    def __call__(self, incident: Incident) -> Iterable[Verdict]:
+        """Return the verdicts of the function, or what the first condition that is not met lacks."""
+        for condition in self.conditions:
+            if (lacks := condition(incident)) is not None:
+                return lacks
+        return self.look(incident)
+
+
+def check(name: str, *conditions: Callable[[Incident], Unmet]) -> Callable[[Callable[[Incident], Verdicts]], Check]:
+    """Return the decorator that makes a check of a function."""
+    return lambda look: Check(name, look, conditions)
 
 
 def failing_if(is_proven: object) -> Level:
