@@ -30,7 +30,8 @@ LAYERS = (
 )
 # The same inside the diagnosis; each folder of rules stands by itself.
 DIAGNOSIS = (
-    ("advice", "rule", "subjects"),
+    ("advice", "subjects"),
+    ("rule",),
     ("investigation",),
     ("placement_remedies", "explained_finding", "checks"),
     ("impact", "node_answers"),

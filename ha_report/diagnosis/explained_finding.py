@@ -6,9 +6,11 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import Command, agent_log, look_closer, watch
 from ha_report.diagnosis.advice.logs_and_checks import has_log
+from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.faults.paths import correction
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis, Status
 from ha_report.diagnosis.investigation.statements import Origin, Statement
+from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.incident.config_differences import config_files
 from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import quotes
@@ -45,6 +47,13 @@ def hypothesis_of(draft: Finding) -> Hypothesis:
     return Hypothesis(
         Basis.RULE, draft.confidence, draft.title, draft.cause, sources=sources, fix=draft.remedy, verify=draft.verify
     )
+
+
+def investigated(
+    incident: Incident, draft: Finding, trouble: Trouble, frame: Frame, found: FoundSymptom | None = None
+) -> Finding:
+    """Return a rule's draft with the explanation of its trouble; `found` is the row by which the rule knows of that."""
+    return explained(incident, draft, explain(incident, trouble, hypothesis_of(draft), found), frame)
 
 
 def explained(

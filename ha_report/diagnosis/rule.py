@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple
 
+from ha_report.diagnosis.advice import watch
 from ha_report.incident.finding import Depth, Finding, Topic
 from ha_report.incident.incident import Incident
 from ha_report.knowledge.model import OPEN_CAUSE
@@ -33,7 +34,10 @@ class Rule(NamedTuple):
         """Yield the findings of the rule; `findings` are those of the other rules."""
         for finding in self.find(incident, findings) if self.after_others or self.last_resort else self.find(incident):
             claim = finding.claim._replace(topic=self.topic, depth=max(finding.claim.depth, self.depth))
-            yield finding._replace(rule=self.id, claim=claim)
+            # Steps against a trouble have worked if the status shows it, unless the rule knows a better way.
+            is_repair = finding.remedy and self.depth is not Depth.ADVICE and not self.after_others
+            verify = finding.verify or ((watch(incident),) if is_repair else ())
+            yield finding._replace(rule=self.id, claim=claim, verify=verify)
 
 
 def rule(name: str, **traits: Any) -> Callable[[Callable[..., Iterator[Finding]]], Rule]:

@@ -213,3 +213,22 @@ def test_a_name_that_no_node_has_cannot_be_fenced_and_no_device_is_to_blame(firs
     finding = first(status=shown)
     assert finding.title == "A manual attempt to fence st_apc failed: the cluster has no node with that name"
     assert finding.severity == "warning"
+
+
+RESULT = "pacemaker-controld[97]:  notice: Result of {} operation for st on beta: {}"
+DEVICE_FAILED = f"{AT} {RESULT.format('monitor', 'error')}"
+
+
+@pytest.mark.parametrize(
+    ("then", "is_broken"),
+    [
+        ("pacemaker-controld[97]:  notice: State transition S_IDLE -> S_POLICY_ENGINE", True),
+        (RESULT.format("start", "ok"), False),
+        ("pacemaker-fenced[95]:  notice: Operation 'reboot' [211] targeting alpha using st returned 0", False),
+    ],
+)
+def test_a_device_that_has_worked_since_its_failure_is_not_said_to_need_repair(tmp_path, then, is_broken):
+    (tmp_path / "crm.txt").write_text("primitive st stonith:fence_ipmilan op monitor interval=10s\n")
+    (tmp_path / "messages").write_text(f"{DEVICE_FAILED}\nNov 23 02:05:19 beta {then}\n")
+    [finding] = [each for each in diagnosed(tmp_path) if "fence device st" in each.title]
+    assert ("until it is repaired" in finding.cause) == is_broken

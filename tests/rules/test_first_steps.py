@@ -79,3 +79,21 @@ def test_the_end_of_a_standby_is_the_last_step_and_only_if_the_cause_is_not_ther
     assert first.symptom
     assert ("standby" in " ".join(first.remedy)) is is_offered
     assert any("out of standby" in step for step in first.workaround) is is_offered
+
+
+@pytest.mark.parametrize("has_kernel_lines", [False, True])
+def test_nobody_is_sent_to_kernel_messages_that_the_files_have(tmp_path, has_kernel_lines):
+    died = "Nov 23 02:05:00 red pacemakerd[85]:  warning: pacemaker-controld[95] terminated with signal 9 (core=0)\n"
+    kernel = "Nov 23 02:05:01 red kernel: audit: backlog limit exceeded\n"
+    (tmp_path / "ha-log.txt").write_text(died + kernel * has_kernel_lines)
+    steps = "\n".join(diagnosed(tmp_path)[0].remedy)
+    assert "core file" in steps
+    assert ("kernel" in steps) != has_kernel_lines
+
+
+def test_a_failed_announcement_is_found_beside_another_error_of_the_same_second(tmp_path):
+    head = "Nov 23 02:01:37 red IPaddr2(vip)[2240]: ERROR: "
+    (tmp_path / "messages").write_text(
+        f"{head}arping: socket: Operation not permitted\n{head}Could not send gratuitous arps: rc=2\n"
+    )
+    assert "ipaddr2-not-announced" in [finding.rule for finding in diagnosed(tmp_path)]

@@ -14,6 +14,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.incident import Incident
+from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.phrases import clock
 from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
@@ -21,6 +22,7 @@ from ha_report.translation import Phrase
 _BEFORE = 120 * SECOND
 _AFTER = 60 * SECOND
 _LIKE_FENCING = when_used(r"fence|fencing|stonith|ipmi|^st_", re.IGNORECASE)  # names of fence devices
+_OF_KERNEL = when_used(r" kernel: ")
 _RUN_BY_CRM_RESOURCE = ("ocf", "lsb")  # classes of agents that it can run
 DETAIL_LOG = "/var/log/pacemaker/pacemaker.log"
 # Pacemaker 1.1 writes to corosync's log if corosync.conf names one, as Red Hat's and Debian's do.
@@ -97,6 +99,11 @@ def has_log(incident: Incident, node: str | None, time_us: int | None, *names: s
         for entry in logs
         if entry.path.endswith(names or "")
     )
+
+
+def has_kernel_log(incident: Incident, node: str | None, time_us: int | None) -> bool:
+    """Say whether the files have the kernel's messages of a node at a time; hb_report copies them into ha-log.txt."""
+    return has_log(incident, node, time_us, *SYSTEM_LOGS) or bool(system_lines(incident, node, time_us, _OF_KERNEL))
 
 
 def agent_log(incident: Incident, resource: str) -> Command:

@@ -16,7 +16,7 @@ from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, ResourceState, Snapshot, Source, base_name
+from ha_report.incident.model import Event, Snapshot, Source, base_name
 from ha_report.incident.nodes.node_network import Ip, NodeNetwork, bare_name, ip_of, last_networks, networks_of
 from ha_report.incident.phrases import listed
 from ha_report.incident.status_lines import line_of
@@ -119,36 +119,29 @@ def status_disagrees(incident: Incident) -> Iterator[Finding]:
     for resource, address in addresses(incident):
         for state in snapshot.resources:
             if base_name(state.id) == resource.id and state.role == "Started" and state.node and not state.failed:
-                network = _network_with(incident, snapshot, state.node)
-                if network and network.is_whole and network.addresses and network.holds(address) is None:
-                    yield _disagreement(incident, snapshot, network, resource, address)
-                dead = _dead_interface(network, address)
-                if network is not None and dead is not None:
-                    yield _unreachable(incident, snapshot, state, resource, dead)
+                yield from _compared(incident, snapshot, state.node, resource, address)
 
 
-def _dead_interface(network: NodeNetwork | None, address: str) -> tuple[Address, Interface] | None:
-    """Return the address and its interface, if that interface is set down or has no carrier."""
-    held = network.holds(address) if network is not None else None
-    if network is None or held is None:
-        return None
-    interface = next(
-        (interface for interface in network.interfaces if bare_name(interface.name) == bare_name(held.interface)), None
-    )
-    return (
-        (held, interface) if interface is not None and (interface.up is False or interface.carrier is False) else None
-    )
+def _compared(
+    incident: Incident, snapshot: Snapshot, node: str, resource: ConfiguredResource, address: str
+) -> Iterator[Finding]:
+    """Yield that a node lacks an address, or has it on an interface that is set down or has no carrier."""
+    if (network := _network_with(incident, snapshot, node)) is None:
+        return
+    if held := network.holds(address):
+        interface = next(
+            (each for each in network.interfaces if bare_name(each.name) == bare_name(held.interface)), None
+        )
+        if interface and (interface.up is False or interface.carrier is False):
+            yield _unreachable(incident, snapshot, node, resource, held, interface)
+    elif network.is_whole and network.addresses:
+        yield _disagreement(incident, snapshot, network, resource, address)
 
 
 def _unreachable(
-    incident: Incident,
-    snapshot: Snapshot,
-    state: ResourceState,
-    resource: ConfiguredResource,
-    dead: tuple[Address, Interface],
+    incident: Incident, snapshot: Snapshot, node: str, resource: ConfiguredResource, held: Address, interface: Interface
 ) -> Finding:
-    held, interface = dead
-    name, node = bare_name(interface.name), state.node or ""
+    name = bare_name(interface.name)
     return Finding(
         confidence="certain",
         title=Phrase(
@@ -234,17 +227,20 @@ def not_announced(incident: Incident) -> Iterator[Finding]:
     Other machines keep sending to the old node until the entry in their ARP cache expires.
     """
     seen: set[tuple[str | None, str | None]] = set()
-    for event in distinct_events(events_of(incident, "agent-error")):
-        if _NOT_ANNOUNCED.search(event.text) and (event.resource, event.node) not in seen:
+    errors = (event for event in events_of(incident, "agent-error") if "Could not send" in event.text)
+    for event in distinct_events(errors):
+        if (found := _NOT_ANNOUNCED.search(event.text)) and (event.resource, event.node) not in seen:
             seen.add((event.resource, event.node))
-            yield _unannounced(incident, event)
+            yield _unannounced(incident, event, found["rc"])
 
 
-def _unannounced(incident: Incident, event: Event) -> Finding:
+def _unannounced(incident: Incident, event: Event, rc: str) -> Finding:
     resource = base_name(event.resource) if event.resource else Phrase("an address")
     names = {name: value for name, value in (parameters_of(incident, resource) or {}).items() if value}
-    found = _NOT_ANNOUNCED.search(event.text)
-    rc = found["rc"] if found else "1"
+    other = (
+        Phrase("Switch to a program that works:"),
+        *set_parameter(incident, resource, "arp_sender", "iputils_arping"),
+    )
     return Finding(
         severity="warning",
         confidence=OPEN_CAUSE,
@@ -267,14 +263,7 @@ def _unannounced(incident: Incident, event: Event) -> Finding:
         remedy=(
             Phrase("Where {resource} runs, announce it by hand and read what the program reports:", resource=resource),
             *lines_of(incident, [networking.ANNOUNCE], names),
-            *(
-                (
-                    Phrase("Switch to a program that works:"),
-                    *set_parameter(incident, resource, "arp_sender", "iputils_arping"),
-                )
-                if event.resource
-                else ()
-            ),
+            *(other if event.resource else ()),
         ),
         verify=(
             Phrase(

@@ -45,12 +45,11 @@ def duplicate_address(incident: Incident) -> Iterator[Finding]:
         collided = [failure for failure in failures if _collision(incident, failure) and failure.resource not in shared]
         if collided:
             yield _collided(incident, collided)
-    if not partitions(incident) and separated_nodes(incident) is None:
-        yield from (
-            _on_two(incident, resource, address, places)
-            for resource, address, places in _held_twice(incident)
-            if resource.id not in shared
-        )
+    for resource, address in addresses(incident):
+        holders = _holders(incident, address)
+        is_twice = _is_up_twice(incident, holders) and _together([network for network, _ in holders])
+        if is_twice and resource.id not in shared and resource.id not in multi_node_resources(incident):
+            yield _on_two(incident, resource, address, holders)
 
 
 def _shared(incident: Incident, address: str, several: list[ConfiguredResource]) -> Iterator[Finding]:
@@ -115,9 +114,13 @@ def _configured(several: list[ConfiguredResource]) -> list[Source]:
     return [resource.parameter_sources["ip"] for resource in several]
 
 
-def _holders(incident: Incident, address: str) -> list[tuple[str, Source]]:
+def _holders(incident: Incident, address: str) -> list[tuple[NodeNetwork, Source]]:
     """Return the nodes that have `address`, with the lines that show it."""
-    return [(network.node, held.source) for network in last_networks(incident) if (held := network.holds(address))]
+    return [(network, held.source) for network in last_networks(incident) if (held := network.holds(address))]
+
+
+def _is_up_twice(incident: Incident, holders: list[tuple[NodeNetwork, Source]]) -> bool:
+    return len(holders) > 1 and not partitions(incident) and separated_nodes(incident) is None
 
 
 def _give_another(incident: Incident, several: list[ConfiguredResource]) -> tuple[str, ...]:
@@ -139,8 +142,8 @@ def _verify(address: str) -> tuple[str, ...]:
 def _will_fail(incident: Incident, address: str, several: list[ConfiguredResource]) -> Finding:
     """Return the finding on a shared address without a failure; it is an error if two nodes have the address now."""
     holders = _holders(incident, address)
-    twice = len(holders) > 1 and not partitions(incident) and separated_nodes(incident) is None
-    held = Phrase("{address} is up on {nodes} at once.", address=address, nodes=listed(node for node, _ in holders))
+    twice, nodes = _is_up_twice(incident, holders), listed(network.node for network, _ in holders)
+    held = Phrase("{address} is up on {nodes} at once.", address=address, nodes=nodes)
     return Finding(
         severity="error" if twice else "warning",
         confidence="certain",
@@ -195,16 +198,6 @@ def _collided(incident: Incident, failures: list[Failure]) -> Finding:
         references=("IPaddr2: run_arping; duplicate address detection of IPv6",),
     )
     return finding_from(incident, failures, why)
-
-
-def _held_twice(incident: Incident) -> Iterator[tuple[ConfiguredResource, str, list[tuple[NodeNetwork, Source]]]]:
-    """Yield the addresses that two nodes have at the same time, by files that were collected together."""
-    for resource, address in addresses(incident):
-        if resource.id in multi_node_resources(incident):
-            continue
-        held = [(network, found.source) for network in last_networks(incident) if (found := network.holds(address))]
-        if len(held) > 1 and _together([network for network, _ in held]):
-            yield resource, address, held
 
 
 def _together(networks: list[NodeNetwork]) -> bool:

@@ -1,5 +1,6 @@
 """Addresses that run but cannot be reached: lost pings, and addresses outside the network of their interface."""
 
+from collections import Counter
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import networking, set_parameter
@@ -73,13 +74,8 @@ def _outage(incident: Incident, node: str | None, ping: Ping) -> Finding:
 
 
 def _longest(ping: Ping) -> int:
-    """Return the highest number of lost pings in a row."""
-    longest = run = 0
-    before = None
-    for number in sorted(ping.lost_sequence):
-        run = run + 1 if before is not None and number == before + 1 else 1
-        longest, before = max(longest, run), number
-    return longest
+    """Return the highest number of lost pings in a row: their numbers are equally far ahead of their places."""
+    return max(Counter(number - place for place, number in enumerate(sorted(set(ping.lost_sequence)))).values())
 
 
 def _lines(incident: Incident, ping: Ping) -> tuple[Evidence, ...]:
@@ -101,17 +97,12 @@ def address_outside_network(incident: Incident) -> Iterator[Finding]:
             held = network.holds(address)
             if held is None or held.prefix is None or held.prefix >= _SINGLE_HOST[held.family]:
                 continue
-            node_addresses = [
-                other
-                for other in network.addresses
-                if ip_of(other.address) not in shared and other.family == held.family
+            own = [
+                each for each in network.addresses if each.family == held.family and ip_of(each.address) not in shared
             ]
-            same_interface = [
-                other
-                for other in node_addresses
-                if bare_name(other.interface) == bare_name(held.interface) and other.scope != "link"
-            ]
-            if same_interface and not any(_is_in(address, other) for other in node_addresses):
+            nic = bare_name(held.interface)
+            same_interface = [each for each in own if bare_name(each.interface) == nic and each.scope != "link"]
+            if same_interface and not any(_is_in(address, other) for other in own):
                 yield _outside(incident, resource.id, network.node, held, same_interface)
 
 

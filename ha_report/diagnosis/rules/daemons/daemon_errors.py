@@ -4,24 +4,23 @@ The messages are explained in `ha_report/knowledge/data/daemons/`.
 Sources: src/sbd-md.c of sbd, for the output of `sbd dump` and the message on latency; sbd(8), for the watchdog.
 """
 
-import re
 from collections.abc import Iterator
 
-from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
+from ha_report.diagnosis.explained_finding import Frame, investigated
 from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
-from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.leads import companion_of
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.investigation.pasted_lines import named_resources
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.rule import rule
+from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.history.overtaken import end_of_set_up, is_of_set_up
 from ha_report.incident.history.present import membership_after, rejoined_after_boot
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Evidence, Source, base_name
+from ha_report.incident.model import Evidence, Source, base_name
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.operations.found_running import found_running
@@ -34,7 +33,7 @@ from ha_report.translation import Phrase
 _QUOTED = 4  # lines of each problem
 _OF_MEMBERS = ("corosync", "pacemakerd", "heartbeat")  # without them a node is no member
 _LATE = "sbd-disk-late"
-_TIMEOUT = re.compile(r"^Timeout \(watchdog\) *: *(\d{1,6})\s*$")
+_TIMEOUT = when_used(r"^Timeout \(watchdog\) *: *(\d{1,6})\s*$")
 _REACH = 400  # lines from the beginning of a file in which the output of sbd is looked for
 
 
@@ -93,16 +92,14 @@ def _is_explained(incident: Incident, resource: str | None) -> bool:
 
 def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
     row, first = problem.symptom, problem.events[0]
-    names = {
-        "node": problem.node or Phrase("this node"),
-        "time": clock(problem.first_us),
-        "writer": first.program or "",
-    }
+    node = problem.node or Phrase("this node")
+    names = {"node": node, "time": clock(problem.first_us), "writer": first.program or ""}
     watchdog = _watchdog_verdict(incident, problem)
     names |= {**problem.names, **({"watchdog": watchdog[0]} if watchdog else {})}
     found = FoundSymptom(row, problem.names, agent_known=True, message=first.text)
     card = card_fault(incident, problem.node, problem.first_us) if row.needs_network else None
     companions = [] if found.proof == "certain" else [*_companion(incident, problem)]
+    proof = (*problem.events[:_QUOTED], problem.events[-1], *problem.consequences[:_QUOTED], problem.restarted)
     draft = Finding(
         severity=problem.severity,
         confidence=found.proof,
@@ -115,15 +112,14 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
         resource=problem.names.get("resource"),
         claim=Claim(resources=tuple(named_resources(incident) & set(problem.names.values()))),
         time=utc(problem.first_us),
-        evidence=(*quotes(incident, _proof(problem)), *(watchdog[1:] if watchdog else ())),
+        evidence=(*quotes(incident, proof), *(watchdog[1:] if watchdog else ())),
     )
     trouble = troubles.of_reports(incident, TroubleKind.DAEMON, problem.events[:_QUOTED], names)
-    explanation = explain(incident, trouble, hypothesis_of(draft), found)
     leads = (
         Phrase("Start with the error of {program} on {node}.", program=each.speaker, node=names["node"])
         for each in companions
     )
-    return explained(incident, draft, explanation, Frame(before=card.remedy if card else tuple(leads)))
+    return investigated(incident, draft, trouble, Frame(before=card.remedy if card else tuple(leads)), found)
 
 
 def _companion(incident: Incident, problem: DaemonProblem) -> Iterator[Part]:
@@ -132,14 +128,6 @@ def _companion(incident: Incident, problem: DaemonProblem) -> Iterator[Part]:
         words = {"program": line.speaker, "words": line.words}
         sentence = Phrase("Between the first and the last report, {program} logged: {words}.", **words)
         yield Part(Aspect.SAID, sentence, quotes(incident, [line.source]), line.speaker, line.words)
-
-
-def _proof(problem: DaemonProblem) -> Iterator[Event | None]:
-    """Yield the reports, some consequences, and the next successful start."""
-    yield from problem.events[:_QUOTED]
-    yield problem.events[-1]
-    yield from problem.consequences[:_QUOTED]
-    yield problem.restarted
 
 
 def _course(problem: DaemonProblem) -> Iterator[Phrase]:

@@ -8,7 +8,8 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import kernel_log, set_parameter, start_cluster, system, watch
+from ha_report.diagnosis.advice import kernel_log, set_parameter, start_cluster, system
+from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.impact.fenced_nodes import was_fenced
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
@@ -97,17 +98,19 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
             quotes(incident, [*events[:3], *again[:3], *hung[:1], *hung[-1:], *_broken_connections(incident, first)]),
             *(part.proof for part in impact),
         ),
-        remedy=(
-            Phrase(
-                "Look for a core file of {daemon} and for kernel messages. A newer version may contain a fix:",
-                daemon=daemon,
-            ),
-            system.CORE_FILES,
-            kernel_log(incident, "", events[0].time_us),
-        ),
-        verify=(watch(incident),),
+        remedy=_find_out(incident, node, daemon, first.time_us),
         claim=Claim(over_us=rejoined_after_boot(incident, node, events[-1].time_us)),
     )
+
+
+def _find_out(incident: Incident, node: str | None, daemon: str, time_us: int | None) -> tuple[str, ...]:
+    if has_kernel_log(incident, node, time_us):  # the finding quotes what it says of the daemon
+        step = Phrase("Look for a core file of {daemon}. A newer version may contain a fix.", daemon=daemon)
+        return step, system.CORE_FILES
+    step = Phrase(
+        "Look for a core file of {daemon} and for kernel messages. A newer version may contain a fix:", daemon=daemon
+    )
+    return step, system.CORE_FILES, kernel_log(incident, "", time_us)
 
 
 def _cause(node: str | None, daemon: str, again: list[Event], hung: list[Event]) -> Iterator[str]:
@@ -254,6 +257,5 @@ def _killed(incident: Incident, resource: str, hits: list[tuple[Event, str, Even
             Phrase("Start the cluster on {node} again, if it is not running:", node=node),
             start_cluster(incident),
         ),
-        verify=(watch(incident),),
         references=("ocf:heartbeat:Filesystem, parameter force_unmount: safe is there from resource-agents 3.9.6 on",),
     )

@@ -1,37 +1,62 @@
-"""Findings on fence devices themselves: a failed start, monitor or unfencing, or an agent's error without an operation."""
+"""Findings on fence devices themselves: a failed start, monitor or unfencing, or an agent's error without an operation.
 
-from __future__ import annotations
+Also what a device answered when it did not work, and how to repair it.
+"""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from functools import partial
 
-from ha_report.diagnosis.advice import confirm_off, fence_devices, fence_devices_now, system, watch
+from ha_report.diagnosis.advice import confirm_off, fence_devices_now, system, try_fence_device, watch
+from ha_report.diagnosis.advice import fence_devices as of_devices
 from ha_report.diagnosis.build_finding import clean_up, findings_on, related_failures
+from ha_report.diagnosis.explained_finding import Frame, investigated
 from ha_report.diagnosis.investigation.row_search import row_for
 from ha_report.diagnosis.rule import OPEN_CAUSE
-from ha_report.diagnosis.rules.fencing.device_answers import answer_of, repair, with_explanation
+from ha_report.diagnosis.rules.fencing.fencing_by_others import PASSES_ON, steps_in_pacemaker
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.configuration_lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
+from ha_report.incident.lines.message_clarity import clearest_message
 from ha_report.incident.model import Event, OcfRc, Source
-from ha_report.incident.nodes.fence_devices import agent_statements, program_of
-from ha_report.incident.nodes.fence_devices import fence_devices as configured_devices
+from ha_report.incident.nodes.fence_devices import (
+    BOARD_AGENTS,
+    FOR_TESTS,
+    agent_statements,
+    fence_devices,
+    has_worked,
+    program_of,
+    words_of_agent,
+)
 from ha_report.incident.nodes.fencing import fencings, worked
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import answer_text, failure_title
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import clock
 from ha_report.incident.trouble import Trouble
-from ha_report.times import SECOND, utc
+from ha_report.times import SECOND, microseconds, utc
 from ha_report.translation import Phrase
 
 _COMMAND_ABOVE = 12  # lines
 _AGENT = when_used(r"\bfence_[a-z]\w+")
 _RETRY = 120 * SECOND  # after an agent's error, in which a success shows that a retry worked
 _UNFENCING = 60 * SECOND  # the default of stonith-timeout
+_HEAD = when_used(r"^(?:\d{4}/\d\d/\d\d_[\d:]+\s+|Failed: |ERROR:? |\w+: (?=cannot|could)|external_\w+: )+")
+# Symptoms of a device that does not answer.
+_UNREACHABLE = ("fence-login", "fence-timed-out", "fence-board-no-state", "fence-ipmi-login")
+_LONGEST = 240  # characters of an agent's words in a title
+# Return codes of cluster-glue's plugins (include/stonith/stonith.h); fence_legacy prints nothing else.
+_PLUGIN_ANSWERS = {
+    1: Phrase("its configuration is wrong"),
+    2: Phrase("the device cannot be reached, or refuses the login"),
+    3: Phrase("a parameter is not valid"),
+    4: Phrase("the device does not know the node"),
+    5: Phrase("the reset failed"),
+    6: Phrase("the device did not answer in time"),
+    7: Phrase("the outlet is switched off"),
+}
 
 
 def broken_devices(incident: Incident, covered: Collection[int]) -> Iterator[Finding]:
@@ -56,13 +81,21 @@ def _broken(incident: Incident, failures: list[Failure]) -> Finding:
         confidence=OPEN_CAUSE if words else "likely",
         title=Phrase("The fence device {title}", title=failure_title(failures, words or result)),
         cause=_DISK_AWAY if slow_disk else "",
-        parts=(Part(Aspect.IMPACT, risk),),
+        parts=(Part(Aspect.IMPACT, risk),) if _may_be_broken(incident, failures) else (),
         evidence=quotes(incident, trouble.reports[:3]),
         remedy=(
             *(_look_at_disks(incident, first) if slow_disk else repair(incident, first.resource)),
             *clean_up(incident, failures),
         ),
     )
+
+
+def _may_be_broken(incident: Incident, failures: list[Failure]) -> bool:
+    """Say whether nothing shows that a device has worked since: neither a start where it failed, nor a fencing."""
+    last_us = max(microseconds(time) if (time := each.operations[-1].time) else END_OF_TIME for each in failures)
+    later = between(events_of(incident, "fencing-device-result"), last_us, END_OF_TIME - 1)
+    has_fenced = any(result.value == failures[0].resource and result.rc == 0 for result in later)
+    return not has_fenced and any(troubles.of_failure(incident, failure).lasts for failure in failures)
 
 
 # external/sbd of cluster-glue and fence_sbd read the header of each disk with `sbd -d ... list` or `dump`.
@@ -76,7 +109,7 @@ def _look_at_disks(incident: Incident, failure: Failure) -> Iterator[str]:
     """Yield how to find the disk of SBD that does not answer."""
     yield Phrase("Check on {node} whether each SBD disk responds immediately:", node=failure.node or Phrase("the node"))
     parameters = parameters_of(incident, failure.resource) or {}
-    yield from fence_devices.SBD_SLOTS.for_each_disk({"devices": "DEVICES", **parameters})
+    yield from of_devices.SBD_SLOTS.for_each_disk({"devices": "DEVICES", **parameters})
     yield Phrase("Check the paths to the disks:")
     yield system.ISCSI_SESSIONS
     yield system.DISK_PATHS
@@ -92,9 +125,7 @@ def errors_without_failure(incident: Incident) -> Iterator[Finding]:
         if program_of(event) not in known and not _worked_later(incident, event):
             groups.setdefault((program_of(event), event.writer), []).append(event)
     for (program, node), lines in groups.items():
-        finding = _statement(incident, program, node, lines)
-        if finding is not None:
-            yield finding
+        yield from _statement(incident, program, node, lines)
 
 
 def _with_command(incident: Incident, statement: Event) -> Event:
@@ -112,7 +143,7 @@ def _worked_later(incident: Incident, statement: Event) -> bool:
         return False
     results = events_of(incident, "fencing-device-result", "fencing-result", "operation-result", "operation-ended")
     soon = between(results, statement.time_us, statement.time_us + _RETRY)
-    names = (*configured_devices(incident), program_of(statement))
+    names = (*fence_devices(incident), program_of(statement))
     return any(
         worked(event)
         if event.kind == "fencing-result"
@@ -121,11 +152,11 @@ def _worked_later(incident: Incident, statement: Event) -> bool:
     )
 
 
-def _statement(incident: Incident, program: str | None, node: str | None, lines: list[Event]) -> Finding | None:
+def _statement(incident: Incident, program: str | None, node: str | None, lines: list[Event]) -> Iterator[Finding]:
     device, request = _device_of(incident, program), _open_request(incident)
     trouble, target = troubles.of_fencing(incident, lines, device, node), request and request.node
-    if not (answer_of(trouble) or row_for(incident, trouble)):
-        return None
+    if not has_answer(incident, trouble):
+        return
     what = (
         Phrase("{node} most likely could not be fenced", node=target)
         if request
@@ -151,7 +182,7 @@ def _statement(incident: Incident, program: str | None, node: str | None, lines:
         remedy=(*repair(incident, device, target), *confirm),
         verify=(fence_devices_now(incident), watch(incident)),
     )
-    return with_explanation(incident, draft, trouble, title_for, confirm)._replace(confidence="likely")
+    yield with_explanation(incident, draft, trouble, title_for, confirm)._replace(confidence="likely")
 
 
 def _reporter(incident: Incident, device: str | None, program: str | None) -> str:
@@ -186,7 +217,7 @@ def _open_request(incident: Incident) -> Event | None:
 
 def _device_of(incident: Incident, program: str | None) -> str | None:
     """Return the device that a line names, or the only one of that agent."""
-    devices = configured_devices(incident)
+    devices = fence_devices(incident)
     if program in devices:
         return program
     matching = [device for device in devices if program in (None, agent_type(agent_of(incident, device)))]
@@ -223,3 +254,64 @@ def _without_access(incident: Incident, event: Event, trouble: Trouble) -> Findi
         verify=(watch(incident),),
     )
     return with_explanation(incident, draft, trouble, title_for, ())
+
+
+def answer_of(trouble: Trouble) -> str | None:
+    """Return the agent's clearest message, or the meaning of a plugin's return code."""
+    found: list[str] = []
+    for event in trouble.reports:
+        if event.kind == "fencing-plugin-failed" and event.pid is not None:
+            return _PLUGIN_ANSWERS.get(event.rc or 0, Phrase("the plugin reports an internal error"))
+        text = _HEAD.sub("", words_of_agent(event)).rstrip(".")
+        if text and not text.isdigit():
+            found.append(text if len(text) <= _LONGEST else f"{text[:_LONGEST]}...")
+    return clearest_message(found)
+
+
+def has_answer(incident: Incident, trouble: Trouble) -> bool:
+    """Say whether a device gave any reason."""
+    return bool(answer_of(trouble) or row_for(incident, trouble))
+
+
+def repair(incident: Incident, device: str | None, target: str | None = None) -> tuple[str, ...]:
+    """Return the steps to repair a device whose answer no row knows, first those that change nothing."""
+    if device == PASSES_ON:
+        return steps_in_pacemaker(incident)
+    if device is None:
+        first = Phrase(
+            "Check the address and credentials of the fence device, and the network to it. List the devices:"
+        )
+        return first, fence_devices_now(incident)
+    first = Phrase(
+        "Check the address and credentials of the fence device {device}, and the network to it.", device=device
+    )
+    return first, *try_fence_device(incident, device, target)
+
+
+def with_explanation(
+    incident: Incident, draft: Finding, trouble: Trouble, title_for: Callable[[str], str], after: Iterable[str]
+) -> Finding:
+    """Return a finding with the explanation of a device's answer; `after` are the steps that follow the repair."""
+    which = Phrase("Find out which device it is, and replace DEVICE below with its name:")
+    frame = Frame(title_for, () if trouble.resource else (which, fence_devices_now(incident)), tuple(after))
+    return investigated(incident, draft, trouble, frame)
+
+
+def type_for_tests(incident: Incident, device: str | None) -> str | None:
+    """Return the type of the device, or of all devices, if it is only for tests and cannot fence a node that is down."""
+    types = {agent_type(agent_of(incident, name)) for name in ([device] if device else fence_devices(incident))}
+    return next(iter(types), None) if types and types <= FOR_TESTS else None
+
+
+def lost_power(incident: Incident, trouble: Trouble, target: str) -> Iterator[str]:
+    """Yield a sentence if a management board worked earlier, and does not answer since its machine was lost."""
+    device, found = trouble.resource, row_for(incident, trouble)
+    if device is None or found is None or found.symptom.id not in _UNREACHABLE or not has_worked(incident, device):
+        return
+    if agent_type(agent_of(incident, device)) in BOARD_AGENTS:
+        yield Phrase(
+            "{device} worked before, but has not answered since {node} was lost. It is a BMC inside that machine, and"
+            " most likely lost power along with it. Add a second way to fence {node}.",
+            device=device,
+            node=target,
+        )

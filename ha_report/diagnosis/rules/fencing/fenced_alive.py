@@ -16,7 +16,6 @@ from ha_report.diagnosis.advice import (
     units,
     watch,
 )
-from ha_report.diagnosis.checks.cluster import corosync_number, token_ms
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.configuration_lookups import agent_of, agent_type
 from ha_report.incident.event_lookups import between, distinct_events, events_of, logged_by, quotes
@@ -75,7 +74,6 @@ def _back_too_early(incident: Incident, event: Event, boot: Boot) -> Finding:
             ),
             *_delay_corosync(incident),
         ),
-        verify=(watch(incident),),
     )
 
 
@@ -87,6 +85,8 @@ def _end_standby(incident: Incident, node: str) -> Iterator[str]:
 
 def _delay_corosync(incident: Incident) -> Iterator[str]:
     """Yield the commands for a delay that outlasts both timeouts; by default, consensus is 1.2 times token."""
+    from ha_report.diagnosis.checks.cluster import corosync_number, token_ms  # noqa: PLC0415 - logs alone need no checks
+
     token = token_ms(incident) or DEFAULT_MS
     seconds = round((token + (corosync_number(incident, "totem.consensus") or 1.2 * token)) / 1000) + _MARGIN_S
     longer = [f"TimeoutStartSec={2 * seconds}"] if seconds + _MARGIN_S > _START_TIMEOUT_S else []

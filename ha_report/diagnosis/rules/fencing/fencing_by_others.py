@@ -6,7 +6,7 @@ handler: the shell answers 126 for a program that cannot be run, and 127 for one
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import fence_devices_now, fencing_history, storage, watch
+from ha_report.diagnosis.advice import fence_devices_now, fencing_history, storage
 from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part
@@ -112,5 +112,4 @@ def no_such_node(incident: Incident, fencing: Fencing) -> Finding:
             ),
             fencing_history(incident),
         ),
-        verify=(watch(incident),),
     )

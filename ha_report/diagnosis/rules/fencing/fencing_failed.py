@@ -3,31 +3,24 @@
 Sources: daemons/fenced of Pacemaker 1.1 to 3.0, stonithd of 1.0, fence-agents' lib/fencing.py.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.diagnosis.advice import (
-    add_fence_devices,
-    allow_more_time,
-    confirm_off,
-    fence_again,
-    fencing_history,
-    watch,
-)
+from ha_report.diagnosis.advice import add_fence_devices, allow_more_time, confirm_off, fence_again, fencing_history
 from ha_report.diagnosis.advice.fencing import is_online
 from ha_report.diagnosis.build_finding import joined
-from ha_report.diagnosis.investigation.row_search import row_for
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
-from ha_report.diagnosis.rules.fencing.device_answers import (
+from ha_report.diagnosis.rules.fencing.fence_device_failures import (
     answer_of,
+    broken_devices,
+    errors_without_failure,
+    has_answer,
     lost_power,
+    not_unfenced,
     repair,
     type_for_tests,
     with_explanation,
 )
-from ha_report.diagnosis.rules.fencing.fence_device_failures import broken_devices, errors_without_failure, not_unfenced
 from ha_report.diagnosis.rules.fencing.fencing_by_others import (
     PASSES_ON,
     broken_handlers,
@@ -83,11 +76,7 @@ def fencing_failed(incident: Incident) -> Iterator[Finding]:
     Until a lost node is fenced, the cluster cannot start its resources on other nodes.
     """
     covered: set[int] = set()
-    nodes = [
-        fencing
-        for fencing in fencings(incident)
-        if fencing.failed_tries and not (fencing.no_device and not fencing.done)
-    ]
+    nodes = [each for each in fencings(incident) if each.failed_tries and (each.done or not each.no_device)]
     strangers = [fencing for fencing in nodes if is_stranger(incident, fencing)]
     yield from (no_such_node(incident, fencing) for fencing in strangers)
     for fencing in [fencing for fencing in nodes if fencing not in strangers]:
@@ -128,19 +117,12 @@ def _still_off(incident: Incident) -> Iterator[Finding]:
                 time=utc(fencing.end_us),
                 evidence=quotes(incident, [*lines[:2], fencing.results[0]]),
                 remedy=(Phrase("Check whether {node} is running, and power it on if it is not.", node=fencing.node),),
-                verify=(watch(incident),),
             )
 
 
 def _attempt(incident: Incident, fencing: Fencing) -> _Attempt:
-    departure = next(
-        (
-            lost
-            for lost in departures(incident)
-            if lost.node == fencing.node and lost.time_us <= fencing.begin_us + 5 * SECOND
-        ),
-        None,
-    )
+    before = (lost for lost in departures(incident) if lost.time_us <= fencing.begin_us + 5 * SECOND)
+    departure = next((lost for lost in before if lost.node == fencing.node), None)
     device_failures = [failure for failure in failures(incident) if failure.is_fence_device]
     device = next(iter(fencing.devices), None) or device_for(incident, fencing.node)
     device = device or (
@@ -156,14 +138,10 @@ def _attempt(incident: Incident, fencing: Fencing) -> _Attempt:
         *(event.reason for event in fencing.results if fencing.only_listed),
     ]
     trouble = troubles.of_fencing(incident, lines, device, fencing.fenced_by or writer, fencing.node, reasons)
-    if not (_has_answer(incident, trouble) or related or fencing.timed_out):
+    if not (has_answer(incident, trouble) or related or fencing.timed_out):
         trouble = troubles.of_fencing(incident, given_up_here, device, trouble.node, fencing.node)
     others = () if fencing.done else tuple(failure for failure in device_failures if failure not in related)
     return _Attempt(fencing, departure, device, related, others, trouble, given_up_here)
-
-
-def _has_answer(incident: Incident, trouble: Trouble) -> bool:
-    return bool(answer_of(trouble) or row_for(incident, trouble))
 
 
 def _why(incident: Incident, attempt: _Attempt) -> str | None:
@@ -172,7 +150,7 @@ def _why(incident: Incident, attempt: _Attempt) -> str | None:
     if device == PASSES_ON:
         return Phrase("cman passed the request to Pacemaker, which reported an error")
     if reason is not None:
-        return Phrase("{device} says: {words}", device=device, words=reason) if device else reason
+        return _said_by(device, reason)
     tests = type_for_tests(incident, device)
     if tests:
         return Phrase(
@@ -188,19 +166,18 @@ def _why(incident: Incident, attempt: _Attempt) -> str | None:
         )
     if fencing.timed_out:
         return Phrase("{device} did not finish in time", device=device or Phrase("the fence device"))
-    words = _result_in_words(fencing)
-    if words:
-        return Phrase("{device} says: {words}", device=device, words=words) if device else words
+    reasons = [line.reason for line in fencing.results if fencing.only_listed]
+    for words in (*reasons, *(line.status for line in fencing.device_lines)):
+        if words and words.lower() not in _EMPTY:
+            return _said_by(device, words)
     return Phrase("{device} failed", device=device) if device else None
 
 
-def _result_in_words(fencing: Fencing) -> str | None:
-    """Return the fencer's message, if it says more than that the fencing failed."""
-    reasons = [line.reason for line in fencing.results if fencing.only_listed]
-    statuses = [line.status for line in fencing.device_lines]
-    return next((text for text in (*reasons, *statuses) if text and text.lower() not in _EMPTY), None)
+def _said_by(device: str | None, words: str) -> str:
+    return Phrase("{device} says: {words}", device=device, words=words) if device else words
 
 
+# Messages of the fencer that say no more than that the fencing failed.
 _EMPTY = ("done", "complete", "error", "failed", "error occurred", "agent returned error", "generic pacemaker error")
 
 
@@ -217,7 +194,7 @@ def _not_fenced(incident: Incident, attempt: _Attempt) -> Finding:
         *([departure.reports[0], *departure.proof[:1]] if departure else []),
         *(broken_handlers(incident) if _is_open(fencing) else []),
     ]
-    is_for_tests = not _has_answer(incident, trouble) and type_for_tests(incident, device)
+    is_for_tests = not has_answer(incident, trouble) and type_for_tests(incident, device)
     after = tuple(_after_repair(incident, attempt))
     draft = Finding(
         severity=_severity(incident, fencing),
@@ -280,7 +257,7 @@ def _circumstances(incident: Incident, attempt: _Attempt) -> Iterator[str]:
     """Yield what else is known of the device, and why the node was to be fenced."""
     fencing, departure, before = attempt.fencing, attempt.departure, attempt.failed_before
     yield from lost_power(incident, attempt.trouble, fencing.node)
-    if _has_answer(incident, attempt.trouble) and before is not None and not has_worked(incident, attempt.device or ""):
+    if has_answer(incident, attempt.trouble) and before is not None and not has_worked(incident, attempt.device or ""):
         yield Phrase("The device had already failed at {time}, before it was needed.", time=clock(before.time_us))
     if attempt.other_failures:
         others = listed(failure.resource for failure in attempt.other_failures)

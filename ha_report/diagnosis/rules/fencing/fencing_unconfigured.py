@@ -84,7 +84,8 @@ def fencing_unconfigured(incident: Incident) -> Iterator[Finding]:
 
     The rule also reports nodes that were lost while fencing was off, and clusters that start nothing without a fence device.
     """
-    yield from _locks_without_fencing(incident, _no_devices(incident))
+    proof = _no_devices(incident)
+    yield from _locks_without_fencing(incident, proof)
     lost = [departure for departure in departures(incident) if departure.kind == "lost"]
     if fencing_is_off(incident):
         if lost:
@@ -92,7 +93,6 @@ def fencing_unconfigured(incident: Incident) -> Iterator[Finding]:
         return
     refused = {fencing.node: fencing for fencing in fencings(incident) if fencing.no_device and not fencing.done}
     unclean = [node.name for node in unclean_nodes(incident)]
-    proof = _no_devices(incident)
     waiting = [*refused, *(name for name in unclean if proof is not None and name not in refused)]
     for node in waiting:
         yield _cannot_fence(incident, node, refused.get(node), proof)

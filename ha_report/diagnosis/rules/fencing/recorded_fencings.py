@@ -5,7 +5,7 @@ Sources: crm_mon(8), --fence-history; sbd(8), SBD_STARTMODE; servant_md() in src
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import boot_history, cluster_daemons, fence_devices, look_for_node, watch
+from ha_report.diagnosis.advice import boot_history, cluster_daemons, fence_devices, look_for_node
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.configuration import SbdSlot
 from ha_report.incident.configuration_lookups import sbd_settings
@@ -62,7 +62,6 @@ def _finding(incident: Incident, node: str, held: list[SbdSlot]) -> Finding:
         node=node,
         evidence=quotes(incident, [*(slot.source for slot in held), *modes]),
         remedy=tuple(_remedy(incident, node, held[0].sender, refuses=refuses)),
-        verify=(watch(incident),),
         references=("sbd(8): SBD_STARTMODE",),
     )
 

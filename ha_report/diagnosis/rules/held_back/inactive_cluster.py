@@ -11,7 +11,7 @@ from ha_report.diagnosis.impact.booted_nodes import rejoin
 from ha_report.diagnosis.rule import OPEN_CAUSE
 from ha_report.diagnosis.rules.held_back.start_refused import not_started, stop_of_all
 from ha_report.incident.configuration import StackFacts
-from ha_report.incident.configuration_lookups import known_nodes, property_source, serves
+from ha_report.incident.configuration_lookups import known_nodes, property_source, serves, stack_facts
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Claim, Finding
 from ha_report.incident.history.last_state import (
@@ -60,7 +60,6 @@ def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:
         time=utc(max(times, default=None)),
         evidence=quotes(incident, (end.source for end in ends.values())),
         remedy=(Phrase("Start the cluster on each node:"), start_cluster(incident)),
-        verify=(watch(incident),),
     )
 
 
@@ -116,48 +115,10 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
         others = listed(missing) or Phrase("the other nodes")
         why = Phrase("the cluster is waiting until it has seen {nodes}", nodes=others)
     else:
-        votes = _votes(incident)
-        offline = [node for node in missing if is_node_up(incident, node) is False]
-        cause = Phrase.joined(
-            [
-                Phrase("A partition without quorum starts nothing, and by default stops its resources."),
-                *(
-                    [Phrase.counted("{nodes} is offline.", "{nodes} are offline.", len(offline), nodes=listed(offline))]
-                    if offline
-                    else []
-                ),
-                *(
-                    Phrase(
-                        "corosync expects {expected} votes but has {total}; it needs more than half.",
-                        expected=facts.expected_votes,
-                        total=facts.total_votes,
-                    )
-                    for facts in votes
-                ),
-                *(Phrase("The quorum device is not providing a vote.") for facts in votes if facts.device_votes == 0),
-            ]
-        )
-        remedy = (
-            Phrase("Bring the other nodes back, or repair the network to them:"),
-            QUORUM,
-            *(
-                (
-                    Phrase("If the machines are up, start the cluster on {nodes}:", nodes=listed(offline)),
-                    start_cluster(incident),
-                )
-                if offline
-                else ()
-            ),
-            *(
-                Phrase(
-                    "If corosync also counts nodes that no longer exist, remove them from the cluster with its tools, and from"
-                    " corosync.conf on all nodes."
-                )
-                for _ in votes
-            ),
-        )
+        votes, offline = _votes(incident), [node for node in missing if is_node_up(incident, node) is False]
+        cause, remedy = Phrase.joined(_missing_votes(offline, votes)), tuple(_regain_quorum(incident, offline, votes))
         why = Phrase("this partition has no quorum")
-        lines += quotes(incident, [facts.sources.get("total_votes") for facts in votes])
+        lines += quotes(incident, [votes.sources.get("total_votes") if votes else None])
         lines += quotes(incident, [*_quorum_lost(incident), property_source(incident, "no-quorum-policy")])
     if failed:
         again = Phrase(
@@ -165,22 +126,13 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
             resources=some(failed),
         )
         cause = Phrase.joined([cause, again])
-    if stopped or failed:
-        yield not_started(
-            incident,
-            [*stopped, *failed],
-            why,
-            cause,
-            lines,
-            remedy,
-            confidence="certain" if lines else "likely",
-            lacks_quorum=True,
-        )
+    confidence = "certain" if lines else "likely"
+    if names := [*stopped, *failed]:
+        yield not_started(incident, names, why, cause, lines, remedy, confidence=confidence, lacks_quorum=True)
     else:
-        severity = "error" if any(facts.quorate is False for facts in _votes(incident)) else "warning"
         yield Finding(
-            severity=severity,
-            confidence="certain" if lines else "likely",
+            severity="error" if _votes(incident) else "warning",
+            confidence=confidence,
             title=Phrase("No resource is started: {why}", why=why),
             cause=cause,
             evidence=lines,
@@ -190,15 +142,39 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
         )
 
 
-def _votes(incident: Incident) -> list[StackFacts]:
+def _votes(incident: Incident) -> StackFacts | None:
     """Return corosync's own status without quorum, if it has the votes."""
-    known = [file.facts for file in incident.facts if isinstance(file.facts, StackFacts)]
-    return [facts for facts in known if facts.quorate is False and facts.expected_votes and facts.total_votes][-1:]
+    known = reversed(stack_facts(incident))
+    return next((each for each in known if each.quorate is False and each.expected_votes and each.total_votes), None)
+
+
+def _missing_votes(offline: list[str], votes: StackFacts | None) -> Iterator[str]:
+    yield Phrase("A partition without quorum starts nothing, and by default stops its resources.")
+    if offline:
+        yield Phrase.counted("{nodes} is offline.", "{nodes} are offline.", len(offline), nodes=listed(offline))
+    if votes:
+        words = {"expected": votes.expected_votes, "total": votes.total_votes}
+        yield Phrase("corosync expects {expected} votes but has {total}; it needs more than half.", **words)
+    if votes and votes.device_votes == 0:
+        yield Phrase("The quorum device is not providing a vote.")
+
+
+def _regain_quorum(incident: Incident, offline: list[str], votes: StackFacts | None) -> Iterator[str]:
+    yield Phrase("Bring the other nodes back, or repair the network to them:")
+    yield QUORUM
+    if offline:
+        yield Phrase("If the machines are up, start the cluster on {nodes}:", nodes=listed(offline))
+        yield start_cluster(incident)
+    if votes:
+        yield Phrase(
+            "If corosync also counts nodes that no longer exist, remove them from the cluster with its tools, and from"
+            " corosync.conf on all nodes."
+        )
 
 
 def _quorum_lost(incident: Incident) -> list[Event]:
     events = events_of(incident, "no-quorum", "quorum")
-    return [event for event in events if event.kind != "quorum" or event.value in ("lost", "non-primary")][-2:]
+    return [event for event in events if event.kind != "quorum" or event.value in _LOST][-2:]
 
 
 def no_node_may_run(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
@@ -248,27 +224,26 @@ def all_kept_stopped(incident: Incident, stopped: list[str]) -> Iterator[Finding
 
 def _waits_for_members(incident: Incident) -> list[Event | Source]:
     """Return the lines that show that a node waits for members which it has not seen since its start."""
-    found: list[Event | Source] = [*_waiting_events(incident)]
-    for file in incident.facts:
-        facts = file.facts
-        if isinstance(facts, StackFacts) and facts.two_node and facts.wait_for_all and facts.quorate is False:
-            found.append(facts.sources["wait_for_all"])
+    waiting = (
+        facts for facts in stack_facts(incident) if facts.two_node and facts.wait_for_all and facts.quorate is False
+    )
+    found: list[Event | Source] = [*_waiting_events(incident), *(facts.sources["wait_for_all"] for facts in waiting)]
     return found[-2:]
 
 
 def _waiting_events(incident: Incident) -> list[Event]:
     """Return corosync's messages that it waits, without those of nodes that had quorum later or were stopped."""
-    ends = [event for event in events_of(incident, *_ENDS) if event.value not in _LOST]
-    return [event for event in events_of(incident, "quorum-waiting") if not any(_follows(end, event) for end in ends)]
+    return [event for event in events_of(incident, "quorum-waiting") if not _has_ended(incident, event)]
 
 
-def _follows(end: Event, event: Event) -> bool:
-    """Say whether a node logged one line after the other, which syslog may date with the same second."""
-    if end.writer != event.writer:
-        return False
-    if end.time_us == event.time_us:
-        return end.file == event.file and end.line > event.line
-    return (end.time_us or 0) > (event.time_us or 0)
+def _has_ended(incident: Incident, waiting: Event) -> bool:
+    """Say whether a node logged the end of a wait after that line, which syslog may date with the same second."""
+    for end in reversed(events_of(incident, *_ENDS)):
+        if end.writer == waiting.writer and end.value not in _LOST:
+            is_next = end.time_us == waiting.time_us and end.file == waiting.file and end.line > waiting.line
+            if is_next or (end.time_us or 0) > (waiting.time_us or 0):
+                return True
+    return False
 
 
 def _start_others(incident: Incident, missing: Sequence[str]) -> tuple[str, ...]:

@@ -26,6 +26,11 @@ def left_out_resources(incident: Incident) -> Iterator[Finding]:
     hidden = hidden_resources(incident)
     if hidden is None:
         return
+    disabled = Phrase.counted(
+        "{count} is disabled: somebody set its target-role to Stopped.",
+        "{count} are disabled: somebody set their target-role to Stopped.",
+        hidden.disabled,
+    )
     yield Finding(
         severity="warning" if hidden.missing > hidden.disabled else "notice",
         confidence="likely",
@@ -35,21 +40,9 @@ def left_out_resources(incident: Incident) -> Iterator[Finding]:
             hidden.missing,
             all=hidden.configured,
         ),
-        cause=Phrase.joined(
-            [
-                Phrase("This status lists only active resources."),
-                Phrase.counted(
-                    "{count} is disabled: somebody set its target-role to Stopped.",
-                    "{count} are disabled: somebody set their target-role to Stopped.",
-                    hidden.disabled,
-                )
-                if hidden.disabled
-                else "",
-            ]
-        ),
+        cause=Phrase.joined([Phrase("This status lists only active resources."), disabled if hidden.disabled else ""]),
         evidence=quotes(incident, [hidden.source]),
         remedy=(Phrase("Check which ones they are, and what failed:"), watch(incident)),
-        verify=(watch(incident),),
     )
 
 

@@ -11,7 +11,6 @@ from ha_report.diagnosis.advice import (
     fencing_history,
     show_configuration,
     show_scores,
-    watch,
 )
 from ha_report.diagnosis.impact.scheduler_reasons import is_held_by_setting, not_listed
 from ha_report.diagnosis.rule import rule
@@ -136,28 +135,14 @@ def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[Tie]) ->
     names = [name, *(tie.dependent for tie in ties)]
     evidence = setting.evidence + line_of(incident, name, "topped")
     if dependents:
-        constraints = [tie.constraint for tie in dependents if tie.constraint]
-        return not_started(
-            incident,
-            [tie.dependent for tie in dependents],
-            Phrase("{name}, which must run first, is stopped", name=name),
-            Phrase.joined(
-                [
-                    Phrase("{name} is disabled: {why}.", name=name, why=setting.why),
-                    *(
-                        Phrase(
-                            "The constraint {constraint} keeps {resource} from starting without it.",
-                            constraint=tie.constraint.id or tie.constraint.text,
-                            resource=tie.dependent,
-                        )
-                        for tie in dependents
-                        if tie.constraint
-                    ),
-                ]
-            ),
-            evidence + quotes(incident, [constraint.source for constraint in constraints]),
-            setting.remedy,
-        )
+        constraints = [(tie.constraint, tie.dependent) for tie in dependents if tie.constraint]
+        sentences = [Phrase("{name} is disabled: {why}.", name=name, why=setting.why)]
+        for constraint, dependent in constraints:
+            words = {"constraint": constraint.id or constraint.text, "resource": dependent}
+            sentences.append(Phrase("The constraint {constraint} keeps {resource} from starting without it.", **words))
+        why, cause = Phrase("{name}, which must run first, is stopped", name=name), Phrase.joined(sentences)
+        evidence += quotes(incident, [constraint.source for constraint, _ in constraints])
+        return not_started(incident, [tie.dependent for tie in dependents], why, cause, evidence, setting.remedy)
     served = {base_name(instance.id) for instance in incident.resources if serves(incident, base_name(instance.id))}
     is_at_rest = {node.state for node in incident.nodes} == {"maintenance"}  # which says more than any one resource
     if not setting.is_disabled or (served <= set(stopped_everywhere(incident)) and not is_at_rest):
@@ -178,7 +163,6 @@ def _by_hand(incident: Incident, name: str, setting: ByHand, ties: list[Tie]) ->
         evidence=evidence,
         claim=Claim(resources=tuple(names)),
         remedy=setting.remedy,
-        verify=(watch(incident),),
     )
 
 
@@ -213,7 +197,6 @@ def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]
             *show_configuration(incident),
             show_scores(incident),
         ),
-        verify=(watch(incident),),
     )
 
 
@@ -278,6 +261,5 @@ def _nowhere(incident: Incident, name: str) -> Iterator[Finding]:
             show_scores(incident),
             constraints_of(incident, name),
         ),
-        verify=(watch(incident),),
         references=("Pacemaker Explained: location constraints, rules, utilization",),
     )

@@ -5,7 +5,7 @@ Sources: Pacemaker Explained, on standby, maintenance-mode and is-managed-defaul
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import cleanup, node_command, set_property, watch
+from ha_report.diagnosis.advice import cleanup, node_command, set_property
 from ha_report.diagnosis.impact.spare_nodes import active_nodes
 from ha_report.diagnosis.rules.held_back.start_refused import in_maintenance
 from ha_report.incident.configuration import Configuration
@@ -14,7 +14,7 @@ from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Claim, Finding
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.model import Evidence, Source
 from ha_report.incident.nodes.unwatched_services import DeadService, dead_services
 from ha_report.incident.operations.failures import failures
 from ha_report.incident.phrases import clock, listed, some
@@ -28,68 +28,55 @@ _SOON = 30_000_000  # microseconds
 def nodes_in_standby(incident: Incident) -> Iterator[Finding]:
     """Yield the nodes that are in standby in the last known state."""
     for node in incident.nodes:
-        if not (node.state or "").startswith("standby"):
-            continue
-        events = [
-            event
-            for event in distinct_events(events_of(incident, "online-status"))
-            if event.node == node.name and event.value == "standby"
-        ]
-        since = events[0] if events else None
-        moved = [
-            gap
-            for gap in downtime(incident)
-            if since and since.time_us and abs(gap.begin_us - since.time_us) < _SOON and gap.end_us is not None
-        ]
-        by_failure = "on-fail" in (node.state or "")
-        went = Phrase(" {resources} moved away.", resources=listed(gap.resource for gap in moved)) if moved else ""
-        yield Finding(
-            severity="notice",
-            confidence="certain",
-            title=_standby_title(node.name, since),
-            cause=Phrase(
-                "The cluster put it in standby when an operation with on-fail=standby failed there.{went}", went=went
-            )
-            if by_failure
-            else Phrase("It joins in standby whenever Pacemaker starts there: PCMK_node_start_state says so.") + went
-            if any(event.reason == "environment" for event in events)
-            else Phrase("An administrator requested this.{went}", went=went),
-            node=node.name,
-            time=utc(since.time_us) if since else None,
-            evidence=(
-                *quotes(incident, events[:1]),
-                *line_of(incident, node.name, "tandby"),
-                *_attribute(incident, node.name),
-            ),
-            remedy=(
-                Phrase("When the cause of the failure is fixed, clean up, which also takes the node out of standby:"),
-                *dict.fromkeys(
-                    cleanup(incident, failure.resource, node.name)
-                    for failure in failures(incident)
-                    if failure.node == node.name
-                ),
-            )
-            if by_failure
-            else (
-                Phrase(
-                    "There is no spare node while {node} is in standby. If that was meant to be temporary, bring it"
-                    " back online:",
-                    node=node.name,
-                )
-                if len(active_nodes(incident)) == 1
-                else Phrase("Take the node out of standby when it is ready:"),
-                *node_command(incident, "unstandby", node.name),
-            ),
-            verify=(watch(incident),),
-        )
+        if (node.state or "").startswith("standby"):
+            yield _standby(incident, node.name, by_failure="on-fail" in (node.state or ""))
 
 
-def _standby_title(node: str, since: Event | None) -> str:
-    if since is None or since.time_us is None:
-        return Phrase("{name} is in standby: no resources can run there", name=node)
-    return Phrase(
-        "{name} has been in standby since {time}: no resources can run there", name=node, time=clock(since.time_us)
+def _standby(incident: Incident, node: str, *, by_failure: bool) -> Finding:
+    events = distinct_events(
+        each for each in events_of(incident, "online-status") if (each.node, each.value) == (node, "standby")
     )
+    since_us = events[0].time_us if events else None
+    gaps = (gap for gap in downtime(incident) if since_us and abs(gap.begin_us - since_us) < _SOON)
+    moved = listed(gap.resource for gap in gaps if gap.end_us is not None)
+    went = Phrase(" {resources} moved away.", resources=moved) if moved else ""
+    return Finding(
+        severity="notice",
+        confidence="certain",
+        title=Phrase("{name} is in standby: no resources can run there", name=node)
+        if since_us is None
+        else Phrase(
+            "{name} has been in standby since {time}: no resources can run there", name=node, time=clock(since_us)
+        ),
+        cause=Phrase(
+            "The cluster put it in standby when an operation with on-fail=standby failed there.{went}", went=went
+        )
+        if by_failure
+        else Phrase("It joins in standby whenever Pacemaker starts there: PCMK_node_start_state says so.") + went
+        if any(event.reason == "environment" for event in events)
+        else Phrase("An administrator requested this.{went}", went=went),
+        node=node,
+        time=utc(since_us),
+        evidence=(*quotes(incident, events[:1]), *line_of(incident, node, "tandby"), *_attribute(incident, node)),
+        remedy=tuple(_end_standby(incident, node, by_failure=by_failure)),
+    )
+
+
+def _end_standby(incident: Incident, node: str, *, by_failure: bool) -> Iterator[str]:
+    if by_failure:
+        yield Phrase("When the cause of the failure is fixed, clean up, which also takes the node out of standby:")
+        yield from dict.fromkeys(
+            cleanup(incident, each.resource, node) for each in failures(incident) if each.node == node
+        )
+        return
+    if len(active_nodes(incident)) == 1:
+        yield Phrase(
+            "There is no spare node while {node} is in standby. If that was meant to be temporary, bring it back online:",
+            node=node,
+        )
+    else:
+        yield Phrase("Take the node out of standby when it is ready:")
+    yield from node_command(incident, "unstandby", node)
 
 
 def _attribute(incident: Incident, node: str) -> tuple[Evidence, ...]:
@@ -154,7 +141,6 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
                 else [command for node in nodes for command in node_command(incident, "unmaintenance", node)]
             ),
         ),
-        verify=(watch(incident),),
     )
 
 
@@ -185,5 +171,4 @@ def _died_unwatched(incident: Incident, dead: list[DeadService], end: tuple[str,
             ),
             *end,
         ),
-        verify=(watch(incident),),
     )

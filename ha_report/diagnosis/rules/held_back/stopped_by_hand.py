@@ -70,7 +70,6 @@ def unmanaged_by_configuration(incident: Incident) -> Iterator[Finding]:
                 resource=resource.id,
                 evidence=setting.evidence,
                 remedy=setting.remedy,
-                verify=(watch(incident),),
             )
 
 
@@ -119,6 +118,10 @@ def unmanaged_running(incident: Incident) -> Iterator[Finding]:
     names = list(dict.fromkeys(base_name(state.id) for state in shown))
     nodes = listed(dict.fromkeys(state.node or "" for state in shown))
     with_them = _earlier_in_groups(incident, names)
+    waits = Phrase(
+        "It also cannot stop what must stop after it{others}, so a shutdown of the node or of the cluster waits forever.",
+        others=Phrase(", such as {names}", names=listed(with_them)) if with_them else "",
+    )
     yield Finding(
         severity="error" if stopping else "warning",
         confidence="likely",
@@ -136,14 +139,7 @@ def unmanaged_running(incident: Incident) -> Iterator[Finding]:
             nodes=nodes,
         ),
         cause=Phrase.joined(
-            [
-                Phrase("The cluster does not stop a resource that is not managed (is-managed=false)."),
-                Phrase(
-                    "It also cannot stop what must stop after it{others}, so a shutdown of the node or of the cluster"
-                    " waits forever.",
-                    others=Phrase(", such as {names}", names=listed(with_them)) if with_them else "",
-                ),
-            ]
+            [Phrase("The cluster does not stop a resource that is not managed (is-managed=false)."), waits]
         ),
         resource=names[0],
         node=shown[0].node,

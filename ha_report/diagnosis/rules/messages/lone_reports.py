@@ -39,6 +39,7 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 _QUOTED = 4
+_NAMED = ("writer", "node", "resource", "operation", "value", "reason", "status")  # fields of events that rows name
 _LEFTOVER = when_used(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `crm_resource --move` and `--ban` give
 
 
@@ -95,19 +96,7 @@ def _is_meant(row: Symptom, event: Event) -> bool:
 
 def _finding(incident: Incident, row: Symptom, events: list[Event]) -> Finding:
     event = events[0]._replace(node=None) if is_about_unnamed_dc(events[0]) else events[0]
-    names = {
-        name: str(value)
-        for name, value in (
-            ("writer", event.writer),
-            ("node", event.node),
-            ("resource", event.resource),
-            ("operation", event.operation),
-            ("value", event.value),
-            ("reason", event.reason),
-            ("status", event.status),
-        )
-        if value
-    }
+    names = {name: str(value) for name in _NAMED if (value := getattr(event, name))}
     draft = Finding(
         severity=row.severity,
         confidence="likely",

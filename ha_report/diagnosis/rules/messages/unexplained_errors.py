@@ -1,13 +1,11 @@
 """Errors of cluster daemons and agents that no other finding explains, grouped, counted and quoted."""
 
-import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.diagnosis.explained_finding import Frame, also_relevant, explained, hypothesis_of
+from ha_report.diagnosis.explained_finding import Frame, also_relevant, investigated
 from ha_report.diagnosis.investigation.daemon_problems import explains, symptom_of
-from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.pasted_lines import PastedLine, open_lines
 from ha_report.diagnosis.investigation.row_search import row_without_context
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
@@ -18,7 +16,7 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import LONGEST, cluster_events, quotes
 from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.incident.history.overtaken import end_of_set_up, has_worked, is_of_set_up, is_overtaken
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import clarity, crashed_script, without_traceback
 from ha_report.incident.lines.message_form import bare_message, is_complaint
 from ha_report.incident.lines.pasted_text import pasted_text
@@ -28,25 +26,19 @@ from ha_report.incident.operations.reported_failures import events_with_results
 from ha_report.incident.phrases import clean, clock, listed
 from ha_report.incident.trouble import Trouble, TroubleKind
 from ha_report.knowledge.base import daemon_symptoms, is_harmless
-from ha_report.knowledge.model import CLUSTER_DAEMONS
+from ha_report.knowledge.model import CLUSTER_DAEMONS, Symptom
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_OF_OPERATIONS = (
-    "operation-",
-    "action-",
-    "agent-output",
-    "fail-count",
-    "fence",
-    "fencing-result",
-)  # beginnings of kinds for which there are other rules
+# Beginnings of kinds for which there are other rules.
+_OF_OPERATIONS = ("operation-", "action-", "agent-output", "fail-count", "fence", "fencing-result")
 _GRAVE = ("error", "crit")
 _WARNING = when_used(r"(?<!\S)(?i:warn(?:ing)?):\s")
 _SUBSYSTEM = when_used(r"\s*\[[A-Z]{2,6} *\] ")  # of corosync
 _SHOWN, _QUOTED = 6, 3  # errors in the proof, and in the text
 _LONGEST = 200  # characters of a message in a title
 _VARIABLE = when_used(r"\b(?:0x)?[0-9a-f]*\d[0-9a-f]*\b")
-_LEVEL = when_used(r"^\s*(?:error|crit|emerg|alert): ", re.IGNORECASE)
+_LEVELS = ("error: ", "crit: ", "emerg: ", "alert: ")
 _FUNCTION = when_used(r"^\s*\w+:\s+")  # the daemon's function, which old versions name first
 
 
@@ -64,38 +56,28 @@ def unexplained_errors(incident: Incident, findings: Sequence[Finding]) -> Itera
     Messages that healthy clusters log at a start or stop are left out.  If nothing else is found, the pasted errors of
     other programs count, too.
     """
-    complaints = _of_cluster(incident, _explained(incident, findings))
+    complaints = _of_cluster(incident, _explained(incident, findings)) if _errors(incident) else []
     if is_unanswered(incident, findings):
         if known := row_without_context(_open(incident, complaints)):
             yield _finding_of_row(incident, *known)
             return
         complaints = _with_pasted(incident, complaints)
     if complaints:
-        yield _with_meaning(incident, _finding(incident, complaints), complaints)
+        finding, event = _finding(incident, complaints), complaints[0].first.event
+        meant = meaning_of(incident, event) if event and len(complaints) == 1 else None
+        yield meant._replace(symptom=None, claim=finding.claim) if meant else finding  # it still ranks as a quotation
     elif not findings and (harmless := _only_errors(incident)):
         yield _finding_of_harmless(incident, harmless)
-
-
-def _with_meaning(incident: Incident, finding: Finding, complaints: Sequence[_Complaint]) -> Finding:
-    """Return the finding in the words of the row that knows its only message, if there is one; it still ranks as a quotation."""
-    event = complaints[0].first.event
-    known = meaning_of(incident, event) if event and len(complaints) == 1 else None
-    if known is None:
-        return finding
-    return known._replace(symptom=None, claim=finding.claim)
 
 
 def _of_cluster(incident: Incident, covered: set[str]) -> list[_Complaint]:
     """Return the errors of daemons and agents whose shapes are not `covered`: the critical ones, the clearest, the most frequent."""
     groups: dict[tuple[str | None, ...], list[Event]] = defaultdict(list)
     set_up_us = end_of_set_up(incident)
-    for event in _errors(incident):
-        if not (is_of_set_up(event.time_us, set_up_us) or is_harmless(event.text)) and _shape(event) not in covered:
-            groups[
-                base_name(event.resource or "") or event.program or crashed_script(event.text),
-                event.writer,
-                _shape(event),
-            ].append(event)
+    for event, shape in _errors(incident).items():
+        if shape not in covered and not (is_of_set_up(event.time_us, set_up_us) or is_harmless(event.text)):
+            writer = base_name(event.resource or "") or event.program or crashed_script(event.text)
+            groups[writer, event.writer, shape].append(event)
     ranked = sorted(
         groups.items(), key=lambda pair: (pair[1][0].level != "crit", -clarity(pair[1][0].text), -len(pair[1]))
     )
@@ -172,42 +154,37 @@ def _explained(incident: Incident, findings: Sequence[Finding]) -> set[str]:
     """
     quoted = {Source(line.file, line.line) for finding in findings for line in finding.evidence}
     quoted |= {source for failure in failures(incident) for source in failure.sources}
-    agents = {_shape(event) for failure in failures(incident) for event in lines_of_agent(incident, failure)}
-    symptoms: dict[str | None, set[str]] = defaultdict(set)
+    symptoms: dict[str | None, set[str | None]] = defaultdict(set)
     for finding in findings:
-        symptoms[finding.node].update(filter(None, [finding.symptom]))
-    ends = {_shape(event) for event in _errors(incident) if _is_of_problem(event, symptoms[event.writer])}
+        symptoms[finding.node].add(finding.symptom)
+    rows = {node: [row for row in daemon_symptoms() if row.id in reported] for node, reported in symptoms.items()}
     errors = [finding for finding in findings if finding.resource and finding.severity == "error"]
     subjects = {base_name(finding.resource or "") for finding in errors}
     solved = {base_name(finding.resource or "") for finding in errors if finding.confidence == "certain"}
-    reactions = {
-        _shape(event)
-        for event in _errors(incident)
-        if base_name(event.resource or "") in (solved if event.kind.startswith("agent-") else subjects)
-    }
-    return (
-        agents
-        | ends
-        | reactions
-        | {_shape(event) for event in _errors(incident) if Source(event.file, event.line) in quoted}
-    )
+    shapes = {_shape(event) for failure in failures(incident) for event in lines_of_agent(incident, failure)}
+    for event, shape in _errors(incident).items():
+        is_reaction = base_name(event.resource or "") in (solved if event.kind.startswith("agent-") else subjects)
+        if is_reaction or Source(event.file, event.line) in quoted or _is_of_problem(event, rows.get(event.writer, [])):
+            shapes.add(shape)
+    return shapes
 
 
-def _is_of_problem(event: Event, reported: set[str]) -> bool:
+def _is_of_problem(event: Event, reported: list[Symptom]) -> bool:
     """Say whether a message is another wording of a symptom that is `reported` for its node, or follows from one."""
-    rows = [row for row in daemon_symptoms() if row.id in reported] if reported else []
-    known = symptom_of(event.program, event.text[:LONGEST]) if rows else None
-    return known is not None and any(row is known[0] or explains(row, known[0]) for row in rows)
+    known = symptom_of(event.program, event.text[:LONGEST]) if reported else None
+    return known is not None and any(row is known[0] or explains(row, known[0]) for row in reported)
 
 
-def _errors(incident: Incident) -> list[Event]:
-    """Return the errors of daemons and agents, without reports on operations and fencing."""
-    return [event for event in incident.event_rows if _is_grave(event) and not event.kind.startswith(_OF_OPERATIONS)]
+@per_incident
+def _errors(incident: Incident) -> dict[Event, str]:
+    """Return the errors of daemons and agents with their shapes, without reports on operations and fencing."""
+    errors = filter(_is_grave, incident.event_rows)
+    return {event: _shape(event) for event in errors if not event.kind.startswith(_OF_OPERATIONS)}
 
 
 def _is_grave(event: Event) -> bool:
     """Say whether a line is an error; a line that was copied without its header can begin with the level."""
-    return event.level in _GRAVE or (event.level is None and _LEVEL.match(event.text) is not None)
+    return event.level in _GRAVE or (event.level is None and event.text.lstrip()[:7].lower().startswith(_LEVELS))
 
 
 def _message_of(event: Event) -> str:
@@ -287,7 +264,6 @@ def _finding_of_row(incident: Incident, found: FoundSymptom, line: PastedLine) -
     draft = Finding(confidence="likely", node=line.node, evidence=quotes(incident, [line.source]))
     writer = _writer(line, Phrase("A service"))
     frame = Frame(lambda fault: Phrase("{writer} reports a problem: {fault}", writer=writer, fault=fault))
-    trouble = Trouble(TroubleKind.MESSAGE, None, line.node)
-    return explained(
-        incident, draft, explain(incident, trouble, hypothesis_of(draft), found._replace(agent_known=False)), frame
+    return investigated(
+        incident, draft, Trouble(TroubleKind.MESSAGE, None, line.node), frame, found._replace(agent_known=False)
     )

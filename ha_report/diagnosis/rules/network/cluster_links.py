@@ -17,7 +17,15 @@ from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.rule import OPEN_CAUSE
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import parameters_of
-from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, quotes
+from ha_report.incident.event_lookups import (
+    END_OF_TIME,
+    any_between,
+    between,
+    distinct_events,
+    events_of,
+    logged_by,
+    quotes,
+)
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.history.overtaken import is_overtaken
 from ha_report.incident.incident import Incident
@@ -42,23 +50,25 @@ def links_down(incident: Incident) -> Iterator[Finding]:
     """Yield links that went down without the loss of a node, and nodes to which there is no link left."""
     isolated = list(_without_rings(incident))
     yield from isolated
-    went = [departure.time_us for departure in departures(incident)]
-    pinged = [
-        event.time_us or 0
-        for event in events_of(incident, "attribute-changed")
-        if "ping" in (event.reason or "") and event.value == "0"
-    ]
-    pinged += [dead.begin_us for dead in _dead_interfaces(incident)]
-    shut = [event.time_us or 0 for event in events_of(incident, "stack-stopping", "stack-stopped", "stack-started")]
-    down = [event for event in distinct_events(events_of(incident, "link-state"))
-            if (event.value or "") in ("down", "dead", *(() if isolated else ("FAULTY",)))
-            and not _is_explained(incident, event, [*pinged, *shut], went)]  # fmt: skip
+    went = sorted(departure.time_us for departure in departures(incident))
+    states = ("down", "dead") if isolated else ("down", "dead", "FAULTY")
+    down = [event for event in distinct_events(events_of(incident, "link-state")) if event.value in states]
+    others = _times_of_other_causes(incident) if down else []
+    down = [event for event in down if not _is_explained(incident, event, others, went)]
     if down:
         yield _link_down(incident, down)
         return
     found = [_no_link(incident, event) for event in _last_words(incident, "link-lost", went) if event.value]
     tokens = [event for event in _last_words(incident, "token-lost", went) if "processor failed" in event.text]
     yield from found or (_lost_token(incident, event) for event in tokens[:1])
+
+
+def _times_of_other_causes(incident: Incident) -> list[int]:
+    """Return in order when a ping target or a watched interface was lost, or the cluster stopped or started."""
+    changes = events_of(incident, "attribute-changed")
+    events = [event for event in changes if event.value == "0" and "ping" in (event.reason or "")]
+    events += events_of(incident, "stack-stopping", "stack-stopped", "stack-started")
+    return sorted([*(event.time_us or 0 for event in events), *(dead.begin_us for dead in _dead_interfaces(incident))])
 
 
 def _is_explained(incident: Incident, down: Event, others: list[int], went: list[int]) -> bool:
@@ -70,9 +80,7 @@ def _is_explained(incident: Incident, down: Event, others: list[int], went: list
     if at is None:
         is_over = is_overtaken(incident, Source(down.file, down.line), None)
         return is_over or bool(others or went or events_of(incident, "node-left-unclean"))
-    return any(abs(at - time) <= 3 * _NEAR for time in others) or any(
-        -3 * _NEAR <= time - at <= _LONGEST_TOKEN for time in went
-    )
+    return any_between(others, at - 3 * _NEAR, at + 3 * _NEAR) or any_between(went, at - 3 * _NEAR, at + _LONGEST_TOKEN)
 
 
 def _without_rings(incident: Incident) -> Iterator[Finding]:
@@ -127,11 +135,8 @@ def _last_words(incident: Incident, kind: str, went: list[int]) -> Iterator[Even
     """
     for event in distinct_events(events_of(incident, kind)):
         at = event.time_us
-        if (
-            at is not None
-            and all(abs(time - at) > _LONGEST_TOKEN for time in went)
-            and not _has_later_line(incident, event)
-        ):
+        is_alone = at is not None and not any_between(went, at - _LONGEST_TOKEN, at + _LONGEST_TOKEN)
+        if is_alone and not _has_later_line(incident, event):
             yield event
 
 
@@ -193,10 +198,8 @@ def _peer(incident: Incident, node_id: str) -> str:
 def _has_later_line(incident: Incident, event: Event) -> bool:
     """Say whether the log has a later line on members or links, or the start of the cluster just before."""
     begin = (event.time_us or 0) - _NEAR
-    later = between(events_of(incident, "membership", "link-state", "stack-started"), begin, END_OF_TIME - 1)
-    return any(
-        other.writer == event.writer and (other.kind == "stack-started" or _is_later(other, event)) for other in later
-    )
+    later = logged_by(incident, event.writer, begin, END_OF_TIME - 1, "membership", "link-state", "stack-started")
+    return any(other.kind == "stack-started" or _is_later(other, event) for other in later)
 
 
 def _is_later(event: Event, than: Event) -> bool:
@@ -283,27 +286,17 @@ class DeadInterface(NamedTuple):
 def _dead_interfaces(incident: Incident) -> list[DeadInterface]:
     """Return the interfaces that ethmonitor gave up, each once."""
     found: dict[tuple[str, str | None], DeadInterface] = {}
-    reports = [
-        event
-        for event in distinct_events(events_of(incident, "agent-error", "agent-warning"))
-        if event.program == "ethmonitor" and event.resource and event.time_us is not None and _FAILED.search(event.text)
-    ]
+    lines = (event for event in events_of(incident, "agent-error", "agent-warning") if event.program == "ethmonitor")
+    reports = distinct_events(each for each in lines if each.resource and each.time_us and _FAILED.search(each.text))
     for event in reports:
         key = event.resource or "", event.writer
         if event.kind == "agent-error" and key not in found:
             time_us = event.time_us or 0
-            first = next(
-                other
-                for other in between(reports, time_us - _RETRIES, time_us)
-                if (other.resource, other.writer) == key
-            )
-            begin_us = first.time_us or 0
-            rings = tuple(
-                ring
-                for ring in between(events_of(incident, "link-state"), begin_us - _RETRIES, time_us)
-                if ring.writer == event.writer and ring.value in ("FAULTY", "down", "dead")
-            )
-            begin_us = min(begin_us, *(ring.time_us or 0 for ring in rings)) if rings else begin_us
+            retries = between(reports, time_us - _RETRIES, time_us)
+            first = next(other for other in retries if (other.resource, other.writer) == key)
+            links = logged_by(incident, event.writer, (first.time_us or 0) - _RETRIES, time_us, "link-state")
+            rings = tuple(ring for ring in links if ring.value in ("FAULTY", "down", "dead"))
+            begin_us = min(each.time_us or 0 for each in (first, *rings))
             found[key] = DeadInterface(*key, (event, first), begin_us, rings)
     return list(found.values())
 

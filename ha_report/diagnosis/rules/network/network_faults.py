@@ -6,7 +6,7 @@ the ping agent.
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import LINKS, QUORUM, networking, watch, watch_attributes
+from ha_report.diagnosis.advice import LINKS, QUORUM, networking, watch_attributes
 from ha_report.diagnosis.build_finding import joined
 from ha_report.diagnosis.impact.fenced_nodes import and_fenced, was_fenced
 from ha_report.diagnosis.impact.frozen_nodes import WHY_STILL, deciding_timeout, look_at_stall, stood_still
@@ -25,7 +25,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Source
 from ha_report.incident.nodes.boots import next_boot
 from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
-from ha_report.incident.nodes.lost_nodes import Departure, departures
+from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.partitions import Partition, links_lost, partitions
 from ha_report.incident.nodes.ping_attributes import nodes_without_ping
 from ha_report.incident.nodes.separated_nodes import both_run_resources, is_split, separated_nodes
@@ -82,29 +82,15 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
     still = next(iter(frozen)) if len(frozen) == 1 else None
     card = card_fault(incident, nodes[0], partition.begin_us) if len(nodes) == 1 else None
     suspect = None if still else suspect_of_loss(incident, _nodes(partition), partition.begin_us)
+    stall_s = milliseconds(frozen[still]) / SECOND_MS if still else 0
     what = (
         Phrase(
-            "{node} was frozen for {seconds} s, and lost contact with the others",
-            node=still,
-            seconds=f"{milliseconds(frozen[still]) / SECOND_MS:.1f}",
+            "{node} was frozen for {seconds} s, and lost contact with the others", node=still, seconds=f"{stall_s:.1f}"
         )
-        if still is not None
-        else Phrase.counted(
-            "{nodes} was cut off from the cluster's network",
-            "{nodes} were cut off from the cluster's network",
-            len(nodes),
-            nodes=listed(nodes),
-        )
-        if sides
-        else Phrase("The cluster was split into {sides}", sides=listed(" + ".join(side) for side in partition.sides))
-        if len(nodes) > len(partition.sides)
-        else Phrase("{nodes} lost contact with each other", nodes=listed(nodes))
-        if nodes
-        else Phrase(
-            "This node and {nodes} kept running, but lost contact with each other",
-            nodes=listed(departure.node for departure in partition.departures),
-        )
+        if still
+        else _separation(partition, nodes)
     )
+    is_explained = (still or (suspect and suspect.is_firewall)) and not card
     is_own = len(fenced) == 1 and sides and [*nodes] == [fenced[0].node]
     return Finding(
         confidence="certain" if partition.cut_off else "likely",
@@ -124,18 +110,31 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
             *_cut_off_impact(incident, partition, fenced, lost_quorum=bool(quorum)),
         ),
         remedy=(
-            *(look_at_stall(incident, still, milliseconds(frozen[still]) / SECOND_MS) if still else ()),
+            *(look_at_stall(incident, still, stall_s) if still else ()),
             *(suspect.steps if suspect else ()),
             *(card.remedy if card else ()),
-            *(
-                ()
-                if (still or (suspect and suspect.is_firewall)) and not card
-                else _look_at_network(nodes if sides else ())
-            ),
+            *(() if is_explained else _look_at_network(nodes if sides else ())),
         ),
         verify=(Phrase("Check that all links are connected and all nodes are members:"), LINKS, QUORUM),
         references=("corosync.conf(5): interface, link_mode, token",),
     )
+
+
+def _separation(partition: Partition, cut_off: tuple[str, ...]) -> Phrase:
+    """Return who lost contact with whom."""
+    if len(cut_off) < len(_nodes(partition)):
+        return Phrase.counted(
+            "{nodes} was cut off from the cluster's network",
+            "{nodes} were cut off from the cluster's network",
+            len(cut_off),
+            nodes=listed(cut_off),
+        )
+    if len(cut_off) > len(partition.sides):
+        return Phrase("The cluster was split into {sides}", sides=listed(" + ".join(side) for side in partition.sides))
+    if cut_off:
+        return Phrase("{nodes} lost contact with each other", nodes=listed(cut_off))
+    others = listed(departure.node for departure in partition.departures)
+    return Phrase("This node and {nodes} kept running, but lost contact with each other", nodes=others)
 
 
 def _look_at_network(cut_off: tuple[str, ...]) -> tuple[str, ...]:
@@ -310,7 +309,9 @@ def _pauses(incident: Incident) -> Iterator[Finding]:
     """Yield the hosts that were frozen for a second or more, which looks like a lost network to the cluster."""
     reported = distinct_events(events_of(incident, "process-paused", "cpu-stuck"))
     long = [event for event in reported if milliseconds(event) >= PAUSE_MS]
-    known = {writer for departure in departures(incident) if (writer := _explained_by_stall(incident, departure))}
+    lost = departures(incident) if long else ()
+    stalls = (blind_observer(incident, each) or stall_of(incident, each.node, each.time_us) for each in lost)
+    known = {stall.node for stall in stalls if stall and stall.node}  # part of the finding on that loss
     for node in dict.fromkeys(event.writer for event in long if event.writer not in known):
         events = [event for event in long if event.writer == node]
         seconds = max(map(milliseconds, events)) / SECOND_MS
@@ -331,12 +332,5 @@ def _pauses(incident: Incident) -> Iterator[Finding]:
             evidence=quotes(incident, events[:4]),
             parts=deciding_timeout(incident, node),
             remedy=tuple(look_at_stall(incident, node or Phrase("the node"), seconds)),
-            verify=(watch(incident),),
             references=("corosync.conf(5): token",),
         )
-
-
-def _explained_by_stall(incident: Incident, departure: Departure) -> str | None:
-    """Return the node whose stall is part of the finding on a departure."""
-    stall = blind_observer(incident, departure) or stall_of(incident, departure.node, departure.time_us)
-    return stall.node if stall is not None else None

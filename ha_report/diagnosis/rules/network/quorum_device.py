@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import QUORUM, cluster_daemons
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
-from ha_report.incident.configuration import StackFacts
+from ha_report.incident.configuration_lookups import stack_facts
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.finding import Aspect, Finding, Part
 from ha_report.incident.incident import Incident
@@ -17,7 +17,7 @@ from ha_report.translation import Phrase
 @rule("quorum-device-silent")
 def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
     """Say that the configured quorum device gives no vote: the nodes do not reach its server, or it votes for others."""
-    outputs = [file.facts for file in incident.facts if isinstance(file.facts, StackFacts)]
+    outputs = stack_facts(incident)
     silent = [facts for facts in outputs if facts.device_votes == 0]
     if silent and not any(facts.device_votes for facts in outputs):
         facts = silent[-1]

@@ -161,14 +161,8 @@ def _split_cause(incident: Incident, partition: Partition) -> Iterator[str]:
 def _split_sources(incident: Incident, partition: Partition) -> Iterator[Source | Event | None]:
     yield from links_lost(incident, partition.begin_us)[:2]
     yield from [departure.reports[0] for departure in partition.departures][:3]
-    yield from distinct_events(
-        [
-            event
-            for departure in partition.departures
-            for event in departure.proof
-            if event.kind in ("second-dc", "node-returned")
-        ]
-    )[:2]
+    proof = (event for departure in partition.departures for event in departure.proof)
+    yield from distinct_events(event for event in proof if event.kind in ("second-dc", "node-returned"))[:2]
     yield from paused(incident, partition)[:1]
     yield from partition.active_twice_events[:2]
     yield from [stay.source for pair in doubles_during(incident, partition)[:1] for stay in pair]
@@ -242,31 +236,24 @@ def separate_clusters(incident: Incident, separated: SeparatedNodes) -> Finding:
     nodes = listed(separated.nodes)
     stopped = stopped_everywhere(incident) if lacks_quorum_by_split(incident) else []
     down = [name for name in stopped if serves(incident, name) and is_down_now(incident, name)]
+    title = (
+        Phrase("{nodes} are running as separate clusters: each considers the other offline", nodes=nodes)
+        if separated.mutual
+        else Phrase("{nodes} are running as separate clusters: they cannot see each other", nodes=nodes)
+    )
+    if separated.refused:
+        title += Phrase(", and refuses its packets")
+    for line in separated.loopbacks[:1]:
+        words = {"node": line.writer, "address": str(address_in(line))}
+        title += Phrase(", and corosync on {node} uses the loopback address {address}", **words)
+    has_cause = separated.refused or separated.loopbacks
     return Finding(
         claim=Claim(resources=tuple(down), nodes=tuple(separated.nodes), includes_quorum=bool(down)),
-        confidence="likely"
-        if not separated.mutual
-        else "certain"
-        if separated.refused or separated.loopbacks
-        else OPEN_CAUSE,
-        title=(
-            Phrase("{nodes} are running as separate clusters: they cannot see each other", nodes=nodes)
-            if not separated.mutual
-            else Phrase("{nodes} are running as separate clusters: each considers the other offline", nodes=nodes)
-        )
-        + (Phrase(", and refuses its packets") if separated.refused else "")
-        + (
-            Phrase(
-                ", and corosync on {node} uses the loopback address {address}",
-                node=separated.loopbacks[0].writer,
-                address=str(address_in(separated.loopbacks[0])),
-            )
-            if separated.loopbacks
-            else ""
-        ),
+        confidence="likely" if not separated.mutual else "certain" if has_cause else OPEN_CAUSE,
+        title=title,
         cause=Phrase.joined(_separation(incident, separated)),
         parts=(
-            Part(Aspect.OPEN, "" if separated.loopbacks or separated.refused else _NETWORK_OR_KEYS),
+            Part(Aspect.OPEN, "" if has_cause else _NETWORK_OR_KEYS),
             Part(Aspect.IMPACT, _on_both_sides(incident, separated)),
             Part(Aspect.IMPACT, _not_started(down) if down else ""),
         ),

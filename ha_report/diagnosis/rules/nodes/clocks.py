@@ -1,8 +1,7 @@
 """Clocks of nodes that differ: measured while a bundle was collected, or derived from the order of log lines."""
 
 from collections import defaultdict
-from collections.abc import Iterator
-from statistics import median, median_low
+from collections.abc import Iterable, Iterator
 
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.rule import rule
@@ -30,7 +29,7 @@ def _measured_skew(incident: Incident) -> Iterator[Finding]:
     """Yield the nodes whose clock differs from that of most; of two nodes, from the one nearer to the collector's."""
     clocks = {node: node.clock_offset_s for node in collected_nodes(incident) if node.clock_offset_s is not None}
     offsets = list(clocks.values())
-    usual_s = median_low(offsets) if len(offsets) > _PAIR else min(offsets, key=abs, default=0)
+    usual_s = sorted(offsets)[(len(offsets) - 1) // 2] if len(offsets) > _PAIR else min(offsets, key=abs, default=0)
     for node, offset_s in clocks.items():
         if abs(offset_s - usual_s) >= _LIMIT_S:
             yield _clock_finding(incident, node, offset_s - usual_s)
@@ -83,7 +82,8 @@ def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
             differences[pair].append(times[1] - times[0])
             lines.setdefault(pair, (request, done))
     for (dc, node), of_pair in differences.items():
-        middle = median(of_pair)
+        of_pair.sort()
+        middle = (of_pair[(len(of_pair) - 1) // 2] + of_pair[len(of_pair) // 2]) / 2  # `statistics` is slow to load
         is_ahead = min(of_pair) > _LIMIT_S * SECOND and min(differences.get((node, dc), [0])) <= 0  # or only slow
         if len(of_pair) >= _LEAST and (middle < -_SKEW or is_ahead):
             clocks = {"node": node, "dc": dc, "seconds": f"{abs(middle) / SECOND:.0f}"}
@@ -111,13 +111,10 @@ def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
 
 def _pairs(incident: Incident) -> Iterator[tuple[Event, Event]]:
     """Yield the requests of a DC to other nodes, each with the node's own line on starting that operation."""
-    done: dict[tuple[object, ...], list[Event]] = defaultdict(list)
-    for event in distinct_events(events_of(incident, "operation-requested", "operation-started")):
-        done[event.writer, event.resource, event.operation, event.interval_ms or 0].append(event)
-    requests: dict[tuple[object, ...], list[Event]] = defaultdict(list)
-    for event in distinct_events(events_of(incident, "action-requested")):
-        if event.node != event.writer:
-            requests[event.node, event.resource, event.operation, event.interval_ms or 0].append(event)
+    requests = _by_operation(
+        (event for event in events_of(incident, "action-requested") if event.node != event.writer), "node"
+    )
+    done = _by_operation(events_of(incident, "operation-requested", "operation-started") if requests else (), "writer")
     for key, requested in requests.items():
         events = [event for event in done.get(key, []) if event.kind == "operation-requested"] or done.get(key, [])
         if len(events) == len(requested):  # so that they can be paired by their order, without a clock
@@ -126,6 +123,13 @@ def _pairs(incident: Incident) -> Iterator[tuple[Event, Event]]:
                 for first, second in zip(requested, events, strict=True)
                 if first.time_us and second.time_us and abs(second.time_us - first.time_us) < _NEAR
             )
+
+
+def _by_operation(events: Iterable[Event], place: str) -> dict[tuple[object, ...], list[Event]]:
+    found: dict[tuple[object, ...], list[Event]] = defaultdict(list)
+    for event in distinct_events(events):
+        found[getattr(event, place), event.resource, event.operation, event.interval_ms or 0].append(event)
+    return found
 
 
 @rule("clock-skew")

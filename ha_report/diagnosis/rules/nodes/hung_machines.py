@@ -182,8 +182,7 @@ def kernel_bug(incident: Incident) -> Iterator[Finding]:
 def _bug(incident: Incident, event: Event) -> Finding:
     lines = _trace(incident, event)
     place = next((match for line in lines if (match := _PLACE.search(line.text))), None)
-    named = [line for line in lines if _PROCESS.search(line.text)]
-    process = next((match["name"] for line in named if (match := _PROCESS.search(line.text))), None)
+    named = [(line, match["name"]) for line in lines if (match := _PROCESS.search(line.text))][:1]
     frame = _frame(lines)
     node = event.writer or Phrase("the node")
     part = Phrase("its module {module}", module=frame.module) if frame else Phrase("its own code")
@@ -192,6 +191,9 @@ def _bug(incident: Incident, event: Event) -> Finding:
         for fencing in fencings(incident)
         if fencing.done and event.time_us is not None and 0 <= event.time_us - fencing.end_us <= _JUST_BEFORE
     ]
+    impact = Phrase(
+        "Anything that uses the same part of the kernel on {node} may hang until the machine restarts.", node=node
+    )
     function = frame.function if frame else place["function"] if place else None
     cause = [
         Phrase("This is a fault in the kernel or a driver, not in the cluster or the service."),
@@ -206,20 +208,12 @@ def _bug(incident: Incident, event: Event) -> Finding:
         title=Phrase(
             "The kernel on {node} hit a bug in {part} at {time}", node=node, part=part, time=clock(event.time_us)
         )
-        + (Phrase(", in the process {process}", process=process) if process else ""),
+        + (Phrase(", in the process {process}", process=named[0][1]) if named else ""),
         cause=Phrase.joined(cause),
-        parts=(
-            Part(
-                Aspect.IMPACT,
-                Phrase(
-                    "Anything that uses the same part of the kernel on {node} may hang until the machine restarts.",
-                    node=node,
-                ),
-            ),
-        ),
+        parts=(Part(Aspect.IMPACT, impact),),
         node=event.writer,
         time=utc(event.time_us),
-        evidence=joined(quotes(incident, [event]), (frame.line,) if frame else (), named[:1]),
+        evidence=joined(quotes(incident, [event]), (frame.line,) if frame else (), (line for line, _ in named)),
         remedy=(
             Phrase(
                 "Restart {node} at a quiet time. First move its resources away, which interrupts them briefly:",
@@ -233,5 +227,4 @@ def _bug(incident: Incident, event: Event) -> Finding:
             ),
             system.RUNNING_KERNEL.on(event.writer),
         ),
-        verify=(watch(incident),),
     )

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.event_lookups import between, events_of, logged_by, quotes
+from ha_report.incident.event_lookups import logged_by, quotes
 from ha_report.incident.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
@@ -43,9 +43,8 @@ def lonely_nodes(incident: Incident) -> list[Lonely]:
 
 
 def _without_quorum(incident: Incident, node: str, time_us: int) -> Event | None:
-    near = between(events_of(incident, "quorum"), time_us - _SOON, time_us + _SOON)
-    last = next((event for event in reversed(near) if event.writer == node), None)
-    return last if last is not None and last.value in ("lost", "non-primary") else None
+    last = logged_by(incident, node, time_us - _SOON, time_us + _SOON, "quorum")[-1:]
+    return next((event for event in last if event.value in ("lost", "non-primary")), None)
 
 
 def _is_alone(incident: Incident, lonely: Lonely) -> bool:

@@ -48,7 +48,6 @@ def _out_of_order(incident: Incident, stop: Event, losses: list[Event]) -> Findi
             Phrase("Always stop Pacemaker before corosync. Find out who or what stopped corosync:"),
             journal(incident, stop.time_us).on(stop.writer),
         ),
-        verify=(watch(incident),),
     )
 
 
@@ -64,10 +63,8 @@ def _shut(incident: Incident, departure: Departure) -> Finding:
     events = [event for event in departure.proof if event.kind in ("stack-stopping", "stack-stopped")]
     back = Phrase("It was back at {time}.", time=clock(departure.back_us)) if departure.back_us is not None else ""
     program = "Heartbeat" if is_1_0(incident) or is_heartbeat(incident) else Phrase("Pacemaker and corosync")
-    gaps, begin_us = (
-        downtime_after_leaving(incident, departure.node, departure.time_us, _SOON),
-        min(each.time_us or 0 for each in departure.proof),
-    )
+    gaps = downtime_after_leaving(incident, departure.node, departure.time_us, _SOON)
+    begin_us = min(each.time_us or 0 for each in departure.proof)
     moved = [gap for gap in gaps if (gap.end_us or 0) > begin_us]
     went = Phrase("{resources} moved.", resources=listed(gap.resource for gap in moved)) if moved else ""
     node, boot = departure.node, boot_after(incident, departure)

@@ -9,7 +9,7 @@ from functools import partial
 
 from ha_report.diagnosis.advice import look_for_node, watch
 from ha_report.diagnosis.build_finding import joined
-from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
+from ha_report.diagnosis.explained_finding import Frame, investigated
 from ha_report.diagnosis.impact.booted_nodes import (
     cause_of_end,
     cause_of_panic,
@@ -22,20 +22,19 @@ from ha_report.diagnosis.impact.booted_nodes import (
 from ha_report.diagnosis.impact.fenced_nodes import fenced_for, how_it_was_fenced, moves_from
 from ha_report.diagnosis.impact.frozen_nodes import blind_cause, blind_title, deciding_timeout, look_at_stall
 from ha_report.diagnosis.investigation.before_loss import suspect_of_loss
-from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.hypothesis import Hypothesis
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.diagnosis.rules.nodes.lonely_nodes import cut_off, lonely_nodes
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_nodes
 from ha_report.incident import troubles
-from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, quotes, written_by
+from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, logged_by, quotes, written_by
 from ha_report.incident.finding import Aspect, Claim, Depth, Finding, Part, Topic
 from ha_report.incident.history.boot_ends import BootEnd, Ending, end_of, panic_of
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.present import rejoined_after_boot, starts_under_way
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event, Source, base_name
+from ha_report.incident.model import Event, base_name
 from ha_report.incident.nodes.daemon_deaths import causing_death
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
@@ -79,7 +78,7 @@ def node_lost(incident: Incident) -> Iterator[Finding]:
 
 def _lost(incident: Incident, departure: Departure) -> Finding:
     fence = next((each for each in _fencings(incident, departure) if each.begin_us >= departure.time_us - _SOON), None)
-    last = last_line(incident, departure)
+    last = _last_line(incident, departure)
     remote = _failed_connections(incident, departure.node)
     end, own = end_of(incident, departure), _own_cause(incident, departure)
     sure = any(event.kind in ("node-left-unclean", "remote-node-lost") for event in departure.proof)
@@ -87,14 +86,8 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
     corosync = _without_corosync(incident, departure)
     blind = blind_observer(incident, departure) if last is None or (fence is not None and fence.done) else None
     frozen = stall_of(incident, departure.node, departure.time_us)
-    sources: list[Source | Event] = [
-        *(stall.event for stall in (blind, frozen) if stall),
-        *([corosync] if corosync else []),
-        *departure.proof[:2],
-        departure.reports[0],
-        *([last] if last and not end else []),
-        *(fence.results[:1] if fence else []),
-    ]
+    stalls = (stall.event for stall in (blind, frozen) if stall)
+    sources = [*stalls, corosync, *departure.proof[:2], departure.reports[0], None if end else last]
     lines = [line for failure in remote for line in result_lines(incident, failure)]
     card = None if frozen else card_fault(incident, departure.node, departure.time_us)
     seen = Phrase("it was frozen {length}", length=frozen.length) if frozen else card.fault if card else None
@@ -115,7 +108,7 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
         time=utc(departure.time_us),
         evidence=joined(
             lines,
-            quotes(incident, [*(own.sources if own else ()), *sources]),
+            quotes(incident, [*(own.sources if own else ()), *sources, fence.results[0] if fence else None]),
             card.lines if card else (),
             quotes(incident, moves),
         ),
@@ -144,10 +137,8 @@ def _lost(incident: Incident, departure: Departure) -> Finding:
     )
     if own:
         return draft
-    explanation = explain(
-        incident, troubles.of_lost_node(incident, departure.node, departure.time_us), hypothesis_of(draft)
-    )
-    finding = explained(incident, draft, explanation, Frame(partial(_lost_title, incident, departure), steps))
+    trouble = troubles.of_lost_node(incident, departure.node, departure.time_us)
+    finding = investigated(incident, draft, trouble, Frame(partial(_lost_title, incident, departure), steps))
     if not (frozen or blind) and (suspect := suspect_of_loss(incident, [departure.node], departure.time_us)):
         parts, remedy = (*finding.parts, *suspect.parts), (*suspect.steps, *finding.remedy)
         finding = finding._replace(title=finding.title + suspect.clause, parts=parts, remedy=remedy)
@@ -203,31 +194,28 @@ def _steps(
 def _lost_title(incident: Incident, departure: Departure, fault: str | None) -> Phrase:
     """Return the title: which node was lost, when, and why, as far as it is known."""
     words = {"node": departure.node, "time": clock(departure.time_us)}
-    alone = _lost_quorum(incident, departure)
-    if fault is None and _without_corosync(incident, departure):
-        return Phrase("{node} was lost at {time}: corosync exited while the machine was up", **words)
-    if fault is None and departure.kind == "left":
-        return Phrase("{node} left the cluster at {time}", **words)
-    if fault is None and alone is not None:
-        return Phrase("{writer} lost contact with {node} at {time}, and has no quorum", writer=alone.writer, **words)
-    if fault is None and not (
-        departure.proof
-        or last_line(incident, departure)
-        or departure.back_us
-        or _is_silent(departure, end_of(incident, departure))
-    ):
-        return Phrase("{node} was lost at {time}", **words)
-    return Phrase(
-        "{node} was lost at {time} without a shutdown: {fault}",
-        fault=fault or Phrase("it crashed, froze, or lost power or its network"),
-        **words,
-    )
+    if fault is None:
+        is_silent = _is_silent(departure, end_of(incident, departure))
+        if _without_corosync(incident, departure):
+            return Phrase("{node} was lost at {time}: corosync exited while the machine was up", **words)
+        if departure.kind == "left":
+            return Phrase("{node} left the cluster at {time}", **words)
+        if alone := _lost_quorum(incident, departure):
+            return Phrase(
+                "{writer} lost contact with {node} at {time}, and has no quorum", writer=alone.writer, **words
+            )
+        if not (departure.proof or departure.back_us or is_silent or _last_line(incident, departure)):
+            return Phrase("{node} was lost at {time}", **words)
+    fault = fault or Phrase("it crashed, froze, or lost power or its network")
+    return Phrase("{node} was lost at {time} without a shutdown: {fault}", fault=fault, **words)
 
 
 def _without_corosync(incident: Incident, departure: Departure) -> Event | None:
     """Return the line in which the node's own Pacemaker reports, just before the loss, that corosync has ended."""
-    near = between(events_of(incident, "connection-lost"), departure.time_us - _SOON, departure.time_us + _CLOCKS)
-    return next((event for event in near if event.writer == departure.node and "cluster layer" in event.text), None)
+    near = logged_by(
+        incident, departure.node, departure.time_us - _SOON, departure.time_us + _CLOCKS, "connection-lost"
+    )
+    return next((event for event in near if "cluster layer" in event.text), None)
 
 
 def _fencings(incident: Incident, departure: Departure) -> list[Fencing]:
@@ -289,11 +277,10 @@ def _fenced(incident: Incident, departure: Departure) -> Finding:
             else Phrase("Fix the problem that the cluster reports on {node}.", node=departure.node),
             *rejoin(incident, departure.node, departure.time_us),
         ),
-        verify=(watch(incident),),
     )
 
 
-def last_line(incident: Incident, departure: Departure) -> Event | None:
+def _last_line(incident: Incident, departure: Departure) -> Event | None:
     """Return the last line of the node's own log before its loss; None if the log continues."""
     events = written_by(incident, departure.node)
     before = between(events, 0, departure.time_us)

@@ -2,15 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import (
-    LINKS,
-    QUORUM,
-    cluster_daemons,
-    confirm_off,
-    fence_devices_now,
-    fencing_history,
-    watch,
-)
+from ha_report.diagnosis.advice import LINKS, QUORUM, cluster_daemons, confirm_off, fence_devices_now, fencing_history
 from ha_report.diagnosis.impact.fenced_nodes import until_fenced
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule import OPEN_CAUSE
@@ -46,17 +38,15 @@ def offline_nodes(incident: Incident) -> Iterator[Finding]:
     if warning_of_pcs(incident):
         explained |= {node.name for node in unclean_nodes(incident)}
     for node in incident.nodes:
-        state = (node.state or "").lower()
-        is_offline = "offline" in state or "unclean" in state
-        if (
-            is_offline
+        state = "" if node.name in explained else (node.state or "").lower()
+        if state == "pending":
+            yield _pending(incident, node)
+        elif (
+            ("offline" in state or "unclean" in state)
             and "guest" not in node.roles
-            and node.name not in explained
             and not is_node_up(incident, node.name)
         ):
             yield _offline(incident, node)
-        elif state == "pending" and node.name not in explained:
-            yield _pending(incident, node)
 
 
 def _has_no_member(incident: Incident) -> bool:
@@ -87,7 +77,6 @@ def _pending(incident: Incident, node: NodeState) -> Finding:
             cluster_daemons.CLUSTER_SERVICES,
             cluster_daemons.CLUSTER_LOG,
         ),
-        verify=(watch(incident),),
     )
 
 
@@ -104,7 +93,6 @@ def _not_formed(incident: Incident) -> Finding:
         evidence=_shown_offline(incident, nodes[0]),
         claim=Claim(nodes=tuple(nodes)),
         remedy=(Phrase("Check whether corosync is running on each node and has quorum:"), QUORUM, LINKS),
-        verify=(watch(incident),),
     )
 
 
@@ -130,7 +118,6 @@ def _offline(incident: Incident, node: NodeState) -> Finding:
             Phrase("Check the state of {name} itself, and collect its logs.", name=name),
             fencing_history(incident),
         ),
-        verify=(watch(incident),),
     )
     if stopped and stopped[0].reason:
         words = {"name": name, "time": clock(stopped[0].time_us), "status": stopped[0].reason}
@@ -181,7 +168,6 @@ def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot) -> Finding
             Phrase("Check the state of {name} itself, and collect its logs.", name=node.name),
             *(() if is_member else confirm_off(incident, node.name)),
         ),
-        verify=(watch(incident),),
     )
 
 

@@ -114,12 +114,8 @@ def _not_rejoined(incident: Incident, node: str, outside: Outside) -> Finding:
     request = boot_ends(incident)[boot].request if boot else None
     job = request.job if request and outside.disabled else None
     again = (
-        (
-            Phrase("Check what the job {unit} does to the cluster's units, or this will happen again:", unit=job),
-            system.UNIT_FILE.given(unit=job).on(node),
-        )
-        if job
-        else ()
+        Phrase("Check what the job {unit} does to the cluster's units, or this will happen again:", unit=job),
+        system.UNIT_FILE.given(unit=job).on(node),
     )
     why = not_enabled(outside) if outside.disabled else Phrase("Pacemaker has not started there since the boot")
     unknown = (
@@ -139,7 +135,7 @@ def _not_rejoined(incident: Incident, node: str, outside: Outside) -> Finding:
         node=node,
         time=utc(boot.time_us if boot else None),
         evidence=quotes(incident, [*(unit.source for unit in outside.disabled), boot.source if boot else None]),
-        remedy=(*rejoin(incident, node), *again),
+        remedy=(*rejoin(incident, node), *(again if job else ())),
         verify=(watch(incident),),
         claim=Claim(depth=Depth.CAUSE if outside.disabled else Depth.STATE),
     )

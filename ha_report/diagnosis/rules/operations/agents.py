@@ -25,7 +25,7 @@ from ha_report.diagnosis.build_finding import clean_up, findings_on, related_fai
 from ha_report.diagnosis.investigation.address_attempts import attempt_of
 from ha_report.diagnosis.investigation.drbd_devices import failures_by_split
 from ha_report.diagnosis.rule import rule
-from ha_report.diagnosis.rules.operations.silent_answers import what_may_be_missing
+from ha_report.diagnosis.rules.operations.silent_agents import what_may_be_missing
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.addresses import is_address, is_link_down
 from ha_report.incident.configuration_lookups import agent_of, parameters_of, resource_of
@@ -328,16 +328,14 @@ def _misconfigured(incident: Incident, failures: list[Failure]) -> Finding:
     else:
         fault = Phrase("{name}={value} is not valid", name=named[0], value=named[1])
     resource = resource_of(incident, first.resource)
-    source = (
-        (resource.parameter_sources.get(named[0] if named else "", resource.source),) if resource is not None else ()
-    )
+    source = resource.parameter_sources.get(named[0] if named else "", resource.source) if resource else None
     return Finding(
         confidence="possible" if blind else "certain" if named and named[0] != "a parameter" else "likely",
         title=failure_title(failures, fault),
         cause=""
         if reason and not named
         else Phrase("{agent} rejects its parameters.", agent=first.agent or Phrase("The agent")),
-        evidence=quotes(incident, source),
+        evidence=quotes(incident, [source]),
         remedy=(
             *_correct(incident, first.resource, named[0] if named else None, reason or ""),
             CLEAN_UP,

@@ -20,7 +20,7 @@ from ha_report.diagnosis.impact.fenced_nodes import blocked_or_fenced
 from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
-from ha_report.diagnosis.rules.operations.silent_answers import failed_alike, meaning_of, steps_of
+from ha_report.diagnosis.rules.operations.silent_agents import failed_alike, meaning_of, steps_of
 from ha_report.diagnosis.subjects import explained_failures
 from ha_report.incident import troubles
 from ha_report.incident.addresses import is_link_down

@@ -2,11 +2,9 @@
 
 from collections.abc import Iterator
 from itertools import takewhile
-from typing import NamedTuple
 
 from ha_report.diagnosis.advice import cluster_daemons, system
-from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
-from ha_report.diagnosis.investigation.explain import explain
+from ha_report.diagnosis.explained_finding import Frame, investigated
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
@@ -40,15 +38,6 @@ _PACKAGES = {
 _KINDS = {"Filesystem": "The file system {target}", "IPaddr": "The address {target}", "IPaddr2": "The address {target}"}
 
 
-class _Reason(NamedTuple):
-    """Why a script failed, in the words of a finding."""
-
-    title: str
-    cause: str
-    remedy: tuple[str, ...]
-    confidence: str = "certain"
-
-
 @rule("haresources-failed")
 def haresources_failed(incident: Incident) -> Iterator[Finding]:
     """Say that a resource of Heartbeat could not be started or stopped, with the reason that its script reports."""
@@ -61,16 +50,17 @@ def _finding(incident: Incident, failed: FailedScript) -> Finding:
     node = failed.node or Phrase("this node")
     kinds = {event.kind for event in failed.results}
     gave_up = Phrase("heartbeat then gave up the resources of this group on {node}.", node=node)
+    restart = Phrase(
+        "Then have heartbeat start the resources again: restart it on {node}. This interrupts what runs there.",
+        node=node,
+    )
     reason = _reason(incident, failed, node)
-    draft = Finding(
-        confidence=reason.confidence,
-        title=reason.title,
-        cause=reason.cause,
+    draft = reason._replace(
         parts=(Part(Aspect.IMPACT, gave_up),) if "resources-given-up" in kinds else (),
         node=failed.node,
         time=utc(failed.first.time_us),
         evidence=quotes(incident, [*failed.complaints[:_QUOTED], *failed.results[:_QUOTED]]),
-        remedy=(*reason.remedy, *(() if "resource-script-not-compliant" in kinds else (_restart(node),))),
+        remedy=reason.remedy if "resource-script-not-compliant" in kinds else (*reason.remedy, restart),
         verify=(Phrase("The log must show no new errors:"), cluster_daemons.HEARTBEAT_LOG),
     )
     if reason.confidence == "certain" or not failed.complaints:
@@ -79,27 +69,22 @@ def _finding(incident: Incident, failed: FailedScript) -> Finding:
         incident, TroubleKind.OPERATION, failed.complaints, {"resource": failed.name}, failed.name
     )
     frame = Frame(lambda why: Phrase("{what} failed on {node}: {reason}", what=_what(failed), node=node, reason=why))
-    finding = explained(incident, draft, explain(incident, trouble, hypothesis_of(draft)), frame)
+    finding = investigated(incident, draft, trouble, frame)
     return finding._replace(remedy=draft.remedy, verify=draft.verify)
 
 
-def _restart(node: str) -> Phrase:
-    return Phrase(
-        "Then have heartbeat start the resources again: restart it on {node}. This interrupts what runs there.",
-        node=node,
-    )
-
-
-def _reason(incident: Incident, failed: FailedScript, node: str) -> _Reason:
+def _reason(incident: Incident, failed: FailedScript, node: str) -> Finding:
     """Return why a script failed."""
-    what = _what(failed)
     if missing := next(filter(None, (_MISSING.search(event.text) for event in failed.complaints)), None):
-        return _missing_program(what, node, (missing["agent"] or missing["shell"]).rpartition("/")[2])
+        return _missing_program(_what(failed), node, (missing["agent"] or missing["shell"]).rpartition("/")[2])
     if any(_NO_SCRIPT in event.text for event in failed.results):
-        return _Reason(
-            Phrase("The resource script {script} is not installed on {node}", script=failed.name, node=node),
-            Phrase("haresources names it, but neither /etc/ha.d/resource.d nor /etc/init.d has a script of that name."),
-            (
+        return Finding(
+            confidence="certain",
+            title=Phrase("The resource script {script} is not installed on {node}", script=failed.name, node=node),
+            cause=Phrase(
+                "haresources names it, but neither /etc/ha.d/resource.d nor /etc/init.d has a script of that name."
+            ),
+            remedy=(
                 Phrase("Compare the names with the scripts on {node}:", node=node),
                 cluster_daemons.HEARTBEAT_RESOURCES,
                 cluster_daemons.HEARTBEAT_SCRIPTS,
@@ -111,12 +96,6 @@ def _reason(incident: Incident, failed: FailedScript, node: str) -> _Reason:
     return _other(incident, failed, node)
 
 
-def _read_log(node: str) -> tuple[str, ...]:
-    return Phrase(
-        "Read the errors in the log on {node}, and fix what they report:", node=node
-    ), cluster_daemons.HEARTBEAT_LOG
-
-
 def _printed(incident: Incident, failed: FailedScript) -> list[str]:
     """Return what a script printed: ha-debug has it, without time and level, right above the result."""
     above = incident.quotes.around(Source(failed.first.file, failed.first.line), _QUOTED, -1)
@@ -124,20 +103,21 @@ def _printed(incident: Incident, failed: FailedScript) -> list[str]:
     return [line.text.strip() for line in lines if clarity(line.text) or "usage" in line.text.lower()][::-1]
 
 
-def _stopped_already(failed: FailedScript, node: str) -> _Reason:
+def _stopped_already(failed: FailedScript, node: str) -> Finding:
     """Return that a script answered the stop of a stopped service with an error, which LSB forbids."""
-    return _Reason(
-        Phrase(
+    return Finding(
+        confidence="certain",
+        title=Phrase(
             "The script {script} on {node} returned an error when it was asked to stop, though {script} was already stopped",
             script=failed.name,
             node=node,
         ),
-        Phrase(
+        cause=Phrase(
             "LSB requires a stop to return 0 even when nothing is running. heartbeat then found {script} stopped, and"
             " continued. When a stop really fails, it reboots the machine.",
             script=failed.name,
         ),
-        (
+        remedy=(
             Phrase(
                 "Correct the script so that a stop returns 0 when nothing is running. Test it only while {script} is"
                 " stopped on {node}, as it would interrupt the service. This must print 0:",
@@ -155,18 +135,19 @@ def _path(failed: FailedScript) -> str:
     return next(paths, None) or f"/etc/ha.d/resource.d/{failed.name}"
 
 
-def _missing_program(what: str, node: str, program: str) -> _Reason:
+def _missing_program(what: str, node: str, program: str) -> Finding:
     package = _PACKAGES.get(program)
     named = Phrase("the package {package}", package=package) if package else Phrase("the package that provides it")
-    return _Reason(
-        Phrase(
+    return Finding(
+        confidence="certain",
+        title=Phrase(
             "{what} failed on {node}: the program {program} is not installed there",
             what=what,
             node=node,
             program=program,
         ),
-        Phrase("The resource script needs {program}.", program=program),
-        (
+        cause=Phrase("The resource script needs {program}.", program=program),
+        remedy=(
             Phrase("Look for the program on {node}:", node=node),
             system.PROGRAM.given(program=program),
             Phrase("Install {package} on all nodes.", package=named),
@@ -174,8 +155,7 @@ def _missing_program(what: str, node: str, program: str) -> _Reason:
     )
 
 
-def _other(incident: Incident, failed: FailedScript, node: str) -> _Reason:
-    what = _what(failed)
+def _other(incident: Incident, failed: FailedScript, node: str) -> Finding:
     words = clearest_message([*(event.text for event in failed.complaints), *_printed(incident, failed)])
     code = next((event.rc for event in failed.results if event.rc is not None), None)
     reason = words or (
@@ -183,19 +163,15 @@ def _other(incident: Incident, failed: FailedScript, node: str) -> _Reason:
     )
     if failed.operation in ("start", "stop"):
         reason = Phrase("{reason} during its {operation}", reason=reason, operation=failed.operation)
-    return _Reason(
-        Phrase("{what} failed on {node}: {reason}", what=what, node=node, reason=reason)
+    named = {"what": _what(failed), "node": node, "reason": reason, "time": clock(failed.first.time_us)}
+    read_log = Phrase("Read the errors in the log on {node}, and fix what they report:", node=node)
+    return Finding(
+        title=Phrase("{what} failed on {node}: {reason}", **named)
         if failed.first.time_us is None
-        else Phrase(
-            "{what} failed on {node} at {time}: {reason}",
-            what=what,
-            node=node,
-            time=clock(failed.first.time_us),
-            reason=reason,
-        ),
-        Phrase("The resource script {script} reports it.", script=failed.name),
-        _read_log(node),
-        OPEN_CAUSE,
+        else Phrase("{what} failed on {node} at {time}: {reason}", **named),
+        cause=Phrase("The resource script {script} reports it.", script=failed.name),
+        remedy=(read_log, cluster_daemons.HEARTBEAT_LOG),
+        confidence=OPEN_CAUSE,
     )
 
 

@@ -27,7 +27,7 @@ from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.system_log import system_lines, words_of
-from ha_report.incident.model import Event, Evidence, OcfRc, Source
+from ha_report.incident.model import Event, Evidence, OcfRc
 from ha_report.incident.nodes.node_network import canonical_form
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import reported_reason, where
@@ -67,19 +67,18 @@ def address_removed(incident: Incident) -> Iterator[Finding]:
 def service_died(incident: Incident) -> Iterator[Finding]:
     """Say that a service that the cluster had started is no longer running: it was killed, crashed, or stopped by hand."""
     for failures in related_failures(incident, lambda failure: is_gone(failure) and not _is_address(incident, failure)):
-        if (
-            not failures[0].is_remote_connection
-            and not failures[0].is_fence_device
-            and not _was_stopped(incident, failures[0])
-        ):
+        first = failures[0]
+        if not (first.is_remote_connection or first.is_fence_device or _was_stopped(incident, first)):
             yield from findings_on(incident, failures, partial(_service, incident))
 
 
 def _is_address(incident: Incident, failure: Failure) -> bool:
     """Say whether a resource is an address; its name proves nothing if its agent speaks of a process, or of an error."""
+    if not is_address(failure):
+        return False
     reason = reported_reason(incident, failure) or ""
     has_other_reason = failure.agent_type is None and clarity(reason) >= Clarity.TROUBLE and "findif" not in reason
-    return is_address(failure) and not (_OF_PROCESS.search(reason) or has_other_reason)
+    return not (_OF_PROCESS.search(reason) or has_other_reason)
 
 
 def _ended_by_itself(failure: Failure) -> Iterator[Phrase]:
@@ -124,68 +123,31 @@ def _address(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
     address = (parameters_of(incident, first.resource) or {}).get("ip")
     last, lines = _last_good(incident, first), system_lines(incident, first.node, first.time_us, _NETWORK)[:3]
-    stopped = other_stopped(incident, first)
     shared = any(resource.id == first.resource for several in sharing(incident).values() for resource in several)
     node = listed(failure.node or Phrase("its node") for failure in failures)
-    cause = [
-        Phrase(
-            "The cluster had started it and did not stop it{since}. An administrator or another program on {node}"
-            " removed it.",
-            since=_since(last),
-            node=node,
-        )
-    ]
-    canonical = canonical_form(address)
-    if canonical:
-        cause.append(
-            Phrase(
-                "Or the address is still there, but the agent does not find it: resource-agents before 4.4.0 search"
-                " for {address} as configured, while the kernel shows {canonical}.",
-                address=address,
-                canonical=canonical,
-            )
-        )
-    pings = first.agent_type == "IPv6addr" or (first.agent_type is None and "v6" in first.resource.lower())
-    if pings:  # monitor_addr6() in heartbeat/IPv6addr.c
-        cause.append(
-            Phrase(
-                "Or the address is still there: the IPv6addr agent pings it, and gives up if there is no immediate reply."
-            )
-        )
-    attempt = attempt_of(incident, first)
-    nic = attempt.nic if attempt.kind == "no-interface" else None
-    if nic:
-        cause.append(Phrase("{node} no longer has the interface {nic}.", node=node, nic=nic))
-    if stopped:
-        cause.append(
-            Phrase(
-                "Just before, the cluster stopped {other} there. This address may have been removed together with that"
-                " one.",
-                other=stopped.resource,
-            )
-        )
-    cause += [Phrase("At that time the log says: {line}.", line=words_of(lines[0]))] if lines else []
+    removed = Phrase(
+        "The cluster had started it and did not stop it{since}. An administrator or another program on {node} removed it.",
+        since=_since(last),
+        node=node,
+    )
+    doubts = [*_other_reasons(incident, first, address, node)]
+    said = [Phrase("At that time the log says: {line}.", line=words_of(line)) for line in lines[:1]]
     return Finding(
-        confidence="certain" if last is not None and not (canonical or stopped or shared or nic or pings) else "likely",
+        confidence="certain" if last is not None and not (doubts or shared) else "likely",
         title=Phrase(
             "{resource} failed its monitor{where}: {address} was gone, and the cluster had not removed it",
             resource=first.resource,
             where=where(failures),
             address=Phrase("the address {address}", address=address) if address else Phrase("its address"),
         ),
-        cause=Phrase.joined(cause),
-        evidence=quotes(
-            incident,
-            (*(event for event in (last, stopped) if event), *(Source(line.file, line.line) for line in lines)),
-        ),
+        cause=Phrase.joined([removed, *doubts, *said]),
+        evidence=(*quotes(incident, [last, other_stopped(incident, first)]), *lines),
         remedy=(
-            (
-                Phrase(
-                    "Find out what removes addresses on {node}: an administrator (ip addr del, ifdown),"
-                    " NetworkManager, DHCP, or a restart of the network. If another address of the interface was"
-                    " removed first, make the kernel keep secondary addresses:",
-                    node=node,
-                )
+            Phrase(
+                "Find out what removes addresses on {node}: an administrator (ip addr del, ifdown), NetworkManager, DHCP,"
+                " or a restart of the network. If another address of the interface was removed first, make the kernel"
+                " keep secondary addresses:",
+                node=node,
             ),
             networking.KEEP_SECONDARIES,
             *clean_up(incident, failures),
@@ -196,6 +158,29 @@ def _address(incident: Incident, failures: list[Failure]) -> Finding:
         ),
         references=("IPaddr2: monitor answers 7 when the address is on no interface",),
     )
+
+
+def _other_reasons(incident: Incident, failure: Failure, address: str | None, node: str) -> Iterator[str]:
+    """Yield why a monitor may have missed an address that nobody removed."""
+    if canonical := canonical_form(address):
+        yield Phrase(
+            "Or the address is still there, but the agent does not find it: resource-agents before 4.4.0 search"
+            " for {address} as configured, while the kernel shows {canonical}.",
+            address=address,
+            canonical=canonical,
+        )
+    if failure.agent_type == "IPv6addr" or (failure.agent_type is None and "v6" in failure.resource.lower()):
+        yield Phrase(  # monitor_addr6() in heartbeat/IPv6addr.c
+            "Or the address is still there: the IPv6addr agent pings it, and gives up if there is no immediate reply."
+        )
+    attempt = attempt_of(incident, failure)
+    if attempt.kind == "no-interface" and attempt.nic:
+        yield Phrase("{node} no longer has the interface {nic}.", node=node, nic=attempt.nic)
+    if stopped := other_stopped(incident, failure):
+        yield Phrase(
+            "Just before, the cluster stopped {other} there. This address may have been removed together with that one.",
+            other=stopped.resource,
+        )
 
 
 def _service(incident: Incident, failures: list[Failure]) -> Finding:
@@ -231,13 +216,7 @@ def _service(incident: Incident, failures: list[Failure]) -> Finding:
             ]
         ),
         parts=(quotation(incident, trouble, request),) if request else (),
-        evidence=quotes(
-            incident,
-            (
-                *([last] if last else []),
-                *(Source(line.file, line.line) for line in lines),
-            ),
-        ),
+        evidence=(*quotes(incident, [last]), *lines),
         remedy=(
             *(_by_hand if command else _who_stopped if how in (_STOPPED, _TOLD) else _why_ended)(incident, failures),
             *steps_for_data(incident, first),
@@ -306,7 +285,7 @@ def _how(lines: list[Evidence]) -> str | None:
         return Phrase("killed by the kernel because memory ran out")
     if "segfault" in text or "core dumped" in text:
         return _CRASHED
-    return _STOPPED if re.search(r"systemd\[1\]: Stopp", text) else None
+    return _STOPPED if "systemd[1]: Stopp" in text else None
 
 
 def _since(last: Event | None) -> str:

@@ -6,10 +6,9 @@ from collections.abc import Iterator
 from functools import partial
 from typing import NamedTuple
 
-from ha_report.diagnosis.advice import agent_log, watch
+from ha_report.diagnosis.advice import look_closer, watch
 from ha_report.diagnosis.build_finding import clean_up, joined
-from ha_report.diagnosis.explained_finding import Frame, explained, hypothesis_of
-from ha_report.diagnosis.investigation.explain import explain
+from ha_report.diagnosis.explained_finding import Frame, investigated
 from ha_report.diagnosis.investigation.leads import leads_of
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
@@ -67,9 +66,10 @@ def _has_ended(incident: Incident, failure: Failure) -> bool:
     """Say whether a recurring monitor found the service stopped for an unknown reason."""
     if failure.operation != "monitor" or failure.is_probe or failure.timed_out or is_address(failure):
         return False
-    if failure.is_fence_device or failure.is_remote_connection or symptom_of_failure(incident, failure) is not None:
+    if failure.is_fence_device or failure.is_remote_connection:
         return False
-    return failure.rc == OcfRc.NOT_RUNNING or _ENDED.search(reported_reason(incident, failure) or "") is not None
+    is_gone = failure.rc == OcfRc.NOT_RUNNING or _ENDED.search(reported_reason(incident, failure) or "") is not None
+    return is_gone and symptom_of_failure(incident, failure) is None
 
 
 def _short_runs(incident: Incident, resource: str, found: list[Failure]) -> Iterator[ShortRun]:
@@ -81,18 +81,12 @@ def _short_runs(incident: Incident, resource: str, found: list[Failure]) -> Iter
     used: set[tuple[str | None, int | None]] = set()
     for failure in found:
         for operation in failure.operations:
-            end_us = None if operation.time is None else microseconds(operation.time)
-            start = _last_start(starts[failure.node], end_us)
-            if start is not None and end_us is not None and (start.node, start.time_us) not in used:
+            end_us = microseconds(operation.time) if operation.time else 0
+            place = bisect_right(starts[failure.node], end_us, key=_time_us)
+            start = starts[failure.node][place - 1] if place and end_us else None
+            if start and end_us - _time_us(start) <= _SOON and (start.node, start.time_us) not in used:
                 used.add((start.node, start.time_us))
                 yield ShortRun(start, end_us, failure)
-
-
-def _last_start(starts: list[Event], end_us: int | None) -> Event | None:
-    if end_us is None:
-        return None
-    place = bisect_right(starts, end_us, key=_time_us)
-    return starts[place - 1] if place and end_us - _time_us(starts[place - 1]) <= _SOON else None
 
 
 def _time_us(event: Event) -> int:
@@ -105,12 +99,9 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
     nodes = listed(run.start.node for run in runs if run.start.node)
     expiry = failure_timeout_of(incident, resource)
     forgiven = Phrase("failure-timeout ({time}) clears each failure, so the cluster never stops trying.", time=expiry)
-    read_log = (
-        Phrase("Read the service's own log on {nodes}, and what the agent logged:", nodes=nodes),
-        agent_log(incident, resource),
-    )
     trouble = troubles.of_failure(incident, failures[0])
     has_lead = bool(leads_of(incident, trouble))
+    search = () if has_lead else look_closer(incident, resource, trouble.node, trouble.time_us)
     draft = Finding(
         confidence=OPEN_CAUSE,
         title=Phrase(
@@ -141,7 +132,7 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
             quotes(incident, (run.start for run in runs[:_QUOTED])),
         ),
         verify=(Phrase("It must still be running two minutes after it starts:"), watch(incident)),
-        remedy=(*(() if has_lead else read_log), *clean_up(incident, failures)),
+        remedy=(*search, *clean_up(incident, failures)),
     )
     frame = Frame(partial(failure_title, failures), after=clean_up(incident, failures))
-    return explained(incident, draft, explain(incident, trouble, hypothesis_of(draft)), frame)
+    return investigated(incident, draft, trouble, frame)

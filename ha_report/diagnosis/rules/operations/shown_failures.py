@@ -36,7 +36,8 @@ def start_pending(incident: Incident) -> Iterator[Finding]:
         name, node = base_name(start.resource or ""), start.node or start.writer
         words = {"resource": name, "node": node, "time": clock(start.time_us), "seconds": length_us // SECOND}
         after = incident.quotes.around(Source(start.file, start.line), 0, _LINES_OF_START)
-        said = [line for line in after if f"({name})[" in line.text and words_in(line)][-1:]
+        lines = [line for line in after if f"({name})[" in line.text and words_in(line)][-1:]
+        said = [(line, words_in(line)) for line in lines]
         yield Finding(
             confidence=OPEN_CAUSE,
             title=Phrase("{resource} is still starting on {node} after {seconds} s, since {time}", **words),
@@ -44,21 +45,14 @@ def start_pending(incident: Incident) -> Iterator[Finding]:
                 "The start has no result yet. It may only be slow; the cluster waits until it ends or times out."
             ),
             parts=tuple(
-                Part(
-                    Aspect.SAID,
-                    Phrase("The agent's message: {said}.", said=words_in(line)),
-                    (line,),
-                    name,
-                    words_in(line),
-                )
-                for line in said
+                Part(Aspect.SAID, Phrase("The agent's message: {said}.", said=text), (line,), name, text)
+                for line, text in said
             ),
             resource=name,
             node=node,
             time=utc(start.time_us),
             evidence=(*quotes(incident, [start]), *lines_marking(incident, name, "Starting")),
             remedy=(Phrase("Read the service's own log on {node} from {time} on.", **words),),
-            verify=(watch(incident),),
         )
 
 
@@ -167,5 +161,4 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
                 *look_closer(incident, name, nodes[0] if nodes else None, None),
                 *((CLEAN_UP, *(cleanup(incident, name, node) for node in blocked)) if blocked else ()),
             ),
-            verify=(watch(incident),),
         )

@@ -1,25 +1,31 @@
-"""Agents that failed without any message: killed before they could answer, or silent.
+"""Agents that failed without any message: killed before they could answer, or silent; and what their answer means.
 
 Sources: `async_action_complete()` of lib/services/services_linux.c and `log_finished()` of daemons/execd/execd_commands.c
 in Pacemaker 2.1, `operation_finished()` and `log_finished()` of 1.1; `on_ra_proc_finished()` of lrm/lrmd/lrmd.c in cluster-glue 1.0,
 where only debug names the signal: otherwise lrmd logs the start of such a run, but not its end.
+`apache_monitor_basic()`, `monitor_tomcat()` and `clvmd_start()` of the agents in resource-agents 4.x.
 """
 
+from collections import defaultdict
 from collections.abc import Iterator
 from functools import partial
+from typing import NamedTuple
 
-from ha_report.diagnosis.advice import kernel_log, look_closer
+from ha_report.diagnosis.advice import Command, kernel_log, look_closer, services, storage, system
+from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
 from ha_report.diagnosis.build_finding import clean_up, finding_from, findings_on, related_failures
 from ha_report.diagnosis.investigation.row_search import symptom_of_failure
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
 from ha_report.incident.addresses import is_address
-from ha_report.incident.event_lookups import file_rank, logged_by, quotes
-from ha_report.incident.finding import Finding
-from ha_report.incident.incident import Incident
+from ha_report.incident.configuration_lookups import parameters_of
+from ha_report.incident.event_lookups import TimeIndex, file_rank, logged_by, quotes
+from ha_report.incident.finding import Aspect, Finding, Part
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, OcfRc, base_name
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failure_wording import answer_text, failure_title, reported_reason, where
-from ha_report.incident.operations.failures import is_complete
+from ha_report.incident.operations.failures import failures, is_complete
+from ha_report.incident.phrases import listed
 from ha_report.numerals import whole_number
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -30,6 +36,7 @@ _LOST = 30 * SECOND  # interval in which rsyslog and journald count dropped line
 _LONG = 120 * SECOND  # how long a run of cluster-glue can take until it is killed
 _LRM_OP_ERROR = "Error"  # status of a run without an answer
 _ENDED = Phrase("The agent returned no result: it exited unexpectedly, or another process or the kernel killed it.")
+_TOGETHER = 60 * SECOND
 
 
 @rule("agent-killed")
@@ -39,11 +46,9 @@ def agent_killed(incident: Incident) -> Iterator[Finding]:
     The cluster counts it as return code 1 (error).  An agent that the cluster itself killed after its timeout is another
     finding (operation-timeout).
     """
-    for failures in related_failures(
-        incident, lambda failure: _is_run_of_agent(failure) and bool(_killing(incident, failure))
-    ):
-        killed = [line for failure in failures if (line := _killing(incident, failure))]
-        yield finding_from(incident, failures, _why_killed(incident, failures, killed))
+    for group in related_failures(incident, lambda each: _is_run_of_agent(each) and bool(_killing(incident, each))):
+        killed = [line for failure in group if (line := _killing(incident, failure))]
+        yield finding_from(incident, group, _why_killed(incident, group, killed))
 
 
 def _is_run_of_agent(failure: Failure) -> bool:
@@ -59,8 +64,10 @@ def _killing(incident: Incident, failure: Failure) -> Event | None:
 
 def _unanswered(incident: Incident, failure: Failure) -> Event | None:
     """Return the line of cluster-glue's lrmd on the start of a run that ended without an answer and without a timeout."""
+    if failure.first.status != _LRM_OP_ERROR:
+        return None
     started = _of_run(_near(incident, failure, "operation-started", within=_LONG), failure)
-    if failure.first.status != _LRM_OP_ERROR or started is None or started.value is None:
+    if started is None or started.value is None:
         return None
     ended = _near(incident, failure, "operation-ended", "agent-exited", within=_LONG)
     pid = whole_number(started.value)
@@ -96,14 +103,22 @@ def _why_killed(incident: Incident, failures: list[Failure], killed: list[Event]
         else failure_title(failures, Phrase("its agent was killed by a signal")),
         cause=Phrase.joined([_ENDED, *(_for_memory(event) for event in memory)]),
         evidence=quotes(incident, (*killed, *memory)),
-        remedy=(
-            Phrase("Find out what killed it{where}: a person, a watchdog, or the kernel because memory ran out:",
-                   where=where(failures)),
-            kernel_log(incident, first.resource, first.time_us),
-            *clean_up(incident, failures),
-        ),
+        remedy=(*_find_killer(incident, failures, memory), *clean_up(incident, failures)),
         references=("Pacemaker: a signal that ends an agent counts as an answer of 1 (error)",),
-    )  # fmt: skip
+    )
+
+
+def _find_killer(incident: Incident, failures: list[Failure], memory: list[Event]) -> Iterator[str]:
+    first, at = failures[0], where(failures)
+    if memory:
+        yield Phrase("Find out what used up the memory{where}.", where=at)
+    elif has_kernel_log(incident, first.node, first.time_us):
+        yield Phrase("Find out what killed it{where}: a person, or a watchdog.", where=at)
+    else:
+        yield Phrase(
+            "Find out what killed it{where}: a person, a watchdog, or the kernel because memory ran out:", where=at
+        )
+        yield kernel_log(incident, first.resource, first.time_us)
 
 
 def _for_memory(event: Event) -> Phrase:
@@ -120,16 +135,16 @@ def agent_silent(incident: Incident) -> Iterator[Finding]:
     The detail log has everything that agents print and log.  So their silence is proved only if that log has the same run,
     and no lines were dropped at that time.
     """
-    for failures in related_failures(incident, partial(_is_silent, incident)):
-        if ended := [failure for failure in failures if _ended_run(incident, failure)]:
-            yield from findings_on(incident, ended, partial(_why_silent, incident))
+    for group in related_failures(incident, partial(_is_silent, incident)):
+        yield from findings_on(incident, group, partial(_why_silent, incident))
 
 
 def _is_silent(incident: Incident, failure: Failure) -> bool:
     """Say whether only the return code is known; for addresses, another rule examines the network."""
     generic = failure.rc == OcfRc.UNKNOWN_ERROR and is_complete(failure)
-    is_mute = generic and _is_run_of_agent(failure) and reported_reason(incident, failure) is None
-    return is_mute and not is_address(failure) and symptom_of_failure(incident, failure) is None
+    if not (generic and _is_run_of_agent(failure)) or is_address(failure) or not _ended_run(incident, failure):
+        return False
+    return reported_reason(incident, failure) is None and symptom_of_failure(incident, failure) is None
 
 
 def _ended_run(incident: Incident, failure: Failure) -> Event | None:
@@ -157,3 +172,136 @@ def _why_silent(incident: Incident, failures: list[Failure]) -> Finding:
         ),
         references=("OCF resource agent API: 1, OCF_ERR_GENERIC, tells nothing but that it failed",),
     )
+
+
+class Answer(NamedTuple):
+    """The meaning of an agent's silent answer."""
+
+    title: Phrase
+    cause: Phrase
+    look: Phrase
+    command: Command
+
+
+_PAGE = Phrase("Request the page as the agent does, on the node where the resource runs:")
+_ANSWERS = {
+    ("apache", "monitor", OcfRc.UNKNOWN_ERROR): Answer(
+        Phrase("its status page did not answer as expected"),
+        Phrase(
+            "The server is running. The agent requests server-status locally, so mod_status must be enabled and the"
+            " page allowed for localhost. A server that only speaks HTTPS needs an https address in statusurl."
+        ),
+        _PAGE,
+        services.HTTP_STATUS,
+    ),
+    ("tomcat", "monitor", OcfRc.UNKNOWN_ERROR): Answer(
+        Phrase("Tomcat is running, but did not answer at its statusurl"),
+        Phrase("It is still starting, is hung, or listens on a different port from the one in statusurl."),
+        Phrase("Read its log on the node:"),
+        services.TOMCAT_LOG,
+    ),
+    ("clvm", "start", OcfRc.NOT_RUNNING): Answer(
+        Phrase("clvmd exited right after starting"),
+        Phrase(
+            "It exits immediately if dlm is not running on the node, or if lvm.conf does not have locking_type = 3."
+            " LVM 2.03 and later have no clvmd: the agents lvmlockd and LVM-activate replace it."
+        ),
+        Phrase("Check what it wrote to the system log:"),
+        storage.CLVMD_LOG,
+    ),
+}
+_AGENT_FILES = Phrase("Compare the agent's file with the one on a node where it works:")
+# Of any agent: OCF resource agent API, "Exit Status Codes".
+_OF_ANY_AGENT: dict[int, Answer] = {
+    OcfRc.INSUFFICIENT_PRIV: Answer(
+        Phrase("insufficient privileges: its agent cannot be executed, or is denied access to something"),
+        Phrase(
+            "The cluster returns this if the agent's file is not executable. The agent returns it if it cannot use a"
+            " file or an account. SELinux can cause both."
+        ),
+        _AGENT_FILES,
+        system.ALL_AGENT_FILES,
+    ),
+    OcfRc.UNIMPLEMENTED: Answer(
+        Phrase("its agent does not implement this operation"),
+        Phrase(
+            "The configuration asks for more than the agent can do, such as a promotion, a notification or a live"
+            " migration. An init script also returns this for an action that it lacks."
+        ),
+        _AGENT_FILES,
+        system.ALL_AGENT_FILES,
+    ),
+}
+
+
+def meaning_of(failure: Failure) -> Answer | None:
+    """Return the meaning of a failure without a reason; None if the agent can have several reasons for it.
+
+    If no file names the agent, a resource that is called like it, as clones of "clvmd" are, is taken for one of its kind.
+    """
+    if failure.timed_out or failure.rc is None:
+        return None
+    for (agent, operation, rc), answer in _ANSWERS.items():
+        is_agent = failure.agent_type == agent or (failure.agent_type is None and agent in failure.resource.lower())
+        if is_agent and (operation, rc) == (failure.operation, failure.rc):
+            return answer
+    return _OF_ANY_AGENT.get(failure.rc)
+
+
+def steps_of(incident: Incident, failure: Failure, answer: Answer) -> tuple[str, ...]:
+    """Return how to look closer, with the parameters of the resource in the command."""
+    parameters = parameters_of(incident, failure.resource) or {}
+    return answer.look, answer.command.filled(parameters) or answer.command
+
+
+def what_may_be_missing(incident: Incident, failure: Failure) -> Iterator[Part]:
+    """Yield the causes of a bare 5 (not installed); the agent itself is there if it runs another resource on that node."""
+    node = failure.node or Phrase("the node")
+    alike = (state for state in incident.resources if state.agent and state.agent == failure.agent)
+    if other := next(
+        (state for state in alike if state.node == failure.node and state.runs and not state.failed), None
+    ):
+        yield Part(
+            Aspect.RULED_OUT,
+            Phrase("The agent itself is installed: it runs {resource} on {node}.", resource=other.id, node=node),
+        )
+    yield Part(
+        Aspect.OPEN,
+        Phrase(
+            "Possible causes: {node} lacks a program that the agent calls; a configuration file or a directory of {resource} is"
+            " missing or wrong there.",
+            node=node,
+            resource=failure.resource,
+        ),
+    )
+
+
+def failed_alike(incident: Incident, failure: Failure) -> Iterator[Part]:
+    """Yield which other resources failed in the same way at the same time, as one cause is likelier than several."""
+    at = failure.time_us
+    alike = _by_result(incident).get((failure.node, failure.operation, failure.rc, failure.timed_out))
+    near = alike.touching(at - _TOGETHER, at + _TOGETHER) if alike and at is not None else []
+    names = [other.resource for other in near if other.resource != failure.resource]
+    if not (names and failure.node):
+        return
+    words = {"resources": listed(names), "node": failure.node}
+    yield Part(
+        Aspect.OPEN,
+        Phrase(
+            "{resources} timed out on {node} at the same time, so the cause is more likely the node (its load or its"
+            " disks) than any one resource.",
+            **words,
+        )
+        if failure.timed_out
+        else Phrase("{resources} failed on {node} in the same way at that time, perhaps for the same reason.", **words),
+    )
+
+
+@per_incident
+def _by_result(incident: Incident) -> dict[tuple[object, ...], TimeIndex[Failure]]:
+    """Return the failures that have a time, by node, operation and result."""
+    found: dict[tuple[object, ...], list[Failure]] = defaultdict(list)
+    for failure in failures(incident):
+        if failure.time_us is not None:
+            found[failure.node, failure.operation, failure.rc, failure.timed_out].append(failure)
+    return {key: TimeIndex(alike, lambda each: (each.time_us or 0, each.time_us or 0)) for key, alike in found.items()}

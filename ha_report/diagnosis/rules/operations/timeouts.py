@@ -12,7 +12,7 @@ from ha_report.diagnosis.build_finding import clean_up, findings_on, related_fai
 from ha_report.diagnosis.impact.fenced_nodes import blocked_or_fenced
 from ha_report.diagnosis.investigation.leads import has_given_up, is_stuck, last_progress, leads_of
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
-from ha_report.diagnosis.rules.operations.silent_answers import failed_alike
+from ha_report.diagnosis.rules.operations.silent_agents import failed_alike
 from ha_report.files.safe_regex import when_used
 from ha_report.incident import troubles
 from ha_report.incident.configuration_lookups import resource_of
@@ -86,13 +86,9 @@ def _why(incident: Incident, failures: list[Failure]) -> Finding:
             *(blocked_or_fenced(incident, first) if first.operation == "stop" else ()),
         ),
         claim=Claim(depth=Depth.CAUSE if has_clue or logged else Depth.FAILURE),
-        evidence=quotes(
-            incident,
-            (
-                *_executor_lines(incident, first),
-                *filter(None, (source, progress and progress.source)),
-                *(Source(line.file, line.line) for line in logged),
-            ),
+        evidence=(
+            *quotes(incident, [*_executor_lines(incident, first), source, progress.source if progress else None]),
+            *logged,
         ),
         remedy=(
             *look_closer(incident, first.resource, first.node, first.time_us),
@@ -132,12 +128,8 @@ def _last_messages(logged: list[Evidence]) -> Phrase:
 def _limit(incident: Incident, failure: Failure) -> tuple[int | None, Source | None]:
     """Return the timeout in milliseconds by the configuration or the log, and the line that configures it."""
     resource = resource_of(incident, failure.resource)
-    operations = (
-        [operation for operation in resource.operations if operation.name == failure.operation] if resource else []
-    )
-    fitting = [
-        operation for operation in operations if operation.interval_ms == failure.first.interval_ms
-    ] or operations
+    named = [each for each in resource.operations if each.name == failure.operation] if resource else []
+    fitting = [each for each in named if each.interval_ms == failure.first.interval_ms] or named
     if fitting and fitting[0].timeout_ms is not None:
         return fitting[0].timeout_ms, fitting[0].source
     texts = [failure.reason or "", *(event.text for event in _executor_lines(incident, failure))]
@@ -156,12 +148,9 @@ def _longest_s(incident: Incident, failures: list[Failure], limit_ms: int | None
 
 def _interval_s(incident: Incident, failure: Failure) -> int | None:
     """Return the interval of the operation by its result or the executor's line; None if neither has it."""
-    lines = _executor_lines(incident, failure)
-    known = [
-        value for value in (failure.first.interval_ms, *(event.interval_ms for event in lines)) if value is not None
-    ]
-    if known:
-        return known[0] // 1000
+    for interval_ms in (failure.first.interval_ms, *(line.interval_ms for line in _executor_lines(incident, failure))):
+        if interval_ms is not None:
+            return interval_ms // 1000
     return None if failure.operation == "monitor" else 0
 
 
@@ -170,16 +159,11 @@ def _executor_lines(incident: Incident, failure: Failure) -> list[Event]:
     if failure.time_us is None:
         return []
     near = between(events_of(incident, "agent-timeout"), failure.time_us - 5_000_000, failure.time_us + _LONGEST)
-    writers = {failure.node, *_writers_of_result(incident, failure)}
+    by_line = _writers_by_line(incident, failure.resource)  # the host can have another name than its node
+    writers = {failure.node, *(by_line[source] for source in failure.sources if source in by_line)}
     lines = [event for event in near if event.writer in writers and event.resource == failure.first.resource][:2]
     # Pacemaker 1.1 logs two lines, of which the second has the timeout.
     return sorted(lines, key=lambda event: timeout_ms_in(event.text) is None)[:1]
-
-
-def _writers_of_result(incident: Incident, failure: Failure) -> Iterator[str | None]:
-    """Yield the host that logged the result: the node itself, which can have another name in the cluster."""
-    writers = _writers_by_line(incident, failure.resource)
-    return (writers[source] for source in failure.sources if source in writers)
 
 
 @per_incident

@@ -23,6 +23,10 @@ from ha_report.translation import Phrase
 _ATTRIBUTE = when_used(r"hana_(?P<sid>\w+)_(?P<name>sync_state|roles)")
 _AGENTS = ("SAPHana", "SAPHanaController")
 _NO_REPLICATION = "N"
+_NEEDS_SYNC = Phrase(
+    "The agent starts and promotes a database only if the replication state shows which database has the latest data."
+)
+_NO_FAILOVER = Phrase("Until that is fixed, the cluster will not fail over to the other database.")
 
 
 class Replication(NamedTuple):
@@ -42,19 +46,24 @@ def hana_replication(incident: Incident) -> Iterator[Finding]:
     for replication in _replications(incident):
         if not replication.not_in_sync and not replication.alone:
             continue
+        draft, lines = _draft(incident, replication), _lines(incident, replication)
         failed = list(related_failures(incident, _is_of_hana, whole=True))
         for failures in failed:
-            finding = finding_from(incident, failures, _why(incident, failures, replication))
-            yield finding._replace(evidence=(*finding.evidence, *_lines(incident, replication)))
+            why = draft._replace(confidence="likely", title=failure_title(failures, draft.title), cause=_NEEDS_SYNC)
+            finding = finding_from(incident, failures, why)
+            yield finding._replace(evidence=(*finding.evidence, *lines))
         if not failed:
-            yield _without_failure(incident, replication)
+            node = (replication.alone or replication.not_in_sync)[0]
+            yield draft._replace(
+                severity="warning", parts=(Part(Aspect.IMPACT, _NO_FAILOVER),), node=node, evidence=lines
+            )
 
 
 def _replications(incident: Incident) -> Iterator[Replication]:
     values: dict[str, dict[str, dict[str, str]]] = {}
     for node, attributes in incident.attributes.items():
         for name, value in attributes.items():
-            if match := _ATTRIBUTE.fullmatch(name):
+            if name.startswith("hana_") and (match := _ATTRIBUTE.fullmatch(name)):
                 values.setdefault(match["sid"], {}).setdefault(match["name"], {})[node] = value.strip()
     for sid, found in values.items():
         modes = {node: roles.split(":")[1:2] for node, roles in found.get("roles", {}).items()}
@@ -80,42 +89,20 @@ def _state(replication: Replication) -> str:
     )
 
 
-def _remedy(replication: Replication) -> tuple[str, ...]:
+def _draft(incident: Incident, replication: Replication) -> Finding:
+    """Return what holds with and without failures."""
     show = sap.HANA_REPLICATION.filled({"sid": replication.sid})
-    return (
-        Phrase("Check the replication state on each node:"),
-        *([show] if show else []),
-        Phrase(
-            "First decide which database has the latest data. Register the other one as its secondary, as SAP's guide"
-            " describes. Then clean up the resource."
-        ),
-    )
-
-
-def _why(incident: Incident, failures: list[Failure], replication: Replication) -> Finding:
     return Finding(
-        confidence="likely",
-        title=failure_title(failures, _state(replication)),
-        cause=Phrase(
-            "The agent starts and promotes a database only if the replication state shows which database has the latest data."
-        ),
-        remedy=_remedy(replication),
-        verify=(Phrase("The sync state must be PRIM on one node and SOK on the other:"), watch_attributes(incident)),
-        references=("SAPHanaSR(7), SAPHanaSR-showAttr(8)",),
-    )
-
-
-def _without_failure(incident: Incident, replication: Replication) -> Finding:
-    return Finding(
-        severity="warning",
         confidence="certain",
         title=_state(replication),
-        parts=(
-            Part(Aspect.IMPACT, Phrase("Until that is fixed, the cluster will not fail over to the other database.")),
+        remedy=(
+            Phrase("Check the replication state on each node:"),
+            *([show] if show else []),
+            Phrase(
+                "First decide which database has the latest data. Register the other one as its secondary, as SAP's guide"
+                " describes. Then clean up the resource."
+            ),
         ),
-        node=(replication.alone or replication.not_in_sync)[0],
-        evidence=_lines(incident, replication),
-        remedy=_remedy(replication),
         verify=(Phrase("The sync state must be PRIM on one node and SOK on the other:"), watch_attributes(incident)),
         references=("SAPHanaSR(7), SAPHanaSR-showAttr(8)",),
     )

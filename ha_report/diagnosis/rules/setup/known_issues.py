@@ -1,7 +1,5 @@
 """Known bugs of the cluster's versions, from `ha_report/knowledge/data/known_issues.toml`, and their signs in the logs."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 
 from ha_report.diagnosis.rule import rule
@@ -11,7 +9,7 @@ from ha_report.incident.configuration_lookups import parameters_of
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence
+from ha_report.incident.model import Evidence, OcfRc
 from ha_report.incident.nodes.node_network import canonical_form
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message, failures, lines_of_agent, result_lines
@@ -28,9 +26,8 @@ from ha_report.knowledge.model import KnownIssue
 from ha_report.numerals import whole_number
 from ha_report.translation import Phrase
 
-Symptom = Callable[["Incident"], tuple[Evidence, ...]]
+Symptom = Callable[[Incident], tuple[Evidence, ...]]
 
-_OCF_NOT_CONFIGURED, _OCF_NOT_RUNNING = 6, 7
 _WEEK_MS = 7 * 24 * 3600 * 1000
 _MOST_QUOTED = 2  # lines of a kind
 
@@ -95,17 +92,13 @@ def _with_symptom(issue: KnownIssue, version: str, proof: tuple[Evidence, ...]) 
 
 
 def _without_symptom(issues: Sequence[KnownIssue], version: str, source: tuple[Evidence, ...]) -> Finding:
+    unseen = Phrase("Nothing in these files shows that it caused a problem.")
     return Finding(
         severity="notice",
         confidence="possible",
         title=_title(issues, version),
         cause=Phrase.joined(issue_sentence(issue, version) for issue in issues),
-        parts=(
-            Part(
-                Aspect.OPEN,
-                Phrase.joined([Phrase("Nothing in these files shows that it caused a problem."), _packages(version)]),
-            ),
-        ),
+        parts=(Part(Aspect.OPEN, Phrase.joined([unseen, _packages(version)])),),
         evidence=source,
         remedy=(_update(issues, version),),
         references=tuple(map(_reference, issues)),
@@ -150,12 +143,8 @@ def _update(issues: Sequence[KnownIssue], version: str) -> Phrase:
     if release is None:
         return _without_update(issues, version)
     left = ", ".join(issue.cve or issue.id for issue in remaining(issues, release))
-    return Phrase.joined(
-        [
-            _update_to(program, release),
-            Phrase("Upstream has no fix for {issues} in that release.", issues=left) if left else "",
-        ]
-    )
+    unfixed = Phrase("Upstream has no fix for {issues} in that release.", issues=left) if left else ""
+    return Phrase.joined([_update_to(program, release), unfixed])
 
 
 def _update_to(program: str, release: str) -> Phrase:
@@ -222,7 +211,7 @@ def _agent_message(pattern: str, applies: Callable[[Failure], bool] = lambda _fa
 def _address_not_found(incident: Incident) -> tuple[Evidence, ...]:
     """Return the monitor that did not find an IPv6 address which is not in its shortest form."""
     for failure in failures(incident):
-        monitored = failure.operation == "monitor" and failure.rc == _OCF_NOT_RUNNING
+        monitored = failure.operation == "monitor" and failure.rc == OcfRc.NOT_RUNNING
         if monitored and failure.agent_type == "IPaddr2":
             address = (parameters_of(incident, failure.resource) or {}).get("ip")
             if canonical_form(address) is not None:
@@ -251,7 +240,7 @@ SYMPTOMS: dict[str, Symptom] = {
     "I-10": _agent_message("More than 1 routes match"),
     "I-24": _agent_message("lvs_ipv6_addrlabel|does not support lvs"),
     "I-25": _address_not_found,
-    "R-4": _agent_message("address collision", lambda failure: failure.rc == _OCF_NOT_CONFIGURED),
+    "R-4": _agent_message("address collision", lambda failure: failure.rc == OcfRc.NOT_CONFIGURED),
     "GLUE-1.0.9": _agent_message(
         "syntax error|unexpected EOF|not found",
         lambda failure: failure.is_fence_device and "ipmi" in (failure.agent or ""),

@@ -33,12 +33,16 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
     logs = _logs(incident)
     if not logs:
         return
-    writers = {event.writer for event in incident.event_rows} | logs.keys()  # a central log has the lines of several
-    missing = [
-        node.name
+    hosts = {
+        node.name: {node.name, *other_names(incident, node.name)}
         for node in incident.nodes
-        if "guest" not in node.roles and writers.isdisjoint({node.name, *other_names(incident, node.name)})
-    ]
+        if "guest" not in node.roles
+    }
+    missing = [node for node, names in hosts.items() if names.isdisjoint(logs)]
+    writers = (
+        {event.writer for event in incident.event_rows} if missing else set()
+    )  # a central log has those of several
+    missing = [node for node in missing if hosts[node].isdisjoint(writers)]
     if missing:
         yield _gap(
             Phrase("No logs from {missing} were read", missing=listed(missing)),

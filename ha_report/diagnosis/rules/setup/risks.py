@@ -1,7 +1,5 @@
 """Risks in the configuration, as prevention: the checks of `ha_report/diagnosis/checks/` that bear on an incident."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import CHECK_CONFIGURATION
