@@ -16,11 +16,6 @@ Match = tuple[
 MOST_IN_DFA = 640  # literals; the automaton for more would take too much memory
 
 
-def is_fast() -> bool:
-    """Say whether ahocorasick_rs is installed."""
-    return ahocorasick_rs is not None
-
-
 def literal_finder(literals: Sequence[bytes]) -> Callable[[Buffer], Iterable[Match]]:
     """Return a function that finds `literals` in bytes; of two that overlap it finds the first, then the longest."""
     if ahocorasick_rs is None:

@@ -1,12 +1,12 @@
 """Finds the anchors of all messages in a block of a log.
 
-Hyperscan (Vectorscan) finds all of them in one pass, whatever their number.  Without it ha_report.literal_search is used:
-ahocorasick_rs takes five times as long, as it is fast only up to 64 literals.  The standard library would take 200 times
-as long, so it searches only lines of a new shape.  All give the same candidate lines.
+Hyperscan (Vectorscan) finds all of them in one pass, whatever their number; ahocorasick_rs takes four times as long, but
+is ready sooner.  The standard library would take 200 times as long, so it searches only lines of a new shape.  All give
+the same candidate lines.
 """
 
-from collections import defaultdict
 from collections.abc import Callable
+from functools import cache
 from itertools import accumulate
 from typing import Any
 
@@ -14,21 +14,36 @@ from ha_report import literal_search
 from parsers.logs.newlines import Buffer, Hits
 
 try:
-    import hyperscan
-except ImportError:  # it is in the extra `fast`, and has no wheel for every machine
-    hyperscan = None  # type: ignore[assignment]  # checked in `finder`
+    import ahocorasick_rs
+except ImportError:  # it is in the extra `fast`, as distributions do not package it
+    ahocorasick_rs = None  # type: ignore[assignment]  # checked in `finder`
 
-LITERALS = 64  # that are searched together
+_LITTLE = 1 << 20  # bytes that a small automaton searches in less time than it takes to prepare a fast one
 _DIGITS = b"0123456789"
 _MOST_SHAPES, _LONGEST_SHAPE = 50_000, 500  # that are remembered, and the bytes of one
 Finder = Callable[[Buffer], Hits]
 
 
 def finder(anchors: list[bytes]) -> Finder:
-    """Return the fastest available function that finds `anchors`; it names them by their index."""
-    if hyperscan is not None:
+    """Return a function that finds `anchors` in the fastest available way; it names them by their index."""
+    for_much = cache(lambda: _for_much(anchors))
+    if ahocorasick_rs is None:
+        return for_much()
+    for_little, searched = by_automaton(anchors, is_small=True), 0
+
+    def find(block: Buffer) -> Hits:
+        nonlocal searched
+        searched += len(block)
+        return (for_little if searched <= _LITTLE else for_much())(block)
+
+    return find
+
+
+def _for_much(anchors: list[bytes]) -> Finder:
+    try:
         return in_one_pass(anchors)
-    return in_groups(anchors) if literal_search.is_fast() else by_shape(anchors)
+    except ImportError:  # hyperscan is in the extra `fast`, and has no wheel for every machine
+        return by_shape(anchors) if ahocorasick_rs is None else by_automaton(anchors)
 
 
 def in_one_pass(anchors: list[bytes]) -> Finder:
@@ -38,6 +53,8 @@ def in_one_pass(anchors: list[bytes]) -> Finder:
     literal sets its step: with one of three bytes it checks every second place.  With none below five it checks every
     fourth place, which gives so many false matches that it takes twice as long.
     """
+    import hyperscan  # noqa: PLC0415 - only for large logs
+
     database: Any = hyperscan.Database(mode=hyperscan.HS_MODE_BLOCK)
     database.compile(expressions=anchors, ids=list(range(len(anchors))), elements=len(anchors), literal=True)
 
@@ -54,22 +71,13 @@ def in_one_pass(anchors: list[bytes]) -> Finder:
     return find
 
 
-def in_groups(anchors: list[bytes], size: int = LITERALS) -> Finder:
-    """Return a finder that searches groups of anchors; with each anchor it also names those that the hit may hide."""
-    hidden = overlaps(anchors)
-    searches = [
-        (start, literal_search.literal_finder(anchors[start : start + size])) for start in range(0, len(anchors), size)
-    ]
-
-    def find(block: Buffer) -> Hits:
-        return sorted(
-            (end, other)
-            for start, search in searches
-            for anchor, _, end in search(block)
-            for other in hidden[start + anchor]
-        )
-
-    return find
+def by_automaton(anchors: list[bytes], *, is_small: bool = False) -> Finder:
+    """Return a finder that uses ahocorasick_rs; a small automaton is made in a fifth of the time, and half as fast."""
+    kinds = ahocorasick_rs.Implementation
+    automaton = ahocorasick_rs.BytesAhoCorasick(anchors, implementation=kinds.ContiguousNFA if is_small else kinds.DFA)
+    return lambda block: sorted(
+        (end, anchor) for anchor, _, end in automaton.find_matches_as_indexes(block, overlapping=True)
+    )
 
 
 def by_shape(anchors: list[bytes]) -> Finder:
@@ -77,19 +85,14 @@ def by_shape(anchors: list[bytes]) -> Finder:
 
     Most lines of a log differ from an earlier one only in their numbers.
     """
-    shapes_of_anchors = [anchor.translate(None, _DIGITS) for anchor in anchors]
-    if not all(shapes_of_anchors):  # a site's own anchor may be a number
-        return in_groups(anchors, len(anchors))
-    numbers: dict[bytes, list[int]] = defaultdict(list)
-    for number, shape in enumerate(shapes_of_anchors):
-        numbers[shape].append(number)
-    distinct = [*numbers]
-    search = in_groups(distinct, len(distinct))
+    of_anchors = [anchor.translate(None, _DIGITS) for anchor in anchors]
+    has_number = not all(of_anchors)  # a site's own anchor may be one
+    search = literal_search.literal_finder([*filter(None, of_anchors)])
     known: dict[bytes, tuple[int, ...]] = {}
 
     def possible_in(shape: bytes) -> tuple[int, ...]:
-        hinted = {distinct[found] for _, found in search(shape)}
-        possible = tuple(sorted(number for part in hinted if part in shape for number in numbers[part]))
+        may_have_one = has_number or any(search(shape))
+        possible = tuple(number for number, part in enumerate(of_anchors) if part in shape) if may_have_one else ()
         if len(known) >= _MOST_SHAPES:
             known.clear()
         if len(shape) <= _LONGEST_SHAPE:
@@ -106,25 +109,3 @@ def by_shape(anchors: list[bytes]) -> Finder:
         return hits
 
     return find
-
-
-def overlaps(anchors: list[bytes]) -> list[frozenset[int]]:
-    """Return for each anchor those that a hit of it may hide, including itself: a search reports no overlapping hits."""
-    beginning: dict[bytes, set[int]] = defaultdict(set)  # prefix -> the anchors that begin with it
-    for number, anchor in enumerate(anchors):
-        for size in range(1, len(anchor) + 1):
-            beginning[anchor[:size]].add(number)
-    whole = {anchor: number for number, anchor in enumerate(anchors)}
-    found: list[set[int]] = [{number} for number in range(len(anchors))]
-    for number, anchor in enumerate(anchors):
-        others = {other for place in range(len(anchor)) for other in beginning.get(anchor[place:], ())}
-        others |= {
-            whole[inside]
-            for place in range(len(anchor))
-            for end in range(place + 1, len(anchor) + 1)
-            if (inside := anchor[place:end]) in whole
-        }
-        for other in others:
-            found[number].add(other)
-            found[other].add(number)
-    return [frozenset(numbers) for numbers in found]

@@ -237,6 +237,7 @@ class _CandidateReader:
                 log.unrequested.append(index)
         record = message.record(expected_rc)
         if record is not None:
+            # The time of a scheduler's record is that of its line, unless the line gives the time of the failure.
             failed_at = ctime_stamp(groups["failed_at"]) if "failed_at" in groups else None
             when = FileClock().read(failed_at) if failed_at is not None else moment
             log.records.append((index, log.placed(record, index, when and when.time_us), failed_at is not None))

@@ -6,7 +6,7 @@ the first row that matches, in their order, is used.  Equal messages are matched
 
 from typing import NamedTuple
 
-from ha_report.incident.model import OperationRecord, Source
+from ha_report.incident.model import OperationRecord
 from ha_report.knowledge.base import cached_by_site, patterns, site
 from ha_report.knowledge.model import Pattern
 from parsers.logs import statements
@@ -16,7 +16,6 @@ from parsers.logs.scan import Scanner
 # Characters of a message that are searched: libqb writes 4,096 at most, heartbeat's cl_log 5,120, rsyslog 8,192.
 LONGEST = 8192
 _MOST_CACHED = 20_000  # messages
-_NO_SOURCE = Source("", 0)
 
 
 class EventFields(NamedTuple):
@@ -46,7 +45,7 @@ class MatchedMessage(NamedTuple):
     def record(self, expected_rc: int | None) -> OperationRecord | None:
         """Return the failed operation that it reports if `expected_rc` was expected (None: unknown)."""
         if expected_rc not in self.records and self.groups is not None:
-            self.records[expected_rc] = record_of(self.event.kind, self.groups, None, None, _NO_SOURCE, expected_rc)
+            self.records[expected_rc] = record_of(self.event.kind, self.groups, expected_rc)
         return self.records.get(expected_rc)
 
 
@@ -115,12 +114,11 @@ class MessageMatcher:
 
 def matched_message(kind: str, groups: dict[str, str], text: str) -> MatchedMessage:
     """Return the event that follows from the groups that a row captured."""
-    operation = operation_of(groups)
     get = groups.get
-    call = get("call")
+    call = int(groups["call"]) if "call" in groups else None
     event = EventFields(
-        kind, get("node"), get("resource"), operation.name, operation.interval_ms, None if call is None else int(call),
-        rc_of(groups), get("status"), get("reason"), get("value"), text,
+        kind, get("node"), get("resource"), *operation_of(groups), call, rc_of(groups), get("status"),
+        get("reason"), get("value"), text,
     )  # fmt: skip
     needs_groups = kind in REPORTED_BY or kind == "operation-requested" or "epoch" in groups
     return MatchedMessage(event, groups if needs_groups else None, {})

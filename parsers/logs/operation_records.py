@@ -1,7 +1,5 @@
 """Turns the groups that a pattern row captured into an operation record: one report of a failed operation."""
 
-from typing import NamedTuple
-
 from ha_report.incident.model import COMPLETE, TIMED_OUT, OperationRecord, Source
 from ha_report.incident.operations.return_codes import RC_OF_TEXT, failed, status_of
 from parsers.logs.formats import Stamp
@@ -31,13 +29,6 @@ _NOT_RECURRING = {
 }
 
 
-class Operation(NamedTuple):
-    """The operation that a message names."""
-
-    name: str | None
-    interval_ms: int | None
-
-
 _NUMBERS = ("interval_ms", "call", "rc", "expected_rc", "epoch", "exec_ms", "timeout_ms", "exec", "timeout")
 _MOST_DIGITS = 15  # no daemon counts farther; longer numbers are damage
 
@@ -47,28 +38,20 @@ def plausible(groups: dict[str, str]) -> bool:
     return all(len(groups[name]) <= _MOST_DIGITS for name in _NUMBERS if name in groups)
 
 
-def operation_of(groups: dict[str, str]) -> Operation:
-    """Return the operation and its interval; a "probe" is a monitor with interval 0."""
+def operation_of(groups: dict[str, str]) -> tuple[str | None, int | None]:
+    """Return the operation and its interval in milliseconds; a "probe" is a monitor with interval 0."""
     name = groups.get("operation")
-    interval = groups.get("interval_ms")
     if name in ("probe", "status"):
-        return Operation("monitor", 0)
-    if interval is not None:
-        return Operation(name, int(interval))
-    return Operation(name, 0 if name in _NOT_RECURRING else None)
+        return "monitor", 0
+    return name, int(groups["interval_ms"]) if "interval_ms" in groups else 0 if name in _NOT_RECURRING else None
 
 
-def record_of(
-    kind: str, groups: dict[str, str], node: str | None, time_us: int | None, source: Source, expected_rc: int | None
-) -> OperationRecord | None:
-    """Return the failed operation that a message reports; None when it reports none.
-
-    The time of a scheduler's record is that of its line, unless the line gives the time of the failure.
-    """
+def record_of(kind: str, groups: dict[str, str], expected_rc: int | None) -> OperationRecord | None:
+    """Return the failed operation that a message reports, without node, time and source; None when it reports none."""
     reported_by = REPORTED_BY.get(kind)
     resource = groups.get("resource")
-    operation = operation_of(groups)
-    if reported_by is None or resource is None or operation.name is None:
+    operation, interval_ms = operation_of(groups)
+    if reported_by is None or resource is None or operation is None:
         return None
     rc = rc_of(groups)
     status = _status(reported_by, groups, rc)
@@ -76,25 +59,25 @@ def record_of(
     if reported_by == "agent":
         if "reason" not in groups:
             return None
-    elif reported_by == "executor" and operation.name == "monitor" and status == COMPLETE:
+    elif reported_by == "executor" and operation == "monitor" and status == COMPLETE:
         return None  # the code may be an LSB one, and a probe looks like a monitor
-    elif not failed(operation.name, operation.interval_ms, rc, status, expected):
+    elif not failed(operation, interval_ms, rc, status, expected):
         return None
     return OperationRecord(
-        node=node,
+        node=None,
         resource=resource,
-        operation=operation.name,
-        interval_ms=operation.interval_ms,
+        operation=operation,
+        interval_ms=interval_ms,
         call=int(groups["call"]) if "call" in groups else None,
         rc=rc,
         rc_text=groups.get("rc_text"),
         status=status,
         exit_reason=groups.get("reason") or None,
-        time_us=time_us,
+        time_us=None,
         exec_ms=_exec_ms(groups),
         expected_rc=expected,
         reported_by=reported_by,
-        source=source,
+        source=Source("", 0),
         moment=_moment(reported_by, groups),
     )
 

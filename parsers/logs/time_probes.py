@@ -61,11 +61,8 @@ class Prober:
     def last_before(self, end: int) -> Moment | None:
         """Return the last time shortly before the byte `end`."""
         begin = max(end - _TAIL, 0)
-        for raw in os.pread(self._descriptor, end - begin, begin).split(b"\n")[::-1]:
-            moment = self._time_in(raw)
-            if moment is not None:
-                return moment
-        return None
+        lines = os.pread(self._descriptor, end - begin, begin).split(b"\n")
+        return next(filter(None, map(self._time_in, reversed(lines))), None)
 
     def _time_in(self, raw: bytes) -> Moment | None:
         header, second, fraction, _ = self._lines.split(plain(raw.decode("utf-8", "replace")))

@@ -81,7 +81,7 @@ def add(slow, clock, expected, found):
     slow.events.append(
         (
             *(moment or (None, True, True)), number, host, program, level, pid, kind, node, fields.get("resource") or (header.instance if kind in OF_AGENTS else None),
-            operation.name, operation.interval_ms, int(fields["call"]) if "call" in fields else None, rc_of(fields),
+            *operation, int(fields["call"]) if "call" in fields else None, rc_of(fields),
             fields.get("status"), fields.get("reason"), fields.get("value"), text,
         )
     )  # fmt: skip
@@ -94,8 +94,9 @@ def add(slow, clock, expected, found):
     failed_at = ctime_stamp(fields["failed_at"]) if "failed_at" in fields else None
     when = clock.read(failed_at) if failed_at else moment
     target = expected.get(key) if kind == "operation-result" else None
-    record = record_of(kind, fields, node, when and when.time_us, Source(path, number), target)
+    record = record_of(kind, fields, target)
     if record is not None:
+        record = record._replace(node=node, time_us=when and when.time_us, source=Source(path, number))
         slow.records.append((len(slow.events) - 1, record, failed_at is not None))
 
 

@@ -1,5 +1,6 @@
 import io
 import re
+import sys
 
 import pytest
 from hypothesis import given
@@ -15,11 +16,16 @@ ANCHORS = [b"Result of ", b"of start", b"ERROR:", b"lost", b"t lost"]
 def by_standard_library(anchors):
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(literal_search, "ahocorasick_rs", None)
-        patch.setattr(anchor_search, "hyperscan", None)
+        patch.setattr(anchor_search, "ahocorasick_rs", None)
+        patch.setitem(sys.modules, "hyperscan", None)
         return anchor_search.finder(anchors)
 
 
-WAYS = {"best": anchor_search.finder, "groups": anchor_search.in_groups, "standard library": by_standard_library}
+WAYS = {
+    "best": anchor_search.finder,
+    "one pass": anchor_search._for_much,  # noqa: SLF001 - with Hyperscan where it is installed
+    "standard library": by_standard_library,
+}
 FINDERS = pytest.mark.parametrize("find", WAYS.values(), ids=WAYS)
 
 
@@ -81,8 +87,8 @@ def test_the_standard_library_searches_lines_of_one_shape_once(monkeypatch):
     assert searched == [b"cron[]: job "]
 
 
-def test_more_anchors_than_one_automaton_takes(found):
-    anchors = [f"anchor-{number:03}-".encode() for number in range(anchor_search.LITERALS * 2 + 5)]
+def test_hundreds_of_anchors_are_found(found):
+    anchors = [f"anchor-{number:03}-".encode() for number in range(700)]
     data = b"\n".join(b"a line with " + anchor for anchor in anchors)
     assert [candidate.number for candidate in found(data, anchors)] == list(range(1, len(anchors) + 1))
 
@@ -109,19 +115,13 @@ def test_a_scan_agrees_with_regular_expressions_on_a_long_text(found):
     assert len(found(data)) == len(re.findall(rb"lost", data))
 
 
-@given(st.lists(st.text("abc", min_size=1, max_size=5), min_size=1, max_size=8, unique=True))
-def test_anchors_that_may_hide_one_another_are_known(words):
-    anchors = [word.encode() for word in words]
-
-    def meet(first, other):
-        inside = first in other or other in first
-        return inside or any(
-            first[-n:] == other[:n] or other[-n:] == first[:n] for n in range(1, min(len(first), len(other)))
-        )
-
-    assert anchor_search.overlaps(anchors) == [
-        frozenset(number for number, other in enumerate(anchors) if meet(anchor, other)) for anchor in anchors
-    ]
+@pytest.mark.parametrize("without", [(), ("hyperscan",)])
+def test_no_line_is_lost_where_the_search_changes_to_the_way_for_large_logs(monkeypatch, without):
+    for name in without:
+        monkeypatch.setitem(sys.modules, name, None)
+    data = b"".join(b"%d %s\n" % (n, b"it lost" if n % 97 == 0 else b"quiet" * 9) for n in range(50_000))
+    scanned = Scanner(ANCHORS).candidates(blocks_of(io.BytesIO(data).readinto))
+    assert [(hit.number, hit.text) for found in scanned for hit in found] == naive(data)
 
 
 @given(st.binary(max_size=200), st.data())
@@ -142,7 +142,7 @@ def test_hits_are_in_the_order_of_their_places_and_then_of_their_anchors(find, a
 
 
 def test_lines_stay_in_order_when_later_anchors_come_first(found):
-    anchors = [f"<anchor-{number:03}>".encode() for number in range(anchor_search.LITERALS + 1)]
+    anchors = [f"<anchor-{number:03}>".encode() for number in range(65)]
     candidates = found(anchors[-1] + b"\n" + anchors[0] + b"\n", anchors)
     assert [(candidate.number, candidate.text) for candidate in candidates] == [(1, anchors[-1]), (2, anchors[0])]
 

@@ -135,7 +135,7 @@ def test_every_wording_of_a_result_is_one(message, operation, rc):
     """The last column is the return code of a failure; None where nothing failed."""
     row = claimed(message)
     fields = row.match(message)
-    record = record_of(row.kind, fields, "node", 0, None, None)
+    record = record_of(row.kind, fields, None)
     assert (row.kind, fields["operation"], record.rc if record else None) == ("operation-result", operation, rc)
 
 

@@ -101,3 +101,8 @@ def test_rich_text_with_encoded_newlines_stands_at_its_line_of_the_mail(tmp_path
     headers = "Content-Type: text/rtf\nContent-Transfer-Encoding: quoted-printable"
     found = restored_in(tmp_path, mail(headers, "{\\rtf1 start failed\\par=0Astop failed}\n"))
     assert (found.lines, found.places) == (["start failed", "stop failed"], [5, 5])
+
+
+def test_text_among_lines_of_base64_is_kept_and_breaks_no_line(tmp_path):
+    saved = mail("Content-Transfer-Encoding: base64", "b25lCnR3\n-- façade --\nbwp0aHJlZQ==\n")
+    assert restored_in(tmp_path, saved) == (MAIL, ["one", "two", "three", "-- façade --"], [4, 4, 6, 5])
