@@ -254,8 +254,9 @@ def _manifest(content: dict[str, Any]) -> Manifest:
 
 
 def _node_record(row: dict[str, Any]) -> NodeRecord:
-    items = [ItemRecord(**_known(ItemRecord, item)) for item in row["items"]]
-    return NodeRecord(**_known(NodeRecord, row) | {"items": items})
+    node = NodeRecord(**_known(NodeRecord, row))
+    node.items = [ItemRecord(**_known(ItemRecord, item)) for item in row["items"]]
+    return node
 
 
 def _known(row_type: type, row: dict[str, Any]) -> dict[str, Any]:

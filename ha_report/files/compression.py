@@ -11,13 +11,14 @@ import gzip
 import io
 import lzma
 import os
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, BinaryIO, cast
 
 from ha_report.processes import cores
 
+_STANDARD: dict[str, Callable[[BinaryIO], Any]] = {"gzip": gzip.open, "bzip2": bz2.BZ2File, "xz": lzma.LZMAFile}
 _MAGIC = {b"\x1f\x8b": "gzip", b"BZh": "bzip2", b"\xfd7zXZ\x00": "xz", b"\x28\xb5\x2f\xfd": "zstd"}
 _SKIPPABLE_FRAME = b"\x2a\x4d\x18"  # pzstd puts one first; the byte before it varies
 _LARGE = 1 << 18  # bytes of a packed file, from which on the fast decoder is worth starting
@@ -98,7 +99,7 @@ def opened(path: Path, *, whole: bool = True) -> Iterator[io.BufferedReader]:
 
 def _standard_decoder(kind: str, file: BinaryIO) -> Any:
     if kind != "zstd":
-        return {"gzip": gzip.open, "bzip2": bz2.BZ2File, "xz": lzma.LZMAFile}[kind](file)
+        return _STANDARD[kind](file)
     from ha_report.files.zstandard import zstd  # noqa: PLC0415 - few files need it
 
     return zstd.ZstdFile(file)
@@ -113,7 +114,8 @@ def _fast_decoder(kind: str, file: BinaryIO) -> Any:
     if kind == "xz":
         from lzma_mt import LZMAFile  # noqa: PLC0415
 
-        return LZMAFile(file)  # on one thread: of several each holds a block, which may call itself any size
+        # On one thread: of several each holds a block, which may call itself any size.
+        return LZMAFile(file)  # type: ignore[abstract]
     if kind == "zstd":
         from ha_report.files.zstandard import FastReader  # noqa: PLC0415
 

@@ -117,7 +117,8 @@ def _exec_ms(groups: dict[str, str]) -> int | None:
     for name in ("exec_ms", "timeout_ms"):
         if name in groups:
             return int(groups[name])
-    return duration_ms(groups.get("exec") or groups.get("timeout"))
+    duration = groups.get("exec") or groups.get("timeout") or ""
+    return duration_ms(f"{duration}s" if duration[-1:].isdigit() else duration)
 
 
 def ctime_stamp(text: str) -> Stamp | None:

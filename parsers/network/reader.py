@@ -49,7 +49,7 @@ def read(lines: Sequence[str], file: str) -> NetworkFacts:
         if not text or len(text) > LONGEST or text.startswith(_COMMAND_MARKS):
             unknown.clear()
             continue
-        found = ifconfig.take(text, source)
+        found: Sequence[Row] | None = ifconfig.take(text, source)
         found = ip.take(text, source) if found is None else found
         if found is not None or ping.take(text, source):
             rows += found or ()

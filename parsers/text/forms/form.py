@@ -34,7 +34,7 @@ def lines_in(pieces: Iterable[tuple[int, AnyStr]], newline: AnyStr) -> Iterator[
         place = place if begun else number
         *ends, rest = piece.split(newline)
         for end in ends:
-            yield place, empty.join((*begun, end)) if begun else end
+            yield place, empty.join(begun) + end
             begun, place = [], number
         begun += [rest] if rest else []
     if begun:

@@ -152,7 +152,7 @@ def entries_of_document(lines: Lines, *, only_entries: bool = False) -> Iterator
 
 def _from_recording(lines: Lines) -> Iterator[NumberedLine]:
     """Yield what a terminal showed: each line of the file has a time, "o" and some output."""
-    events = ((number, (_object(text) or (None, 0))[0]) for number, text in lines if text.startswith("["))
+    events = ((number, (_object(text) or ("", 0))[0]) for number, text in lines if text.startswith("["))
     return lines_in(((number, event[-1]) for number, event in events if _is_output(event)), "\n")
 
 

@@ -27,6 +27,14 @@ def records_of(message):
         (RESULT, 0, None, "end"),
         ("LRM operation r_ip_monitor_10000 (3) Timed Out (timeout=5000ms)", 10_000, 5000, "end"),
         ("r_ip start (call 78, PID 16393) exited with status 7 (execution time 23.488s)", 0, 23_488, "end"),
+        ("r_ip start (call 78, PID 16393) exited with status 7 (execution time 1m23.488s)", 0, 83_488, "end"),
+        ("r_ip start (call 78, PID 16393) exited with status 7 (execution time 23)", 0, 23_000, "end"),
+        (
+            "Result of start operation for r_ip on node02: Timed Out after 1m30s (Resource agent did not complete in time)",
+            0,
+            90_000,
+            "end",
+        ),
         ("Processing failed op start for r_ip on node02: unknown error (1)", 0, None, "reported"),
         (
             "Unexpected result (error) was recorded for start of r_ip on node02 at Nov 23 02:01:35 2026 | rc=1",
