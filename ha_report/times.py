@@ -21,9 +21,10 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from typing_extensions import Self
 
-_AGO = re.compile(r"-?(?P<number>\d+)\s*(?P<unit>[YymdHhMS])")
-_CLOCK = re.compile(r"\d{1,2}(?::\d\d){1,2}(?:\.\d+)?\s*(?:[ap]\.?m\.?)?|\d{1,2}\s*[ap]\.?m\.?", re.IGNORECASE)
-_TWO_WAYS = re.compile(r"(?<!\d)(?P<one>\d{1,2})[/.-](?P<other>\d{1,2})[/.-](?:\d{4}|\d\d)(?!\d)")
+# Expressions that only --from and --to need, and that are compiled then.
+_AGO = r"-?(?P<number>\d+)\s*(?P<unit>[YymdHhMS])"
+_CLOCK = r"(?i)\d{1,2}(?::\d\d){1,2}(?:\.\d+)?\s*(?:[ap]\.?m\.?)?|\d{1,2}\s*[ap]\.?m\.?"
+_TWO_WAYS = r"(?<!\d)(?P<one>\d{1,2})[/.-](?P<other>\d{1,2})[/.-](?:\d{4}|\d\d)(?!\d)"
 _UNITS = {
     "Y": "years",
     "y": "years",
@@ -46,7 +47,7 @@ def parse_time(text: str, now: datetime, zone: tzinfo) -> datetime:
     local = now.astimezone(zone)
     if text in ("now", "0"):
         return local
-    if found := _AGO.fullmatch(text):
+    if found := re.fullmatch(_AGO, text):
         return _ago(local, int(found["number"]), found["unit"], text)
     if text.startswith("@") and text[1:].isdigit():
         return datetime.fromtimestamp(int(text[1:]), timezone.utc).astimezone(zone)
@@ -57,7 +58,7 @@ def parse_time(text: str, now: datetime, zone: tzinfo) -> datetime:
 
 def is_time_of_day(text: str) -> bool:
     """Return whether `text` is a time without a date, such as 14:00 or 2pm."""
-    return _CLOCK.fullmatch(text.strip()) is not None
+    return re.fullmatch(_CLOCK, text.strip()) is not None
 
 
 def _ago(now: datetime, number: int, unit: str, text: str) -> datetime:
@@ -75,7 +76,7 @@ def _ago(now: datetime, number: int, unit: str, text: str) -> datetime:
 def _moment(text: str, now: datetime) -> datetime:
     from dateutil import parser  # noqa: PLC0415 - only for --from and --to
 
-    found = _TWO_WAYS.search(text)
+    found = re.search(_TWO_WAYS, text)
     if found and int(found["one"]) <= MONTHS and int(found["other"]) <= MONTHS and found["one"] != found["other"]:
         raise ValueError(f"{text!r} is ambiguous; write the year first, as in 2007/9/5")
     if text.isdigit() and len(text) < len("20070905"):
@@ -146,12 +147,9 @@ def _again(time_us: int, dated: bool) -> TimeWord:
     return TimeWord(time_us, dated=dated)
 
 
-_OFFSET = re.compile(r"([+-])(\d\d):?(\d\d)$")
-
-
 def named_zone(name: str) -> tzinfo | None:
     """Return the zone that `name` means: "Asia/Tokyo", "UTC", "+09:00"; None where there is none."""
-    found = _OFFSET.match(name)
+    found = re.match(r"([+-])(\d\d):?(\d\d)$", name)
     if found:
         offset = timedelta(hours=int(found[2]), minutes=int(found[3]))
         return timezone(-offset if found[1] == "-" else offset) if offset < timedelta(days=1) else None

@@ -98,6 +98,17 @@ def with_words(text: str, change: Callable[[str], str]) -> str:
     return Phrase.counted(text.template, text.plural, text.number, **words)
 
 
+def words_in(texts: Iterable[object]) -> list[str]:
+    """Return the words of some texts that are no Phrases."""
+    words: list[str] = []
+    for text in texts:
+        if isinstance(text, Phrase):
+            words += words_in(text.parts or text.words.values())
+        elif isinstance(text, str):
+            words.append(text)
+    return words
+
+
 def _again(text: str, known: Mapping[str, Any]) -> Phrase:
     """Return a phrase that another process had made."""
     return Phrase._made(text, **known)  # noqa: SLF001 -- what pickle calls has to stand outside the class
@@ -146,6 +157,8 @@ def _said(template: str, words: Mapping[str, Any], translate: Translate) -> str:
 
 def filled(template: str, words: Mapping[str, Any], untold: str = UNTOLD) -> str:
     """Return a template with its words put in; what stands in a word is never taken for a name."""
+    if "{" not in template:
+        return template
     if "|" not in template:
         pieces = [*_cut(template)]
         pieces[1::2] = [_word(name, None, words, untold)[0] for name in pieces[1::2]]

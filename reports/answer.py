@@ -9,7 +9,7 @@ from ha_report.incident.history.service_state import Outage, ServiceState
 from ha_report.times import SECOND, TimeWord, instant
 from ha_report.translation import Phrase
 from reports.formatting import duration_text, list_text
-from reports.report_data import AnswerPart
+from reports.summary_data import AnswerPart
 
 LABELS = {
     "down": Phrase("Down now"),

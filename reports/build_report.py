@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import fields, replace
 from typing import TYPE_CHECKING
 
 from ha_report.incident.changes.limits import notes_on_limits
@@ -16,15 +15,16 @@ from ha_report.incident.story.changes import with_change_steps
 from ha_report.incident.story.chapters import is_outdated
 from ha_report.incident.story.step import Step
 from ha_report.incident.story.steps import steps
-from ha_report.times import instant, utc
-from reports.build_summary import summary_as_read
+from ha_report.times import utc
+from reports.build_summary import group_failures, summary_as_read
 from reports.configuration_table import settings_of
 from reports.context_lines import line_contexts
-from reports.event_rows import change_rows, event_table, quoted_rows
+from reports.event_rows import change_rows, quoted_rows, table_of
 from reports.excerpts import excerpt_of
-from reports.postmortem.build_postmortem import postmortem_of
-from reports.report_data import Downtime, FailureGroup, InputRow, Placement, Report, StoryStep
-from reports.timeline.build_timeline import build_timeline, with_focus
+from reports.node_cards import node_cards
+from reports.proof_lines import proofs_of
+from reports.report_data import Excerpt, Placement, Report, StoryStep
+from reports.timeline.build_timeline import build_timeline
 from reports.verdict import older_failures
 
 if TYPE_CHECKING:
@@ -33,9 +33,11 @@ if TYPE_CHECKING:
 
     from ha_report.incident.finding import Finding
     from ha_report.incident.incident import Incident
-    from ha_report.incident.model import InputFile
+    from ha_report.incident.model import Evidence
     from ha_report.incident.node_answers import ClusterAnswers
+    from reports.event_table import EventRow
     from reports.postmortem.factors import Checker
+    from reports.summary_data import Summary
 
 
 def build_report(
@@ -45,86 +47,84 @@ def build_report(
     version: str,
     answers: ClusterAnswers | None = None,
     checker: Checker = lambda _incident, _topic: (),
-    for_terminal: bool = False,
 ) -> Report:
-    """Return the report; `findings` are in their order, the root cause first, and `answers` say where each resource may run.
+    """Return the report; `findings` are in their order, the root cause first, and `answers` say where each resource may run."""
+    from reports.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
 
-    A terminal shows no postmortem, and events only where there is no story.
-    """
+    events, told = table_of(incident), with_change_steps(incident, steps(incident))
+    report = _shared_part(incident, findings, version, told, [severity == "error" for severity in events.severity])
+    report.quoted_rows, report.excerpt = _rows_and_excerpt(incident, report)
+    report.events, report.answers = events, answers
+    report.placement = tuple(
+        Placement(stay.resource, stay.node, stay.role, stay.begin, stay.end) for stay in placement(incident)
+    )
+    report.downtime = downtime(incident)
+    report.settings, report.changes = settings_of(incident), changes_of(incident)
+    report.left_over = tuple(NodeState(name, "offline", roles=("left over",)) for name in incident.strangers)
+    report.older = older_failures(incident, findings, report.verdict)
+    report.differences = tuple(differences_of(incident, findings))
+    report.postmortem = postmortem_of(incident, report, told, checker)
+    return in_original_lines(report, incident.line_maps)
+
+
+def build_for_terminal(incident: Incident, findings: Sequence[Finding], *, version: str) -> Report:
+    """Return as much of the report as a terminal shows; it has events only where there is no story."""
+    report = _shared_part(incident, findings, version, with_change_steps(incident, steps(incident)))
+    if not report.story:
+        _, report.excerpt = _rows_and_excerpt(incident, report)
+    return in_original_lines(report, incident.line_maps)
+
+
+def _shared_part(
+    incident: Incident, findings: Sequence[Finding], version: str, told: Sequence[Step], errors: Sequence[bool] = ()
+) -> Report:
+    """Return what both the files and a terminal show; `errors` says for each event whether it is one."""
     summary = summary_as_read(incident, findings, version)
-    events, verdict, proofs = summary.events, summary.verdict, summary.proofs
-    timeline = build_timeline(incident, events, [card.node.name for card in summary.cards])
-    told = with_change_steps(incident, steps(incident))
-    story = tuple(map(story_step, told))
+    verdict, failure_groups = summary.verdict, group_failures(incident.failed_operations)
+    summary.proofs = proofs_of(incident, findings, verdict)
     shown = [verdict.finding] if verdict.finding else [entry for entry in findings if not is_outdated(incident, entry)]
     time = next((finding.time for finding in shown if finding.time is not None), None)
-    evidence = [verdict.evidence, *(finding.evidence for finding in findings)]
-    quoted = [line for lines in evidence for line in (*proofs[lines].first, *proofs[lines].rest)]
-    contexts = line_contexts(incident, quoted)
-    besides_events = (*change_rows(changes_of(incident)), *quoted_rows(quoted, contexts, events))
-    report = Report(
-        **{field.name: getattr(summary, field.name) for field in fields(summary)},
+    return Report(
+        **vars(summary),
         sources=tuple(incident.sources),
         nodes=tuple(incident.nodes),
-        left_over=tuple(NodeState(name, "offline", roles=("left over",)) for name in incident.strangers),
         resources=tuple(incident.resources),
         fail_counts=tuple(incident.fail_counts),
         failed_operations=tuple(incident.failed_operations),
-        quoted_rows=besides_events,
-        excerpt=excerpt_of(
-            event_table(()) if for_terminal and story else events.with_rows(besides_events),
-            failure_times(summary.failure_groups, findings, story),
-            {Source(line.file, line.line) for line in proofs[verdict.evidence].first},
+        failure_groups=failure_groups,
+        cards=node_cards(incident, failure_groups),
+        story=tuple(
+            StoryStep(utc(step.time_us), step.node, step.severity, step.sentence_key, step.sentence, step.source)
+            for step in told
         ),
-        story=story,
-        changes=changes_of(incident),
-        inputs=tuple(map(input_row, incident.inputs)),
+        inputs=tuple(incident.inputs),
         notes=(*incident.notes, *notes_on_limits(incident)),
-        placement=tuple(
-            Placement(stay.resource, stay.node, stay.role, stay.begin, stay.end) for stay in placement(incident)
-        ),
-        downtime=tuple(Downtime(gap.resource, instant(gap.begin_us), gap.end) for gap in downtime(incident)),
-        settings=settings_of(incident),
-        timeline=timeline and with_focus(timeline, time),
-        contexts=contexts,
-        differences=tuple(differences_of(incident, findings)),
-        answers=answers,
-        older=older_failures(incident, findings, verdict),
+        timeline=build_timeline(incident, summary.node_names, errors, time),
+        # Also for a terminal, which prints none: the lines around a quoted one can show that it holds a secret.
+        contexts=line_contexts(incident, _quoted(summary)),
+        excerpt=Excerpt((), (), 0, ()),
     )
-    postmortem = None if for_terminal else postmortem_of(incident, report, told, checker)
-    return in_original_lines(replace(report, postmortem=postmortem), incident.line_maps)
 
 
-def failure_times(
-    failure_groups: Sequence[FailureGroup], findings: Sequence[Finding], story: Sequence[StoryStep]
-) -> list[datetime]:
+def _quoted(summary: Summary) -> list[Evidence]:
+    """Return the lines of all proofs, in the order in which they are shown."""
+    proofs = map(summary.proof, (summary.verdict.evidence, *(finding.evidence for finding in summary.findings)))
+    return [line for proof in proofs for line in (*proof.first, *proof.rest)]
+
+
+def _rows_and_excerpt(incident: Incident, report: Report) -> tuple[tuple[EventRow, ...], Excerpt]:
+    """Return the rows for changes and quoted lines, and those that are shown of them and the events."""
+    events = table_of(incident)
+    rows = (*change_rows(changes_of(incident)), *quoted_rows(_quoted(report), report.contexts, events))
+    proof = {Source(line.file, line.line) for line in report.proof(report.verdict.evidence).first}
+    return rows, excerpt_of(events.with_rows(rows), failure_times(report), proof)
+
+
+def failure_times(report: Report) -> list[datetime]:
     """Return the known times of failures, of errors among the findings, and of what went wrong in the story."""
     times = [
-        *(group.first.time for group in failure_groups),
-        *(entry.time for entry in findings if entry.severity == "error"),
-        *(step.time for step in story if step.severity == "error"),
+        *(group.first.time for group in report.failure_groups),
+        *(entry.time for entry in report.findings if entry.severity == "error"),
+        *(step.time for step in report.story if step.severity == "error"),
     ]
     return [time for time in times if time is not None]
-
-
-def story_step(step: Step) -> StoryStep:
-    """Return a step of the story as the report holds it."""
-    return StoryStep(utc(step.time_us), step.node, step.severity, step.sentence_key, step.sentence, step.source)
-
-
-def input_row(entry: InputFile) -> InputRow:
-    """Return an input file as the report holds it."""
-    return InputRow(
-        path=entry.path,
-        node=entry.node,
-        format=entry.format,
-        bytes=entry.bytes,
-        lines=entry.lines,
-        first_time=utc(entry.first_time_us),
-        last_time=utc(entry.last_time_us),
-        events=entry.events,
-        undecoded=entry.undecoded_count,
-        examples=tuple(entry.undecoded),
-        skipped=entry.skipped,
-        gaps=tuple((instant(begin), instant(end)) for begin, end in entry.gaps_us),
-    )

@@ -10,26 +10,28 @@ from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.model import FailedOperation
 from ha_report.times import utc
 from reports.answer import Clock, answer_of
-from reports.event_rows import event_table
 from reports.no_failure import has_logs
-from reports.node_cards import node_cards
-from reports.proof_lines import proofs_of
-from reports.report_data import AnswerPart, FailureGroup, Summary, Verdict
+from reports.node_cards import node_names
+from reports.summary_data import AnswerPart, FailureGroup, Summary, Verdict
 from reports.verdict import chapter_tabs, verdict_of
 
 
-def build_summary(incident: Incident, findings: Sequence[Finding], *, version: str) -> Summary:
-    """Return the summary; `findings` are in their order, the root cause first."""
-    return in_original_lines(summary_as_read(incident, findings, version), incident.line_maps)
+def build_summary(incident: Incident, findings: Sequence[Finding], *, version: str, quotes: bool = True) -> Summary:
+    """Return the summary; `findings` are in their order, the root cause first.  Without `quotes` no proof is sorted."""
+    summary = summary_as_read(incident, findings, version)
+    if quotes:
+        from reports.proof_lines import proofs_of  # noqa: PLC0415 - a plugin quotes no line
+
+        summary.proofs = proofs_of(incident, findings, summary.verdict)
+    return in_original_lines(summary, incident.line_maps)
 
 
 def summary_as_read(incident: Incident, findings: Sequence[Finding], version: str) -> Summary:
-    """Return the summary with the numbers that lines have in the texts that were read, not in the original files."""
-    events = event_table(incident.event_rows, incident.failed_operations)
+    """Return the summary without proofs, and with the numbers that lines have in the texts that were read."""
     failure_groups = group_failures(incident.failed_operations)
     begin, end = incident.window_us
     window, state = (utc(begin), utc(end)), service_state(incident)
-    verdict = verdict_of(incident, findings, failure_groups, events, state)
+    verdict = verdict_of(incident, findings, failure_groups, state)
     tabs = chapter_tabs(incident, findings, verdict)
     answer = answer_of(
         state,
@@ -49,11 +51,9 @@ def summary_as_read(incident: Incident, findings: Sequence[Finding], version: st
         state=state,
         verdict=verdict,
         cluster=incident.cluster,
-        cards=node_cards(incident, failure_groups),
-        failure_groups=failure_groups,
+        node_names=frozenset(node_names(incident)),
         findings=tuple(findings),
-        events=events,
-        proofs=proofs_of(findings, verdict, events, incident.failed_operations),
+        proofs={},
         chapters=tabs,
     )
 

@@ -1,8 +1,8 @@
-"""The configuration as a table: properties and defaults first, then each resource, then the constraints."""
+"""The configuration as a table: properties and defaults first, then each resource, then the constraints; and the versions."""
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.incident.configuration import Configuration, ConfiguredOperation, ConfiguredResource
+from ha_report.incident.configuration import Configuration, ConfiguredOperation, ConfiguredResource, VersionFacts
 from ha_report.incident.configuration_lookups import configurations
 from ha_report.incident.incident import Incident
 from reports.formatting import operation_text
@@ -63,3 +63,16 @@ def place_in_table(setting: Setting) -> tuple[int, str, int]:
     place = order.index(setting.kind) if setting.kind in order else len(order)
     is_global, is_constraint = setting.subject is None, place == len(order)
     return (2 if is_constraint else 0 if is_global else 1), "" if is_constraint else setting.subject or "", place
+
+
+def versions_of(incident: Incident) -> list[tuple[str, str, str | None, str]]:
+    """Return name, version and node of each "package" that a file lists, then of each other "program" that names its own."""
+    found: list[tuple[str, str, str | None, str]] = []
+    for entry in incident.facts:
+        if isinstance(facts := entry.facts, VersionFacts):
+            packages = dict(facts.packages) | {"distribution": facts.distribution, "kernel": facts.kernel}
+            found += [(name, each.version, entry.node, "package") for name, each in packages.items() if each]
+    listed = {row[0] for row in found}
+    programs = {name.replace("_", "-"): version for name, version in incident.cluster.versions.items()}
+    found += [(name, version, None, "program") for name, version in programs.items() if name not in listed]
+    return list(dict.fromkeys(found))

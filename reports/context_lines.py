@@ -7,19 +7,19 @@ its file, plus the difference of the clock times with which both lines begin.  S
 corrected for it, too.
 """
 
-import re
 from bisect import bisect_left
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from functools import cache
 from heapq import merge
-from itertools import groupby, islice
+from itertools import count, groupby, islice, takewhile
 from operator import attrgetter
 from typing import NamedTuple
 
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.quotes import CONTEXT_LINES
-from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.model import Event, Evidence
 from ha_report.times import instant
 from reports.report_data import ContextLine, LineContext
 
@@ -28,7 +28,7 @@ SAME_TIME_US = 1_000_000  # a line of another node this close is about the same 
 LONGEST_NEIGHBOUR = 300  # characters; the diff of a CIB may have thousands
 MOST_SCANNED = 2 << 30  # bytes of logs that are read again for all proofs of a report
 DAY_US = 86_400_000_000
-CLOCK = re.compile(r"(?<!\d)(\d\d):(\d\d):(\d\d)(?:[.,](\d{1,6}))?(?!\d)")
+CLOCK = when_used(r"(?<!\d)(\d\d):(\d\d):(\d\d)(?:[.,](\d{1,6}))?(?!\d)")
 LINE_HEAD = 80  # characters in which a line has its time
 # What a page has room for.
 MOST_LINES = 80
@@ -67,30 +67,19 @@ class ContextReader:
         self._known_by_number = cache(lambda file: {known.line: known for known in self.known_lines(file)})
         self._known_by_time = cache(lambda file: sorted(self.known_lines(file), key=attrgetter("time_us")))
 
-    def log_lines_near(self, quoted: set[Source]) -> Iterator[TimedLine]:
-        """Yield the quoted lines of logs with their neighbours."""
-        for stretch in self.log_stretches(quoted):
-            yield from self._timed(self._read(stretch), quoted)
-
-    def log_stretches(self, quoted: set[Source]) -> Iterator[Stretch]:
-        """Yield which lines `log_lines_near` reads."""
-        for file, lines in by_file(sorted(quoted)):
-            if self.known_lines(file):
-                yield from (Stretch(file, first, last) for first, last in spans(lines))
-
-    def timed_lines(self, stretch: Stretch) -> Iterator[TimedLine]:
-        """Yield the lines of a stretch of a log."""
-        return self._timed(self._read(stretch), set())
+    def timed_lines(self, stretch: Stretch, quoted: int | None = None) -> list[TimedLine]:
+        """Return the lines of a stretch of a log, of which one may be `quoted`; none if the file is no log."""
+        return list(self._timed(self._read(stretch), quoted)) if self.known_lines(stretch.file) else []
 
     def other_stretches(self, near: list[TimedLine]) -> Iterator[Stretch]:
-        """Yield what the other nodes logged at the times of the quoted lines in `near`, each from its longest log."""
-        moments = sorted({line.time_us for line in near if line.context.quoted})
-        for node, file in self._longest_logs().items():
-            known = self._known_by_time(file)
-            covered = [line.time_us for line in near if line.node == node]
-            missing = [moment for moment in moments if not any(abs(time - moment) <= SAME_TIME_US for time in covered)]
-            numbers = {line.line for moment in missing for line in closest(known, moment)}
-            yield from (Stretch(file, first, last) for first, last in spans(sorted(numbers), 0, 0)[:1])
+        """Yield what the other nodes logged at the time of the quoted line in `near`, each from its longest log."""
+        for moment in (line.time_us for line in near if line.context.quoted):
+            covered = {line.node for line in near if abs(line.time_us - moment) <= SAME_TIME_US}
+            for node, file in self._longest_logs().items():
+                numbers = sorted({line.line for line in closest(self._known_by_time(file), moment)})
+                if numbers and node not in covered:
+                    following = takewhile(numbers.__contains__, count(numbers[0]))
+                    yield Stretch(file, numbers[0], max(following))
 
     def _longest_logs(self) -> dict[str, str]:
         """Return for each node the log with the most known lines."""
@@ -109,9 +98,9 @@ class ContextReader:
             if missing and self._can_afford(Stretch(file, 1, max(last for _, last in missing))):
                 self._quotes.read_ahead(file, missing)
 
-    def lines_in_document(self, quoted: Source) -> tuple[ContextLine, ...]:
+    def lines_in_document(self, quoted: Evidence) -> tuple[ContextLine, ...]:
         """Return a quoted line of a file that is no log, with its neighbours."""
-        lines = self._read(Stretch(quoted.file, max(quoted.line - CONTEXT_LINES, 1), quoted.line + CONTEXT_LINES))
+        lines = self._read(around(quoted))
         return tuple(context_line(line, quoted=line.line == quoted.line) for line in lines if line.text.strip())
 
     def _read(self, stretch: Stretch) -> list[Evidence]:
@@ -134,11 +123,11 @@ class ContextReader:
         self._budget -= cost
         return True
 
-    def _timed(self, lines: list[Evidence], quoted: set[Source]) -> Iterator[TimedLine]:
+    def _timed(self, lines: list[Evidence], quoted: int | None) -> Iterator[TimedLine]:
         """Yield neighbouring lines with their times; a line without a clock time has that of the line before it."""
-        if not lines or not (known_lines := self.known_lines(lines[0].file)):
+        if not lines:
             return
-        by_number = self._known_by_number(lines[0].file)
+        known_lines, by_number = self.known_lines(lines[0].file), self._known_by_number(lines[0].file)
         anchor = next(
             (by_number[line.line] for line in lines if line.line in by_number), nearest(known_lines, lines[0].line)
         )
@@ -153,9 +142,8 @@ class ContextReader:
             elif clock is not None and anchor_clock is not None:
                 time_us = (anchor.time_us or 0) + clock_difference(clock, anchor_clock)
             previous = in_order(time_us, previous)
-            is_quoted = Source(line.file, line.line) in quoted
-            if is_quoted or line.text.strip():
-                yield TimedLine(previous, node, context_line(line, quoted=is_quoted))
+            if line.line == quoted or line.text.strip():
+                yield TimedLine(previous, node, context_line(line, quoted=line.line == quoted))
 
 
 def context_line(line: Evidence, *, quoted: bool) -> ContextLine:
@@ -166,19 +154,9 @@ def context_line(line: Evidence, *, quoted: bool) -> ContextLine:
     return ContextLine(Evidence(line.file, line.line, f"{beginning} …"), quoted)
 
 
-def by_file(sources: Iterable[Source]) -> Iterator[tuple[str, list[int]]]:
-    """Yield each file with the numbers of its lines in `sources`, which are sorted."""
-    for file, lines in groupby(sources, key=lambda source: source.file):
-        yield file, [source.line for source in lines]
-
-
-def spans(lines: Sequence[int], before: int = CONTEXT_LINES, after: int = CONTEXT_LINES) -> list[tuple[int, int]]:
-    """Return first and last number of the stretches that hold `lines`, which are sorted, and their neighbours."""
-    found: list[tuple[int, int]] = []
-    for line in lines:
-        first = found.pop()[0] if found and line - before <= found[-1][1] + 1 else max(line - before, 1)
-        found.append((first, line + after))
-    return found
+def around(line: Evidence) -> Stretch:
+    """Return the place of a line with its neighbours."""
+    return Stretch(line.file, max(line.line - CONTEXT_LINES, 1), line.line + CONTEXT_LINES)
 
 
 def nearest(known: list[Event], line: int) -> Event:
@@ -216,17 +194,16 @@ def clock_difference(clock: int, other: int) -> int:
 
 def line_contexts(incident: Incident, quoted: Iterable[Evidence]) -> dict[Evidence, LineContext]:
     """Return the context of each of the first quoted lines."""
-    sources = {line: Source(line.file, line.line) for line in islice(dict.fromkeys(quoted), MOST_LINES)}
-    reader = ContextReader(incident)
-    reader.read_ahead(stretch for source in sources.values() for stretch in reader.log_stretches({source}))
-    near = {line: list(reader.log_lines_near({source})) for line, source in sources.items()}
+    first, reader = list(dict.fromkeys(quoted))[:MOST_LINES], ContextReader(incident)
+    reader.read_ahead(around(line) for line in first if reader.known_lines(line.file))
+    near = {line: reader.timed_lines(around(line), line.line) for line in first}
     elsewhere = {line: list(islice(reader.other_stretches(lines), MOST_OTHER_NODES)) for line, lines in near.items()}
     reader.read_ahead(stretch for stretches in elsewhere.values() for stretch in stretches)
     contexts = {
         line: _in_log(reader, near[line], elsewhere[line])
         if near[line]
-        else LineContext(None, None, reader.lines_in_document(source))
-        for line, source in sources.items()
+        else LineContext(None, None, reader.lines_in_document(line))
+        for line in first
     }
     return {line: context for line, context in contexts.items() if context.lines}
 

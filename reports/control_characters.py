@@ -16,7 +16,8 @@ SURROGATE = when_used("[\ud800-\udfff]")
 
 def visible(text: str) -> str:
     r"""Return `text` with such characters as \x1b or \u202e; tab and newline stay."""
-    return text if text.isprintable() else INVISIBLE.sub(escape_of, text)
+    is_plain = text.isprintable() or text.replace("\n", "").replace("\t", "").isprintable()
+    return text if is_plain else INVISIBLE.sub(escape_of, text)
 
 
 def escape_of(found: re.Match[str]) -> str:

@@ -1,11 +1,12 @@
 """Events for readers: how severe and how important each is, and which are copies of one message."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from functools import cache, lru_cache
+from functools import lru_cache
 from operator import itemgetter
 from typing import Any
 
 from ha_report.incident.changes.change import Change
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, Evidence, FailedOperation, Source
 from ha_report.times import SECOND, utc
 from reports.event_table import EventRow, EventTable
@@ -54,6 +55,12 @@ def event_table(events: Sequence[Event], failures: Iterable[FailedOperation] = (
     )
 
 
+@per_incident
+def table_of(incident: Incident) -> EventTable:
+    """Return the events of an incident as a table."""
+    return event_table(incident.event_rows, incident.failed_operations)
+
+
 def by_column(events: Sequence[Event]) -> Any:
     """Return an Event that has a whole column in each field."""
     return Event._make(zip(*events, strict=True) if events else [()] * len(Event._fields))
@@ -74,8 +81,8 @@ def quoted_rows(
 ) -> tuple[EventRow, ...]:
     """Return a row for each quoted line that is no event, so that the search of the page finds it."""
     lines = {Source(line.file, line.line): line for line in quoted}
-    for source in events.rows_at(lines):
-        del lines[source]
+    for number in events.numbers_at(lines):
+        lines.pop(events.row(number).source, None)
     places = {source: contexts.get(line, (None, None))[:2] for source, line in lines.items()}
     return tuple(
         EventRow(*places[source], QUOTED, "notice", line.text.strip(), None, None, source, 1)
@@ -93,26 +100,24 @@ def _rating(
     return severity, 3 if severity == "error" else weight_of(kind, level, severity, is_probe=is_probe)
 
 
-@cache
-def contains_any(kind: str, parts: tuple[str, ...]) -> bool:
-    """Return whether the name of a kind contains one of `parts`."""
+def _has_any(kind: str, parts: tuple[str, ...]) -> bool:
     return any(part in kind for part in parts)
 
 
 def severity_of(kind: str, level: str | None, *, failed: bool) -> str:
     """Return "error", "warning" or "notice"."""
-    if contains_any(kind, ROUTINE_KINDS):
+    if _has_any(kind, ROUTINE_KINDS):
         return "notice"
     if failed or level in ERROR_LEVELS:
         return "error"
-    return "warning" if level in WARNING_LEVELS or contains_any(kind, WARNING_KINDS) else "notice"
+    return "warning" if level in WARNING_LEVELS or _has_any(kind, WARNING_KINDS) else "notice"
 
 
 def weight_of(kind: str, level: str | None, severity: str, *, is_probe: bool) -> int:
     """Return how much an event that is no error matters to a reader: 2 much, 1 little, 0 routine."""
-    if contains_any(kind, ROUTINE_KINDS):
+    if _has_any(kind, ROUTINE_KINDS):
         return 0
-    if severity == "warning" or (not is_probe and contains_any(kind, IMPORTANT_KINDS)):
+    if severity == "warning" or (not is_probe and _has_any(kind, IMPORTANT_KINDS)):
         return 2
     return 0 if level in ROUTINE_LEVELS else 1
 

@@ -1,7 +1,5 @@
 """The events of a report as a table, and one of them as a row."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from datetime import datetime
 from operator import add
@@ -55,11 +53,7 @@ class EventTable(NamedTuple):
         lines, files = {source.line for source in sources if source}, self.file
         return [number for number, line in enumerate(self.line) if line in lines and (files[number], line) in sources]
 
-    def rows_at(self, sources: Collection[Source | None]) -> dict[Source, EventRow]:
-        """Return the events that stand on some lines, by their lines."""
-        return {row.source: row for row in map(self.row, self.numbers_at(sources))}
-
-    def with_rows(self, rows: Iterable[EventRow]) -> EventTable:
+    def with_rows(self, rows: Iterable[EventRow]) -> "EventTable":
         """Return the table with more rows at its end."""
         flat = [(row.time and microseconds(row.time), *row[1:7], *row.source, row.weight) for row in rows]
         return EventTable(*map(add, self, zip(*flat, strict=True))) if flat else self

@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.finding import Aspect, Finding, Part
-from ha_report.translation import Phrase, with_words
-from reports.report_data import Verdict
+from ha_report.translation import Phrase, with_words, words_in
+from reports.summary_data import Verdict
 
 LONGEST_TITLE = 150  # characters: two lines of a terminal, or of the page on a laptop
 SHORTEST_QUOTATION = 30  # characters that a title keeps of a message
@@ -66,6 +66,18 @@ def without_clue(title: str) -> str:
     return title.words["title"] if title.words.keys() in ({"title", "words"}, {"title", "quotation"}) else title
 
 
+def reworded(title: str, attempted: str, instead: str) -> str:
+    """Return the title of a failure with other words for what was `attempted`, such as "could not start"."""
+    if not isinstance(title, Phrase) or title.number is not None or not title:
+        return title
+    if title.template is None:
+        return Phrase.joined([reworded(title.parts[0], attempted, instead), *title.parts[1:]], title.gap)
+    if "title" in title.words:  # another title, with something added to it
+        return Phrase(title.template, **{**title.words, "title": reworded(title.words["title"], attempted, instead)})
+    is_meant = title.words.get("attempted") == attempted
+    return Phrase(title.template, **{**title.words, "attempted": instead}) if is_meant else title
+
+
 def short_title(title: str, most: int = LONGEST_TITLE) -> str:
     """Return a title of at most two lines: with its longest message cut, or without an added quotation that has no room.
 
@@ -75,9 +87,7 @@ def short_title(title: str, most: int = LONGEST_TITLE) -> str:
         return title
     if len(without_clue(title)) > most - ROOM_FOR_CLUE:
         title = without_clue(title)
-    words: list[str] = []
-    with_words(title, lambda word: words.append(word) or word)  # type: ignore[func-returns-value]
-    longest = max((word for word in words if " " in word), key=len, default="")
+    longest = max((word for word in words_in([title]) if " " in word), key=len, default="")
     room = max(len(longest) - (len(title) - most), SHORTEST_QUOTATION)
     if len(longest) <= room:
         return title

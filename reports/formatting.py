@@ -6,14 +6,13 @@ Texts with words in them are Phrases, which every output translates into its lan
 import re
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from datetime import date, datetime, timezone
-from functools import reduce
 from itertools import takewhile
 from typing import Any
 
 from ha_report.incident.model import COMPLETE, FailedOperation, OcfRc
+from ha_report.incident.phrases import listed
 from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
-from reports.report_data import FailureGroup
 
 # For codes without a text in the log; Pacemaker's texts differ by version (lib/common/results.c).
 RC_WORDS = {rc.value: rc.name.lower().replace("_", " ") for rc in OcfRc} | {OcfRc.UNKNOWN_ERROR.value: "error"}
@@ -22,32 +21,20 @@ TWO_DIGITS = 10
 DURATIONS = ((1, "{count} s"), (60, "{count} min"), (3600, "{count} h"), (86400, "{count} days"))
 MOST_OF_A_UNIT = 100  # "95 s", but "2 min"
 LINES_AT_ONCE = 1000  # of a long file that are joined and written
-_HOUR = 3600 * SECOND
-FAILED = {
-    "start": "{resource} failed to start on {node}",
-    "stop": "{resource} failed to stop on {node}",
-    "promote": "{resource} failed to promote on {node}",
-    "demote": "{resource} failed to demote on {node}",
-    "migrate_to": "{resource} failed to migrate away from {node}",
-    "migrate_from": "{resource} failed to migrate to {node}",
-    "reload": "{resource} failed to reload on {node}",
-}
-FAILED_OTHERWISE = "{resource} failed its {operation} on {node}"
+_MINUTE = 60 * SECOND
 
 
 def iso_times(times_us: Iterable[int | None]) -> Iterator[str]:
     """Yield times as "2026-11-23T02:01:35.575000+00:00", "" for None; twice as fast as isoformat."""
-    hour, prefix = None, ""
+    minute, prefix = None, ""
     for time_us in times_us:
         if time_us is None:
             yield ""
             continue
-        if time_us // _HOUR != hour:
-            hour = time_us // _HOUR
-            prefix = instant(time_us).isoformat()[:14]
-        minute, rest_us = divmod(time_us % _HOUR, 60 * SECOND)
-        digits = str((100 + minute) * 100 * SECOND + rest_us)  # 1MMSSffffff
-        yield f"{prefix}{digits[1:3]}:{digits[3:5]}.{digits[5:]}+00:00"
+        if time_us // _MINUTE != minute:
+            minute, prefix = time_us // _MINUTE, instant(time_us).isoformat()[:17]
+        digits = str(100 * SECOND + time_us % _MINUTE)  # 1SSffffff
+        yield f"{prefix}{digits[1:3]}.{digits[3:]}+00:00"
 
 
 def each_once(convert: Callable[[Any], str], column: Sequence[Hashable]) -> Iterator[str]:
@@ -67,16 +54,7 @@ def count_text(number: int, noun: str) -> str:
 
 def list_text(items: Sequence[str], most: int = 3) -> str:
     """Return "a", "a and b", "a, b, c and 4 more"."""
-    if len(items) > most:
-        return Phrase("{items} and {count} more", items=_commas(items[:most]), count=f"{len(items) - most:,}")
-    if len(items) > 1:
-        return Phrase("{items} and {last}", items=_commas(items[:-1]), last=items[-1])
-    return items[0] if items else ""
-
-
-def _commas(items: Sequence[str]) -> str:
-    """Return "a, b, c" as a Phrase, so that each item can still be translated."""
-    return reduce(lambda before, item: Phrase("{items}, {item}", items=before, item=item), items)
+    return listed(items, most)
 
 
 def size_text(number: int) -> str:
@@ -115,23 +93,6 @@ def result_text(failed: FailedOperation) -> str:
     known = RC_WORDS.get(failed.rc) if failed.rc is not None else None
     words = status or failed.rc_text or known or Phrase("result unknown")
     return words if failed.rc is None else Phrase("{result} (rc {rc})", result=words, rc=str(failed.rc))
-
-
-def failure_text(group: FailureGroup) -> str:
-    """Return "r_ip failed to start on node02 3 times: error (rc 1), exit reason: no nic"."""
-    failed = group.first
-    what = Phrase(
-        FAILED.get(failed.operation, FAILED_OTHERWISE),
-        resource=failed.resource,
-        operation=operation_text(failed.operation, failed.interval_ms),
-        node=failed.node or Phrase("an unknown node"),
-    )
-    if group.count > 1:
-        what = Phrase("{failure} {count} times", failure=what, count=f"{group.count:,}")
-    if not group.exit_reasons:
-        return Phrase("{failure}: {result}", failure=what, result=result_text(failed))
-    reason = group.exit_reasons[0]
-    return Phrase("{failure}: {result}, exit reason: {reason}", failure=what, result=result_text(failed), reason=reason)
 
 
 def message_text(text: str) -> str:

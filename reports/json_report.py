@@ -13,7 +13,6 @@ from ha_report.times import SECOND, utc
 from reports.control_characters import encodable
 from reports.formatting import LINES_AT_ONCE, each_once, iso_time, iso_times
 from reports.node_cards import counts_by_node, counts_by_resource
-from reports.report_data import SCHEMA
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -21,13 +20,16 @@ if TYPE_CHECKING:
 
     from ha_report.incident.changes.change import Change
     from ha_report.incident.finding import Finding, Part
+    from ha_report.incident.history.downtime import Gap
     from ha_report.incident.history.service_state import ServiceState
-    from ha_report.incident.model import FailedOperation, ResourceState, Source
+    from ha_report.incident.model import FailedOperation, InputFile, ResourceState, Source
     from ha_report.incident.node_answers import AnswerReason, ClusterAnswers
     from ha_report.incident.node_differences import Difference
     from reports.event_table import EventTable
     from reports.node_cards import CountsByResource
-    from reports.report_data import InputRow, Report, StoryStep
+    from reports.report_data import Report, StoryStep
+
+SCHEMA = "ha-report/1"  # report.json begins with it
 
 
 def render(report: Report) -> str:
@@ -94,10 +96,7 @@ def without_events(report: Report) -> dict[str, Any]:
             }
             for stay in report.placement
         ],
-        "downtime": [
-            {"resource": gap.resource, "from": iso(gap.begin), "to": iso(gap.end), "seconds": gap.seconds}
-            for gap in report.downtime
-        ],
+        "downtime": [gap_entry(gap) for gap in report.downtime],
         "inputs": [input_entry(entry) for entry in report.inputs],
         "why": why_entries(report.answers) if report.answers else [],
         "state": state_entry(report.state),
@@ -160,6 +159,12 @@ def iso(time: datetime | None) -> str | None:
 def place(source: Source | None) -> dict[str, Any] | None:
     """Return the file and number of a line."""
     return {"file": source.file, "line": source.line} if source else None
+
+
+def gap_entry(gap: Gap) -> dict[str, Any]:
+    """Return when a resource ran nowhere."""
+    seconds = None if gap.end_us is None else (gap.end_us - gap.begin_us) / SECOND
+    return {"resource": gap.resource, "from": iso(gap.begin), "to": iso(gap.end), "seconds": seconds}
 
 
 def resource_entry(resource: ResourceState, counts: CountsByResource) -> dict[str, Any]:
@@ -310,7 +315,7 @@ def event_lines(events: EventTable) -> Iterator[str]:
         )
 
 
-def input_entry(entry: InputRow) -> dict[str, Any]:
+def input_entry(entry: InputFile) -> dict[str, Any]:
     """Return one input file, and why it was skipped if it was."""
     return {
         "path": entry.path,
@@ -318,10 +323,10 @@ def input_entry(entry: InputRow) -> dict[str, Any]:
         "format": entry.format,
         "bytes": entry.bytes,
         "lines": entry.lines,
-        "first_time": iso(entry.first_time),
-        "last_time": iso(entry.last_time),
+        "first_time": iso(utc(entry.first_time_us)),
+        "last_time": iso(utc(entry.last_time_us)),
         "events": entry.events,
-        "undecoded": entry.undecoded,
-        "gaps": [{"from": iso(begin), "to": iso(end)} for begin, end in entry.gaps],
+        "undecoded": entry.undecoded_count,
+        "gaps": [{"from": iso(utc(begin)), "to": iso(utc(end))} for begin, end in entry.gaps_us],
         "skipped": entry.skipped,
     }

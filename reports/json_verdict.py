@@ -6,11 +6,10 @@ from typing import Any
 from ha_report.incident.finding import Finding
 from reports.finding_parts import short_title
 from reports.json_report import iso, state_entry
-from reports.local_times import in_local_time
 from reports.markdown_text import shortened
 from reports.monitoring import status_of
 from reports.remedy_steps import RemedyStep, first_steps, plan_of
-from reports.report_data import Summary
+from reports.summary_data import Summary
 
 SCHEMA = "ha-report-verdict/1"
 LONGEST = 1_000  # characters of an explanation, and of a line of proof
@@ -19,7 +18,7 @@ FEW = 3  # steps, unless the first of each kind need more; and other findings
 
 def render(summary: Summary) -> str:
     """Return the document, which is always in English."""
-    summary = in_local_time(summary)
+    summary = summary.in_local_time
     verdict = summary.verdict
     advised = verdict.finding or verdict.reminder
     steps = [step for step in plan_of(advised, summary.node_names) if step.kind != "verify"] if advised else []

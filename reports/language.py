@@ -5,10 +5,9 @@ Babel is needed only to make them (tools/translations.py).
 """
 
 import gettext
-from dataclasses import dataclass
 from functools import lru_cache
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from ha_report.translation import Phrase, Piece, pieces, translated
 
@@ -29,8 +28,7 @@ class NoTranslation(gettext.NullTranslations):
         return ""
 
 
-@dataclass(frozen=True)
-class Language:
+class Language(NamedTuple):
     """Translates phrases into one language."""
 
     code: str

@@ -1,4 +1,4 @@
-"""The report with its times in the cluster's zone, as the quoted lines have them; report.json stays in UTC."""
+"""Moves the times in plain data to the cluster's zone, as the quoted lines have them; report.json stays in UTC."""
 
 from collections.abc import Mapping
 from dataclasses import fields, is_dataclass, replace
@@ -7,50 +7,34 @@ from typing import Any, TypeVar
 
 from ha_report.times import TimeWord
 from ha_report.translation import with_words
-from reports.event_table import EventTable
-from reports.report_data import Excerpt, Summary
 
-_Summary = TypeVar("_Summary", bound="Summary")
+T = TypeVar("T")
 
-
-def in_local_time(report: _Summary) -> _Summary:
-    """Return the report as people read it: each time, also those in sentences, in the zone of the cluster's logs."""
-    if report.zone is timezone.utc:
-        return report
-    localised: _Summary = _Localiser(report.zone).value(report)
-    return localised
+_FOR_PROGRAMS = ("events", "copies", "placement", "downtime")  # long fields of which people are shown no time
 
 
-class _Localiser:
-    """Moves times to a zone; a row that occurs several times stays one object, as pages refer to it by identity."""
+def in_zone(data: T, zone: timezone) -> T:
+    """Return rows of any shape with each time, also those in sentences, in a zone.
 
-    def __init__(self, zone: timezone) -> None:
-        self._zone = zone
-        self._rows: dict[int, tuple[Any, Any]] = {}  # by the identity of the original, which is kept alive
+    A row that occurs several times stays one object, as pages refer to it by identity.
+    """
+    rows: dict[int, Any] = {}  # by the identity of the original, which `data` keeps alive
 
-    def value(self, value: Any) -> Any:
+    def moved(value: Any, name: str = "") -> Any:
+        if name in _FOR_PROGRAMS:
+            return value
         if isinstance(value, str):
-            return with_words(value, self._word)
-        if isinstance(value, datetime):
-            return value.astimezone(self._zone)
+            return with_words(value, lambda word: word.in_zone(zone) if isinstance(word, TimeWord) else word)
         if isinstance(value, tuple):
-            if id(value) not in self._rows:
-                self._rows[id(value)] = value, self._row(value)
-            return self._rows[id(value)][1]
+            if id(value) not in rows:
+                names = getattr(value, "_fields", None)
+                rows[id(value)] = type(value)(*map(moved, value, names)) if names else tuple(map(moved, value))
+            return rows[id(value)]
         if isinstance(value, Mapping):
-            return {self.value(key): self.value(item) for key, item in value.items()}
+            return {moved(key): moved(item) for key, item in value.items()}
         if is_dataclass(value) and not isinstance(value, type):
             names = [field.name for field in fields(value) if field.init]
-            return replace(value, **{name: self.value(getattr(value, name)) for name in names})
-        return value
+            return replace(value, **{name: moved(getattr(value, name), name) for name in names})
+        return value.astimezone(zone) if isinstance(value, datetime) else value
 
-    def _word(self, word: str) -> str:
-        return word.in_zone(self._zone) if isinstance(word, TimeWord) else word
-
-    def _row(self, row: tuple[Any, ...]) -> tuple[Any, ...]:
-        if isinstance(row, EventTable):  # outputs for people print only the events of the excerpt
-            return row
-        if isinstance(row, Excerpt):
-            return row._replace(key=self.value(row.key), shown=self.value(row.shown))
-        moved = map(self.value, row)
-        return type(row)(*moved) if hasattr(row, "_fields") else tuple(moved)
+    return data if zone is timezone.utc else moved(data)

@@ -11,7 +11,6 @@ from reports import markdown_evidence as evidence
 from reports.finding_parts import short_title
 from reports.formatting import common_folder, window_text
 from reports.language import Language, language_of
-from reports.local_times import in_local_time
 from reports.markdown_finding import certainty, finding_lines, parts, prose, references, remedy
 from reports.markdown_text import Section, fenced, size
 from reports.mermaid_gantt import gantt
@@ -27,7 +26,7 @@ LEAST_EVIDENCE = 4_000  # bytes that are left for the sections, however long the
 
 def render(report: Report, language: str = "en") -> str:
     """Return the text of report.md."""
-    report, say = in_local_time(report), language_of(language)
+    report, say = report.in_local_time, language_of(language)
     folder = common_folder([entry.path for entry in report.inputs])
     made = say(
         "Window: {window}. Made by ha-report {version}.", window=window_text(report.window), version=report.version

@@ -9,8 +9,9 @@ from reports.formatting import clock_text, common_day, operation_text, result_te
 from reports.language import Language
 from reports.markdown_finding import finding_lines, prose
 from reports.markdown_text import Section, code, code_in_cell, escaped, table
-from reports.node_cards import fail_count_texts, resource_with_role
-from reports.report_data import FailureGroup, NodeCard, Report, StoryStep
+from reports.node_cards import NodeCard, fail_count_texts, resource_with_role
+from reports.report_data import Report, StoryStep
+from reports.summary_data import FailureGroup
 from reports.unread import unread
 
 MORE_STEPS = ("{count} more step, in report.json", "{count} more steps, in report.json")

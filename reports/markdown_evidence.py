@@ -6,7 +6,7 @@ from itertools import groupby
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.finding import Aspect, Finding, Topic
 from ha_report.incident.model import Evidence, base_name
-from ha_report.times import SECOND, microseconds, utc
+from ha_report.times import SECOND, local, microseconds
 from ha_report.translation import Phrase
 from reports.control_characters import one_line
 from reports.differences_table import differences_table
@@ -86,8 +86,7 @@ def changes(report: Report, say: Language) -> Section:
     found = sorted(report.changes, key=lambda change: ((change.time_us or 0) > (limit_us or 0), -(change.time_us or 0)))
     lines = []
     for change in found[:MOST_CHANGES]:
-        time = utc(change.time_us)
-        when = say.text(clock_text(time and time.astimezone(report.zone), day))
+        when = say.text(clock_text(local(change.time_us, report.zone), day))
         where = "".join(f" ({code(f'{source.file}:{source.line}')})" for source in change.sources[:1])
         lines.append(f"- {when} {prose(change.sentence, say)}{where}")
     return Section(say("Changes ({zone})", zone=report.zone_name), lines, unmade=len(found) - len(lines))
@@ -167,8 +166,8 @@ def _has_log(report: Report, finding: Finding) -> bool:
     """Return whether a log of a finding's node covers its time."""
     time_us = microseconds(finding.time) if finding.time else None
     return any(
-        time_us is None or microseconds(entry.first_time) <= time_us <= microseconds(entry.last_time) + NEAR_US
+        time_us is None or entry.first_time_us <= time_us <= entry.last_time_us + NEAR_US
         for entry in report.inputs
-        if entry.first_time and entry.last_time and entry.first_time < entry.last_time
+        if entry.first_time_us and entry.last_time_us and entry.first_time_us < entry.last_time_us
         if finding.node is None or entry.node in (finding.node, None)
     )

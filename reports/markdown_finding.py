@@ -10,7 +10,8 @@ from reports.finding_parts import further_reading, labelled_parts, short_title
 from reports.language import Language
 from reports.markdown_text import escaped, fenced, shortened
 from reports.remedy_steps import MILD, RemedyStep, StepCommand, plan_of, sections
-from reports.report_data import Report, Verdict
+from reports.report_data import Report
+from reports.summary_data import Verdict
 
 LONGEST = 2_000  # characters of a log line, and of a sentence, which may quote one
 _BETWEEN_SENTENCES = when_used(r"(?<=[\w)`\"][\w)`\"][.]) +|(?<=。)")

@@ -10,6 +10,7 @@ from datetime import datetime, timedelta
 from itertools import groupby
 from typing import NamedTuple
 
+from ha_report.files.safe_regex import when_used
 from reports.control_characters import one_line
 from reports.language import Language
 from reports.markdown_text import shortened
@@ -65,7 +66,7 @@ NEUTRAL = str.maketrans(
     {":": "∶", ";": "；", "#": "＃", "%": "％", "<": "＜", ">": "＞", "{": "｛", "}": "｝", "`": "ˋ"}
 )
 # A text must not begin with one of these words.
-KEYWORD = re.compile(
+KEYWORD = when_used(
     r"(?:acc(?:title|descr)|axisformat|call|click|dateformat|excludes|gantt|href|includes|inclusiveenddates|section"
     r"|tickinterval|title|todaymarker|topaxis|weekday|weekend|\d{4}-)",
     re.IGNORECASE,

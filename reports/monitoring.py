@@ -13,8 +13,7 @@ from ha_report.times import SECOND
 from reports.answer import CERTAIN, is_state_unknown
 from reports.control_characters import one_line
 from reports.finding_parts import short_title
-from reports.local_times import in_local_time
-from reports.report_data import Summary
+from reports.summary_data import Summary
 
 LONGEST_TEXT = 800  # characters, so that the numbers after it fit into the 1,024 that old versions of NRPE pass on
 STATUS_HELP = "0 OK, 1 warning, 2 critical, 3 unknown."
@@ -56,7 +55,7 @@ def plugin_line(status: Status, texts: Iterable[str], numbers: Mapping[str, int]
 
 def nagios(summary: Summary) -> str:
     """Return what is down, then why, then the counts and the time."""
-    summary = in_local_time(summary)
+    summary = summary.in_local_time
     state, status, finding = summary.state, status_of(summary.state), summary.verdict.finding
     is_current = status in (Status.WARNING, Status.CRITICAL) and finding and finding.claim.over_us is None
     first = [part.whole for part in summary.answer if part.kind not in ("plain", "source")]

@@ -14,10 +14,9 @@ from ha_report.incident.model import InputFile
 from ha_report.times import local
 from ha_report.translation import Phrase
 from reports.answer import count_parts
-from reports.event_table import EventTable
 from reports.finding_parts import labelled_parts
 from reports.formatting import list_text, window_text
-from reports.report_data import Verdict
+from reports.summary_data import Verdict
 
 LIMIT = Phrase("There may be failures that these files do not cover.")
 COUNTED = {"error": ("{count} error", "{count} errors"), "warning": ("{count} warning", "{count} warnings")}
@@ -26,23 +25,19 @@ NO_CLUSTER = ("No cluster data found in {count} file", "No cluster data found in
 
 
 def no_failure_verdict(
-    incident: Incident,
-    findings: Sequence[Finding],
-    events: EventTable,
-    state: ServiceState,
-    problems: Sequence[str],
+    incident: Incident, findings: Sequence[Finding], state: ServiceState, problems: Sequence[str]
 ) -> Verdict:
     """Return that nothing failed, as far as the files can show it; `problems` are sentences on what speaks against it."""
     read = [entry for entry in incident.inputs if not entry.skipped]
-    about_cluster = events.size or any(snapshot.nodes or snapshot.resources for snapshot in incident.snapshots)
+    if not problems and is_healthy(state, findings):
+        return healthy_verdict(incident, findings, read, state)
+    about_cluster = incident.event_rows or any(snapshot.nodes or snapshot.resources for snapshot in incident.snapshots)
     sentence = Phrase.counted(*(NO_FAILURE if about_cluster else NO_CLUSTER), len(read))
     if not about_cluster and any(known.resources or known.nodes for known in configurations(incident)):
         sentence = Phrase("The files show the configuration, but not what runs; `ha-report audit` checks it")
     if not read:
         sentence = Phrase("Nothing could be read, so it is not known whether anything failed")
-    severities = Counter(events.severity)
-    if not problems and is_healthy(state, findings):
-        return healthy_verdict(incident, findings, read, state)
+    severities = _severities(incident)
     has_warning = any(finding.severity == "warning" for finding in findings)
     is_doubtful = not about_cluster or problems or severities["error"] or has_warning
     cause = Phrase.joined(
@@ -56,6 +51,12 @@ def no_failure_verdict(
         ]
     )
     return Verdict(sentence, "warning" if is_doubtful else "notice", None, cause, None)
+
+
+def _severities(incident: Incident) -> Counter[str]:
+    from reports.event_rows import table_of  # noqa: PLC0415 - the short outputs need no events for other headlines
+
+    return Counter(table_of(incident).severity)
 
 
 def is_healthy(state: ServiceState, findings: Sequence[Finding]) -> bool:

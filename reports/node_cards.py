@@ -3,28 +3,66 @@
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from operator import itemgetter
+from typing import NamedTuple
 
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import FailCount, NodeState, ResourceState, base_name
 from ha_report.numerals import natural
 from ha_report.times import SECOND
-from reports.report_data import FailureGroup, NodeCard
+from reports.summary_data import FailureGroup
 
 CountsByResource = Mapping[str, list[tuple[int, FailCount]]]  # each with its number in the whole list
 
 SAME_STATE_US = 60 * SECOND  # between the outputs of crm_mon in a bundle
 
 
+class NodeCard(NamedTuple):
+    """A node with what runs on it and what failed on it."""
+
+    node: NodeState
+    resources: tuple[ResourceState, ...]
+    failures: tuple[FailureGroup, ...]
+    fail_counts: tuple[FailCount, ...]
+    from_snapshot: bool  # False: only logs or failures name the node, so its state is unknown
+    no_longer_listed: tuple[FailureGroup, ...] = ()  # those of `failures` that the last output of crm_mon does not list
+
+    @property
+    def listed_failures(self) -> tuple[FailureGroup, ...]:
+        """The failures that the cluster still lists, as far as known."""
+        return tuple(group for group in self.failures if group not in self.no_longer_listed)
+
+
+def node_names(incident: Incident) -> list[str]:
+    """Return the nodes that a snapshot, a failure or a log names, node2 before node10.
+
+    If a snapshot lists the nodes, the folder of a node counts only if it holds a log.
+    """
+    names = {
+        *(node.name for node in incident.nodes),
+        *(resource.node for resource in incident.resources),
+        *(failed.node for failed in incident.failed_operations),
+        *(entry.node for entry in incident.inputs if entry.events or not incident.nodes),
+    }
+    return sorted(filter(None, names), key=natural)
+
+
 def node_cards(incident: Incident, failure_groups: Sequence[FailureGroup]) -> tuple[NodeCard, ...]:
-    """Return a card for each node that a snapshot, a failure or a log names, node2 before node10."""
-    known = {node.name: node for node in incident.nodes}
-    running = [resource.node for resource in incident.resources if resource.node]
-    failing = [group.first.node for group in failure_groups if group.first.node]
-    names = dict.fromkeys([*known, *running, *failing, *nodes_with_files(incident)])
-    status_files = last_status_files(incident)
-    return tuple(
-        node_card(name, known.get(name), incident, failure_groups, status_files) for name in sorted(names, key=natural)
-    )
+    """Return a card for each node."""
+    known, status_files = {node.name: node for node in incident.nodes}, last_status_files(incident)
+
+    def card(name: str) -> NodeCard:
+        failures = tuple(group for group in failure_groups if group.first.node == name)
+        unlisted = (group for group in failures if status_files.isdisjoint(line.file for line in group.sources))
+        return NodeCard(
+            node=known.get(name) or NodeState(name, None),
+            resources=tuple(resource for resource in incident.resources if resource.node == name and resource.runs),
+            failures=failures,
+            fail_counts=tuple(count for count in incident.fail_counts if count.node == name),
+            from_snapshot=name in known,
+            no_longer_listed=tuple(unlisted) if status_files else (),
+        )
+
+    return tuple(map(card, node_names(incident)))
 
 
 def last_status_files(incident: Incident) -> frozenset[str]:
@@ -32,32 +70,6 @@ def last_status_files(incident: Incident) -> frozenset[str]:
     shown = [snapshot for snapshot in incident.snapshots if snapshot.nodes and snapshot.format != "cib"]
     latest_us = max((snapshot.time_us or 0 for snapshot in shown), default=0)
     return frozenset(snapshot.file for snapshot in shown if latest_us - (snapshot.time_us or 0) <= SAME_STATE_US)
-
-
-def node_card(
-    name: str,
-    node: NodeState | None,
-    incident: Incident,
-    failure_groups: Sequence[FailureGroup],
-    status_files: frozenset[str],
-) -> NodeCard:
-    """Return the card of one node; `node` is None where no snapshot shows it."""
-    failures = tuple(group for group in failure_groups if group.first.node == name)
-    return NodeCard(
-        node=node or NodeState(name, None),
-        resources=tuple(resource for resource in incident.resources if resource.node == name and resource.runs),
-        failures=failures,
-        fail_counts=tuple(count for count in incident.fail_counts if count.node == name),
-        from_snapshot=node is not None,
-        no_longer_listed=tuple(
-            group for group in failures if status_files and status_files.isdisjoint(line.file for line in group.sources)
-        ),
-    )
-
-
-def nodes_with_files(incident: Incident) -> list[str]:
-    """Return the nodes whose files were read; if a snapshot lists the nodes, a folder counts only if it holds a log."""
-    return [entry.node for entry in incident.inputs if entry.node and (entry.events or not incident.nodes)]
 
 
 def resource_with_role(resource: ResourceState) -> str:

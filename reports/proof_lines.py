@@ -4,14 +4,15 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.event_lookups import events_at
 from ha_report.incident.finding import Aspect, Finding, Topic
-from ha_report.incident.model import Evidence, FailedOperation, Source
+from ha_report.incident.incident import Incident
+from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.phrases import clean
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.model import Symptom
-from reports.event_table import EventRow, EventTable
 from reports.formatting import message_text
-from reports.report_data import FIRST_LINES, Proof, Verdict
+from reports.summary_data import FIRST_LINES, Proof, Verdict
 
 SHORTEST_PIECE = 8  # characters of a part of a message that is marked by itself
 # Where a header ends and a message can begin: "nginx(web)[1575]: ERROR: ...", "error output [ ... ]".
@@ -31,12 +32,11 @@ _OBSTACLE = when_used(
 _NAMING = ("id", "name", "rsc", "node", "uname")  # attributes that only say what a line is about
 
 
-def proofs_of(
-    findings: Sequence[Finding], verdict: Verdict, table: EventTable, failures: Iterable[FailedOperation]
-) -> dict[tuple[Evidence, ...], Proof]:
+def proofs_of(incident: Incident, findings: Sequence[Finding], verdict: Verdict) -> dict[tuple[Evidence, ...], Proof]:
     """Return the proof of each finding and of the verdict, by their lines."""
     evidence = [verdict.evidence, *(finding.evidence for finding in findings)]
-    events = table.rows_at({Source(line.file, line.line) for lines in evidence for line in lines})
+    events = events_at(incident, {Source(line.file, line.line) for lines in evidence for line in lines})
+    failures = incident.failed_operations
     reasons = {source: failed.exit_reason for failed in failures if failed.exit_reason for source in failed.sources}
     ids = {finding.symptom for finding in findings} - {None}
     known = {row.id: row for row in (*symptoms(), *daemon_symptoms()) if row.id in ids} if ids else {}
@@ -54,7 +54,7 @@ def proofs_of(
 
 
 def _proof(
-    evidence: Sequence[Evidence], candidates: Iterable[tuple[Evidence, str]], events: Mapping[Source, EventRow]
+    evidence: Sequence[Evidence], candidates: Iterable[tuple[Evidence, str]], events: Mapping[Source, Event]
 ) -> Proof:
     """Return a proof that begins with the first of the `candidates`, lines with their words; else with its own first line."""
     if not evidence:
@@ -78,7 +78,7 @@ def _proof(
     return Proof(first, tuple(line for line in evidence if line not in first), marked)
 
 
-def _kind(line: Evidence, events: Mapping[Source, EventRow]) -> str:
+def _kind(line: Evidence, events: Mapping[Source, Event]) -> str:
     """Return what is the same for lines that say the same: copies in other logs, and the same message on other nodes."""
     event = events.get(Source(line.file, line.line))
     if event is None:
@@ -118,7 +118,7 @@ def _reasons(evidence: Sequence[Evidence], reasons: Mapping[Source, str]) -> Ite
         yield from ((line, reason) for line in evidence if _pieces(reason, line))
 
 
-def _settings(finding: Finding, events: Mapping[Source, EventRow]) -> Iterator[tuple[Evidence, str]]:
+def _settings(finding: Finding, events: Mapping[Source, Event]) -> Iterator[tuple[Evidence, str]]:
     """Yield the lines of configurations and statuses with the setting that keeps a resource stopped, or that the title names."""
     if finding.claim.topic is Topic.HELD_BACK:
         yield from ((line, found[0]) for line in finding.evidence if (found := _OBSTACLE.search(line.text)))

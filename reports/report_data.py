@@ -1,41 +1,31 @@
-"""The report as plain data: everything that the page, the files and the terminal show.
+"""The report as plain data: what the page, the files and the terminal show besides the summary.
 
 Times are aware datetimes in UTC; unknown is None.
 """
 
-from __future__ import annotations
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from typing import NamedTuple
 
-from dataclasses import dataclass, field
-from datetime import timezone
-from functools import cached_property
-from typing import TYPE_CHECKING, NamedTuple
-
-from ha_report.incident.finding import Topic
-from ha_report.incident.model import base_name
-from ha_report.translation import Phrase
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from datetime import datetime
-
-    from ha_report.incident.changes.change import Change
-    from ha_report.incident.finding import Finding
-    from ha_report.incident.history.service_state import ServiceState
-    from ha_report.incident.model import (
-        ClusterFacts,
-        Evidence,
-        FailCount,
-        FailedOperation,
-        NodeState,
-        ResourceState,
-        Source,
-    )
-    from ha_report.incident.node_answers import ClusterAnswers
-    from ha_report.incident.node_differences import Difference
-    from reports.event_table import EventRow, EventTable
-
-SCHEMA = "ha-report/1"  # of report.json, which begins with it
-FIRST_LINES = 3  # of a proof, which are shown without unfolding
+from ha_report.incident.changes.change import Change
+from ha_report.incident.finding import Finding, Topic
+from ha_report.incident.history.downtime import Gap
+from ha_report.incident.model import (
+    Evidence,
+    FailCount,
+    FailedOperation,
+    InputFile,
+    NodeState,
+    ResourceState,
+    Source,
+    base_name,
+)
+from ha_report.incident.node_answers import ClusterAnswers
+from ha_report.incident.node_differences import Difference
+from reports.event_table import EventRow, EventTable
+from reports.node_cards import NodeCard
+from reports.summary_data import FailureGroup, Summary
 
 
 class MergedEvent(NamedTuple):
@@ -66,64 +56,6 @@ class Excerpt(NamedTuple):
     copies: tuple[tuple[int, ...], ...]  # the numbers of the rows that are copies of one event, the most precise first
 
 
-@dataclass(frozen=True)
-class FailureGroup:
-    """Failed executions of one operation with one result on one node."""
-
-    first: FailedOperation
-    count: int
-    last_time: datetime | None
-    exit_reasons: tuple[str, ...]  # distinct, in order of time
-    sources: tuple[Source, ...]
-
-
-class Verdict(NamedTuple):
-    """The headline of the report: what failed, where and why."""
-
-    sentence: str
-    severity: str  # "error", "warning", "notice"
-    confidence: str | None  # None: no rule found a cause
-    cause: str | None  # a few more sentences
-    finding: Finding | None  # the source of the sentence, if it is from a rule
-    evidence: tuple[Evidence, ...] = ()
-    is_healthy: bool = False  # a status output shows that all is well, and there is nothing to do
-    reminder: Finding | None = None  # of a healthy cluster: what an administrator may want to end, such as a standby
-
-
-class AnswerPart(NamedTuple):
-    """A part of the answer above the headline: "Down: web, since 21:16:49"."""
-
-    kind: str  # "bad", "doubtful", "good", "plain"; "source" for the time and the source of the answer
-    label: str | None
-    text: str | None
-
-    @property
-    def whole(self) -> str:
-        """The part as plain text."""
-        if self.label and self.text:
-            return Phrase("{label}: {text}", label=self.label, text=self.text)
-        return self.label or self.text or ""
-
-
-class ChapterTab(NamedTuple):
-    """One of several incidents: "03:12 node07 lost"."""
-
-    name: str
-    time: datetime | None  # of its failure
-    begin: datetime | None  # what the timeline shows of it
-    end: datetime | None
-    verdict: Verdict
-    others: tuple[Finding, ...]  # the other errors of the same time
-
-
-class Proof(NamedTuple):
-    """The lines of a proof, in the order in which they are shown."""
-
-    first: tuple[Evidence, ...]  # at most FIRST_LINES, the deciding line first
-    rest: tuple[Evidence, ...]
-    marked: tuple[str, ...]  # the deciding words
-
-
 class ContextLine(NamedTuple):
     """A line that is quoted as proof, or is near such a line."""
 
@@ -138,39 +70,6 @@ class LineContext(NamedTuple):
     time: datetime | None  # of the quoted line; None: its file is no log
     node: str | None
     lines: tuple[ContextLine, ...]  # in order of time
-
-
-class NodeCard(NamedTuple):
-    """A node with what runs on it and what failed on it."""
-
-    node: NodeState
-    resources: tuple[ResourceState, ...]
-    failures: tuple[FailureGroup, ...]
-    fail_counts: tuple[FailCount, ...]
-    from_snapshot: bool  # False: only logs or failures name the node, so its state is unknown
-    no_longer_listed: tuple[FailureGroup, ...] = ()  # those of `failures` that the last output of crm_mon does not list
-
-    @property
-    def listed_failures(self) -> tuple[FailureGroup, ...]:
-        """The failures that the cluster still lists, as far as known."""
-        return tuple(group for group in self.failures if group not in self.no_longer_listed)
-
-
-class InputRow(NamedTuple):
-    """One input file, and what was read from it."""
-
-    path: str
-    node: str | None
-    format: str | None
-    bytes: int
-    lines: int
-    first_time: datetime | None
-    last_time: datetime | None
-    events: int
-    undecoded: int
-    examples: tuple[Evidence, ...]  # some of the lines that were not understood
-    skipped: str | None
-    gaps: tuple[tuple[datetime, datetime], ...] = ()  # long times without a line
 
 
 class Setting(NamedTuple):
@@ -191,19 +90,6 @@ class Placement(NamedTuple):
     role: str | None
     begin: datetime | None
     end: datetime | None
-
-
-class Downtime(NamedTuple):
-    """When a resource ran nowhere."""
-
-    resource: str
-    begin: datetime
-    end: datetime | None  # None: it did not run again
-
-    @property
-    def seconds(self) -> float | None:
-        """How long it was down."""
-        return (self.end - self.begin).total_seconds() if self.end else None
 
 
 class Mark(NamedTuple):
@@ -229,6 +115,7 @@ class Bar(NamedTuple):
     evidence: Evidence | None = None
     track: int = 0  # position from the top among bars that overlap
     tracks: int = 1  # number of bars that overlap
+    since: datetime | None = None  # when its state began, if the bar shows only a later part of that
 
 
 class Lane(NamedTuple):
@@ -238,7 +125,7 @@ class Lane(NamedTuple):
     kind: str  # "node", "resource", "group", "clone", "partitions", "transitions", "changes", ...
     bars: tuple[Bar, ...] = ()
     marks: tuple[Mark, ...] = ()
-    members: tuple[Lane, ...] = ()  # lanes that are folded into this one
+    members: tuple["Lane", ...] = ()  # lanes that are folded into this one
     note: str | None = None  # the agent of a resource
 
 
@@ -283,63 +170,33 @@ class Postmortem(NamedTuple):
     sections: tuple[tuple[str, tuple[Block, ...]], ...]  # each with its heading
 
 
-@dataclass(frozen=True, kw_only=True)
-class Summary:
-    """What the short outputs show of an incident."""
-
-    version: str  # of the program that made it
-    zone: timezone = timezone.utc  # of the cluster's logs
-    window: tuple[datetime | None, datetime | None]
-    answer: tuple[AnswerPart, ...]
-    state: ServiceState
-    verdict: Verdict
-    cluster: ClusterFacts
-    cards: tuple[NodeCard, ...]
-    failure_groups: tuple[FailureGroup, ...]
-    findings: tuple[Finding, ...]
-    events: EventTable
-    proofs: Mapping[tuple[Evidence, ...], Proof] = field(default_factory=dict)  # by the lines of a finding or verdict
-    chapters: tuple[ChapterTab, ...] = ()  # the incidents, if there are several; the first has the verdict
-
-    def proof(self, evidence: tuple[Evidence, ...]) -> Proof:
-        """Return the lines of a finding or a verdict in the order in which they are shown."""
-        return self.proofs.get(evidence) or Proof(evidence[:FIRST_LINES], evidence[FIRST_LINES:], ())
-
-    @property
-    def other_findings(self) -> tuple[Finding, ...]:
-        """The findings without the one that is the verdict."""
-        return tuple(finding for finding in self.findings if finding is not self.verdict.finding)
-
-    @cached_property
-    def node_names(self) -> frozenset[str]:
-        """The names of all nodes that a snapshot, a failure or a log names."""
-        return frozenset(card.node.name for card in self.cards)
-
-
-@dataclass(frozen=True, kw_only=True)
+@dataclass(kw_only=True, eq=False, repr=False)
 class Report(Summary):
-    """Everything that the outputs show of an incident."""
+    """Everything that the outputs show of an incident; the fields with a default are only in its files."""
 
     sources: tuple[str, ...]  # as given on the command line
     nodes: tuple[NodeState, ...]
     resources: tuple[ResourceState, ...]
     fail_counts: tuple[FailCount, ...]
     failed_operations: tuple[FailedOperation, ...]
-    excerpt: Excerpt
+    failure_groups: tuple[FailureGroup, ...]
+    cards: tuple[NodeCard, ...]
     story: tuple[StoryStep, ...]
-    inputs: tuple[InputRow, ...]
+    inputs: tuple[InputFile, ...]
     notes: tuple[str, ...]
+    timeline: Timeline | None  # None: no event has a time
+    contexts: Mapping[Evidence, LineContext]  # by the quoted line
+    excerpt: Excerpt  # for a terminal it is empty, unless there is no story
+    events: EventTable = EventTable()  # noqa: RUF009 - a tuple
+    quoted_rows: tuple[EventRow, ...] = ()  # quoted lines and changes; their numbers follow those of the events
     placement: tuple[Placement, ...] = ()
-    downtime: tuple[Downtime, ...] = ()
-    timeline: Timeline | None = None  # None: no event has a time
+    downtime: tuple[Gap, ...] = ()
     settings: tuple[Setting, ...] = ()
     changes: tuple[Change, ...] = ()
-    contexts: Mapping[Evidence, LineContext] = field(default_factory=dict)  # by the quoted line
     answers: ClusterAnswers | None = None  # None: no CIB shows the state of the nodes
     left_over: tuple[NodeState, ...] = ()  # listed by the status, but no nodes of the cluster
     older: tuple[Finding, ...] = ()  # failures from before the logs
     differences: tuple[Difference, ...] = ()  # between the nodes, the relevant first
-    quoted_rows: tuple[EventRow, ...] = ()  # quoted lines and changes; their numbers follow those of the events
     postmortem: Postmortem | None = None
 
     @property

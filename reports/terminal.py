@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 
+from ha_report.incident.model import InputFile
 from ha_report.translation import Phrase
 from reports.excerpts import shortened_story
 from reports.formatting import (
@@ -16,9 +17,9 @@ from reports.formatting import (
     window_text,
 )
 from reports.language import language_of
-from reports.local_times import in_local_time
-from reports.node_cards import fail_count_texts, resource_with_role
-from reports.report_data import FailureGroup, InputRow, MergedEvent, NodeCard, Report, StoryStep
+from reports.node_cards import NodeCard, fail_count_texts, resource_with_role
+from reports.report_data import MergedEvent, Report, StoryStep
+from reports.summary_data import FailureGroup
 from reports.terminal_finding import answer, explanation, verdict
 from reports.terminal_style import WIDTH, Terminal, padded
 from reports.timeline import terminal_plot
@@ -47,7 +48,7 @@ def lines(
 
     `everything` adds the files that were read, and the known bugs of which they show no sign.
     """
-    report, terminal = in_local_time(report), Terminal(colour, language_of(language), width)
+    report, terminal = report.in_local_time, Terminal(colour, language_of(language), width)
     return [
         *answer(report, terminal),
         "",
@@ -222,15 +223,15 @@ def inputs(report: Report, terminal: Terminal) -> Iterator[str]:
         yield from terminal.wrapped(say.text(note), "  ! ", "    ")
 
 
-def input_text(entry: InputRow, terminal: Terminal) -> str:
+def input_text(entry: InputFile, terminal: Terminal) -> str:
     """Return what was read from a file: "node01/ha-log: syslog, 78 kB, 12 events"."""
     say = terminal.say
     if entry.skipped:
         return say("{path}: skipped, {why}", path=entry.path, why=entry.skipped)
     events = say.counted("{count} event", "{count} events", entry.events)
     facts = [entry.format or say("format not known"), size_text(entry.bytes), events]
-    if entry.undecoded:
-        facts.append(say("{count} not understood", count=f"{entry.undecoded:,}"))
+    if entry.undecoded_count:
+        facts.append(say("{count} not understood", count=f"{entry.undecoded_count:,}"))
     return f"{entry.path}: {', '.join(facts)}"
 
 

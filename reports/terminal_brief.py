@@ -9,9 +9,8 @@ from ha_report.files.safe_regex import when_used
 from ha_report.incident.finding import Aspect
 from ha_report.translation import Phrase
 from reports.finding_parts import LabelledParts, labelled_parts, short_title
-from reports.local_times import in_local_time
 from reports.remedy_steps import RemedyStep, first_steps, plan_of
-from reports.report_data import Summary, Verdict
+from reports.summary_data import Summary, Verdict
 from reports.terminal_finding import answer, confidence_of, quotation, quoted_line, steps
 from reports.terminal_style import Terminal, columns
 
@@ -28,13 +27,13 @@ _COLOUR = when_used(r"\x1b\[[\d;]*m")
 
 def state_and_headline(report: Summary, terminal: Terminal) -> list[str]:
     """Return what is down, and the headline."""
-    report = in_local_time(report)
+    report = report.in_local_time
     return [*_state(report, terminal), *_title(report.verdict, terminal)]
 
 
 def lines(report: Summary, terminal: Terminal) -> list[str]:
     """Return lines that take at most ROWS rows of the terminal."""
-    report = in_local_time(report)
+    report = report.in_local_time
     headline = report.verdict
     head = [*_state(report, terminal), "", *_title(headline, terminal)]
     finding = headline.finding or headline.reminder

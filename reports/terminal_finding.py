@@ -8,7 +8,7 @@ from ha_report.translation import Phrase
 from reports.control_characters import one_line
 from reports.finding_parts import LabelledParts, labelled_parts
 from reports.remedy_steps import RemedyStep, StepCommand, plan_of, sections
-from reports.report_data import Report, Summary, Verdict
+from reports.summary_data import Summary, Verdict
 from reports.terminal_style import Terminal, columns, padded
 
 ANSWER_STYLES = {"bad": "error", "doubtful": "warning", "good": "notice"}
@@ -33,7 +33,7 @@ def confidence_of(headline: Verdict, terminal: Terminal) -> str:
     return terminal.say("cause not known") if headline.finding else ""
 
 
-def verdict(report: Report, terminal: Terminal) -> Iterator[str]:
+def verdict(report: Summary, terminal: Terminal) -> Iterator[str]:
     """Yield the headline, its explanation, what to do, and the proof."""
     say, headline = terminal.say, report.verdict
     yield from terminal.wrapped(headline.sentence, style=headline.severity)

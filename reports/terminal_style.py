@@ -6,8 +6,6 @@ A Japanese character takes two columns, and a line may end after it.  Punctuatio
 character before it (JIS X 4051, a part of kinsoku shori).
 """
 
-from __future__ import annotations
-
 import re
 import textwrap
 from collections.abc import Iterable, Iterator, Sequence

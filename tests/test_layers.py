@@ -23,7 +23,7 @@ LAYERS = (
     ("ha_report.diagnosis", "parsers", "collectors", "reports"),
     ("ha_report.sources", "ha_report.audit"),
     ("ha_report.reading", "ha_report.masking", "ha_report.knowledge_check"),
-    ("ha_report.notebook",),
+    ("ha_report.notebook", "ha_report.reporting"),
     ("ha_report.fleet",),
     ("ha_report.commands",),
     ("ha_report.__main__",),

@@ -13,12 +13,9 @@ from selenium import webdriver
 # Python looks for modules in the folder of a script, not in the checkout.
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from ha_report import __version__, demo
-from ha_report.diagnosis.checks.run import faults_in
-from ha_report.diagnosis.engine import findings_of
-from ha_report.diagnosis.node_answers import answers_of
-from ha_report.masking.mask import Mask
+from ha_report import demo
 from ha_report.reading import read_incident
+from ha_report.reporting import report_on
 from reports.write_report import write_report
 from tests.browser.driver import started
 
@@ -49,18 +46,7 @@ def page_in(language: str, folder: Path) -> str:
     """Return the address of the page of the sample incident in a language."""
     with read_incident((str(demo.path("nic")),), None, lambda *_: None) as (incident, _):
         incident.sources = ["ha-report-demo"]
-        page = write_report(
-            incident,
-            findings_of,
-            folder / language,
-            version=__version__,
-            mask=Mask(incident),
-            force=False,
-            language=language,
-            explain=answers_of,
-            checker=faults_in,
-        )
-        return page.as_uri()
+        return write_report(report_on(incident), folder / language, language=language).as_uri()
 
 
 def take(browser: webdriver.Chrome, address: str, shot: Shot) -> None:

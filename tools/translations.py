@@ -26,7 +26,7 @@ from ha_report.incident.changes import change
 from ha_report.incident.story import step as story_step
 from ha_report.knowledge.base import built_in_symptoms, known_issues
 from ha_report.knowledge.checks import check_texts
-from reports import formatting, markdown_details, mermaid_gantt, no_failure, terminal
+from reports import markdown_details, mermaid_gantt, no_failure, terminal, unexplained_failures
 from reports.language import DOMAIN, LANGUAGES, LOCALE
 from reports.timeline import terminal_plot
 
@@ -45,7 +45,8 @@ def texts_in_tables() -> Iterator[tuple[str, str | tuple[str, str]]]:
     yield from (("ha_report/incident/story/step.py", text) for text in story_step.SENTENCES.values())
     changes = (*change.SENTENCES.values(), *change.SENTENCES_WITH_USER.values(), change.OTHERWISE)
     yield from (("ha_report/incident/changes/change.py", text) for text in changes)
-    yield from (("reports/formatting.py", text) for text in (*formatting.FAILED.values(), formatting.FAILED_OTHERWISE))
+    failed = (*unexplained_failures.FAILED.values(), unexplained_failures.FAILED_OTHERWISE)
+    yield from (("reports/unexplained_failures.py", text) for text in failed)
     counted = (*no_failure.COUNTED.values(), no_failure.NO_FAILURE, no_failure.NO_CLUSTER)
     yield from (("reports/no_failure.py", pair) for pair in counted)
     yield from (("reports/timeline/terminal_plot.py", text) for text in terminal_plot.MEANING.values())

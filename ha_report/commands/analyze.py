@@ -10,27 +10,24 @@ from typing import TYPE_CHECKING
 import click
 
 from collectors.archives.limits import Limits
-from ha_report import __version__
 from ha_report.commands import options
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.problems import exit_with_problems
 from ha_report.commands.progress import progress_bar
-from ha_report.diagnosis.checks.run import faults_in
-from ha_report.diagnosis.engine import findings_of
-from ha_report.diagnosis.node_answers import answers_of
 from ha_report.errors import DestinationInTheWay
 from ha_report.files.destination import refuse_links, write_whole
 from ha_report.incident.asked_window import AskedWindow
 from ha_report.incident.incident import ALL_TIMES, Window
 from ha_report.masking.mask import Mask
 from ha_report.reading import name_of, read_incident
+from ha_report.reporting import report_on
 from reports import write_report as reports
+from reports.formatting import count_text
 from reports.report_folder import check_destination
 from reports.terminal_brief import state_and_headline
 
 if TYPE_CHECKING:
     from collectors.redaction.pseudonyms import Pseudonyms
-    from reports.report_data import Report
 
 ARCHIVE_ENDINGS = (".gz", ".bz2", ".xz", ".zst", ".tgz", ".tbz", ".txz", ".tar", ".zip")
 
@@ -100,34 +97,19 @@ def write_report(
     """Read `sources`, write the report into `dest`, and print the state, the headline, and where it is."""
     check_destination(dest, force=force)
     pseudonyms = _pseudonyms_for(dest, force=force) if anonymize else None
-    summary: list[str] = []
     with (
         progress_bar(quiet=quiet, prints_steps=True) as progress,
         read_incident(
             sources, zone, progress.opening, window, limits, jobs, cluster=cluster, on_read=progress.reading
         ) as (incident, problems),
     ):
-
-        def before_writing(report: Report) -> None:
-            progress.writing()
-            summary.extend(() if quiet else state_and_headline(report, options.terminal(language)))
-
-        page = reports.write_report(
-            incident,
-            findings_of,
-            dest,
-            version=__version__,
-            force=force,
-            mask=Mask(incident, secrets=redact, pseudonyms=pseudonyms),
-            language=language,
-            explain=answers_of,
-            checker=faults_in,
-            before_writing=before_writing,
-        )
+        contents = report_on(incident, Mask(incident, secrets=redact, pseudonyms=pseudonyms))
+        progress.writing()
+        page = reports.write_report(contents, dest, force=force, language=language)
     if not quiet:
-        click.echo("\n".join(summary))
+        click.echo("\n".join(state_and_headline(contents.report, options.terminal(language))))
         failures, nodes = len(incident.failed_operations), len(incident.nodes)
-        click.echo(f"Wrote {page}: {_count(failures, 'failed operation')}, {_count(nodes, 'node')}.")
+        click.echo(f"Wrote {page}: {count_text(failures, 'failed operation')}, {count_text(nodes, 'node')}.")
     if pseudonyms:
         problems += _write_map(pseudonyms, _map_of(dest), quiet=quiet)
     exit_with_problems(problems)
@@ -161,10 +143,6 @@ def _write_map(pseudonyms: Pseudonyms, path: Path, *, quiet: bool) -> list[str]:
     if not quiet:
         click.echo(f"Wrote {path}: the list of pseudonyms. Do not share it.")
     return []
-
-
-def _count(number: int, noun: str) -> str:
-    return f"{number} {noun}" + ("" if number == 1 else "s")
 
 
 def default_name(source: str) -> str:

@@ -7,21 +7,17 @@ import click
 
 from collectors.archives import destination
 from collectors.archives.pack import Packing
-from ha_report import __version__
 from ha_report.commands.collect_options import Options
 from ha_report.commands.interrupts import on_interrupt, raise_interrupt
 from ha_report.commands.options import terminal
-from ha_report.diagnosis.engine import findings_of
-from ha_report.diagnosis.node_answers import answers_of
 from ha_report.errors import PARTIAL, NothingToRead, UserError
 from ha_report.files.bundle import Manifest
 from ha_report.files.destination import NoScratch
-from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
-from reports.build_report import build_report
+from ha_report.reporting import report_on
 from reports.report_data import Report
 from reports.terminal_brief import state_and_headline
-from reports.write_report import contents_of, write_files
+from reports.write_report import write_files
 
 
 class _NotWhole(UserError):
@@ -77,8 +73,7 @@ def _report(options: Options, folder: Path, dest: Path, manifest: Manifest) -> N
     try:
         with read_incident([str(folder)], options.zone, lambda _: None) as (incident, _):
             incident.sources = [str(dest)]
-            report = build_report(incident, findings_of(incident), version=__version__, answers=answers_of(incident))
-            contents = Mask(incident)(contents_of(incident, report))
+            contents = report_on(incident)
             if not options.quiet:
                 _print_verdict(contents.report, manifest, options.language)
             write_files(contents, folder, options.language)

@@ -78,7 +78,6 @@ def _compared(before: str, after: str, zone: tzinfo | None, *, redact: bool) -> 
 
 
 def _told(difference: Difference, form: str) -> str:
-
     if form == "markdown":
         return outputs.markdown(difference)
     if form == "json":

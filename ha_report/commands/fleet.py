@@ -9,7 +9,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, nullcontext
-from datetime import datetime, timezone
+from datetime import datetime
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -24,7 +24,7 @@ from ha_report.fleet.bundle_sources import find_bundles
 from ha_report.fleet.optional_packages import require
 from ha_report.knowledge.base import site
 from ha_report.masking.mask import Mask
-from ha_report.times import local_zone, parse_time
+from ha_report.times import instant
 
 if TYPE_CHECKING:
     from ha_report.fleet.query import Answer, Filters
@@ -140,15 +140,9 @@ def _with_lines(results: Iterable[AnalysedBundle], total: int) -> Iterator[Analy
         yield bundle
 
 
-def _moment(_context: click.Context, _parameter: click.Parameter, text: str | None) -> datetime | None:
+def _moment(_context: click.Context, parameter: click.Parameter, text: str | None) -> datetime | None:
     """Return the moment that `text` means; without a zone, that of the reader."""
-    if text is None:
-        return None
-
-    try:
-        return parse_time(text, datetime.now(local_zone()), local_zone()).astimezone(timezone.utc)
-    except ValueError as problem:
-        raise click.BadParameter(f"{problem}.") from problem
+    return None if text is None else instant(options.moment_of(parameter.opts[-1], text, None))
 
 
 _from = click.option(
@@ -239,7 +233,6 @@ def _bundle_parameters(connection: Any, bundle: str) -> dict[str, Any]:
 
 
 def _features_of(bundle: str) -> tuple[str, Sequence[str]]:
-
     made = analyse(Task(bundle, bundle, None))
     if made.error:
         raise UserError(made.error)

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from datetime import datetime, tzinfo
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import click
 
@@ -12,7 +12,9 @@ from ha_report.errors import ReversedWindow
 from ha_report.incident.asked_window import AskedWindow
 from ha_report.times import local_zone, microseconds, named_zone, parse_time
 from reports.language import LANGUAGES, language_of
-from reports.terminal_style import Terminal
+
+if TYPE_CHECKING:
+    from reports.terminal_style import Terminal
 
 FROM_FILES = "from the files, otherwise local"
 
@@ -128,8 +130,10 @@ def refuse_check(form: str, *, check: bool) -> None:
         raise click.UsageError("--format nagios has its own exit status: leave out --check.")
 
 
-def terminal(language: str) -> Terminal:
+def terminal(language: str) -> "Terminal":
     """Return how to write for standard output."""
+    from reports.terminal_style import Terminal  # noqa: PLC0415 - a plugin wraps no text
+
     return Terminal(screen.wants_colour(), language_of(language), screen.width())
 
 

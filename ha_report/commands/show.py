@@ -23,7 +23,7 @@ from ha_report.sources import STDIN
 from reports import monitoring
 from reports.build_summary import build_summary
 from reports.control_characters import visible
-from reports.report_data import Summary
+from reports.summary_data import Summary
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
@@ -84,7 +84,9 @@ def show(
         if trace:
             text = _trace(incident, diagnosis, mask)
         elif brief or form != "text":
-            summary = mask(build_summary(incident, diagnosis.findings, version=__version__))
+            summary = mask(
+                build_summary(incident, diagnosis.findings, version=__version__, quotes=brief or form == "json")
+            )
             text = _short(summary, form, language)
         else:
             text = _whole(incident, diagnosis, mask, language, everything=everything)
@@ -110,9 +112,9 @@ def _short(summary: Summary, form: str, language: str) -> str:
 
 def _whole(incident: Incident, diagnosis: Diagnosis, mask: Mask, language: str, *, everything: bool) -> str:
     from reports import terminal  # noqa: PLC0415
-    from reports.build_report import build_report  # noqa: PLC0415
+    from reports.build_report import build_for_terminal  # noqa: PLC0415
 
-    report = mask(build_report(incident, diagnosis.findings, version=__version__, for_terminal=True))
+    report = mask(build_for_terminal(incident, diagnosis.findings, version=__version__))
     look = {"encoding": sys.stdout.encoding or "ascii", "language": language}
     lines = terminal.lines(report, colour=screen.wants_colour(), width=screen.width(), everything=everything, **look)
     return "\n".join(lines)

@@ -11,8 +11,9 @@ from ha_report.masking.mask import Mask
 from ha_report.placement.moments import Evaluated
 from ha_report.placement.moves import Move
 from ha_report.placement.reasons.reason import Answer, Reason
-from ha_report.times import instant
+from ha_report.times import utc
 from reports.control_characters import encodable
+from reports.json_report import iso
 
 
 def answers_as_data(incident: Incident, mask: Mask, state: Evaluated, answers: Sequence[Answer]) -> dict[str, Any]:
@@ -21,7 +22,7 @@ def answers_as_data(incident: Incident, mask: Mask, state: Evaluated, answers: S
     return {
         "resource": answers[0].resource,
         "file": file,
-        "time": _time(state.time_us),
+        "time": iso(utc(state.time_us)),
         "nodes": [
             {
                 "node": answer.node,
@@ -41,7 +42,7 @@ def moves_as_data(incident: Incident, mask: Mask, name: str, moves: Sequence[Mov
         "resource": name,
         "moves": [
             {
-                "time": _time(move.time_us),
+                "time": iso(utc(move.time_us)),
                 "from": move.before,
                 "to": move.after,
                 "file": move.source.file,
@@ -68,10 +69,6 @@ def _reason(incident: Incident, mask: Mask, file: str, reason: Reason) -> dict[s
             for step in mask(remedies(incident, reason))
         ],
     }
-
-
-def _time(time_us: int | None) -> str | None:
-    return instant(time_us).isoformat() if time_us is not None else None
 
 
 def as_json(content: dict[str, Any]) -> str:

@@ -3,7 +3,6 @@
 It needs only a plain install, so a worker of a Dask cluster needs ha-report and Dask and nothing else.
 """
 
-import re
 import traceback
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -15,6 +14,7 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.fleet import incident_rows
 from ha_report.fleet.bundle_sources import Contents, contents_of, local_copy
+from ha_report.fleet.remote_bundles import without_login
 from ha_report.fleet.tables import BundleRow
 from ha_report.incident.incident import with_original_lines
 from ha_report.incident.lines.line_map import in_original_lines
@@ -68,7 +68,7 @@ def analyse(task: Task) -> AnalysedBundle:
             return _rows(task, path, contents)
     except Exception as problem:  # noqa: BLE001 - a failure in one bundle must not end the run of a thousand others
         words = _message(problem).replace(task.url, task.name)
-        return failed_bundle(task, re.sub(r"//[^/@\s]*@", "//", words), contents)
+        return failed_bundle(task, without_login(words), contents)
 
 
 def failed_bundle(task: Task, error: str, contents: Contents | None = None) -> AnalysedBundle:
@@ -96,9 +96,9 @@ def _rows(task: Task, path: Path, contents: Contents) -> AnalysedBundle:
     with read_incident([str(path)], zone, lambda _line: None, jobs=1) as (incident, problems):
         findings, mask = findings_of(incident), Mask(incident)
         losses = mask(rehearsal_of(incident, with_resources=False))
-        # Before signatures are made of them; the events can name a secret that a failure repeats.
-        findings, incident.failed_operations, incident.inputs, _ = mask(
-            (findings, incident.failed_operations, incident.inputs, incident.event_rows)
+        # Before signatures are made of them.
+        findings, incident.failed_operations, incident.inputs = mask(
+            (findings, incident.failed_operations, incident.inputs)
         )
         analysed = _without_rows(task, contents)
         analysed.cluster = incident_rows.cluster_label(incident)

@@ -4,8 +4,6 @@ URLs are opened by fsspec, whose configuration holds the credentials
 (https://filesystem-spec.readthedocs.io): s3://, sftp://, https://, ... with their packages installed.
 """
 
-from __future__ import annotations
-
 import hashlib
 import os
 import re
@@ -21,18 +19,9 @@ from ha_report.errors import NothingToRead, UserError
 from ha_report.files.bundle import sha256_of
 from ha_report.files.destination import temporary_folder
 from ha_report.fleet import remote_bundles
+from ha_report.fleet.remote_bundles import ARCHIVE, BUNDLE_FILES, NODE_FILES
 
 SECRET = re.compile(r"sig|token|key|secret|passw|credential|auth", re.IGNORECASE)
-ARCHIVE = re.compile(r"\.(?:tar(?:\.(?:gz|bz2|xz|zst))?|tgz|tbz2?|txz|tzst)$", re.IGNORECASE)
-# Names that only the top folder of a bundle has.
-BUNDLE_FILES = re.compile(
-    r"manifest\.json|description\.txt|analysis\.txt|report\.summary|basic-environment\.txt|sos_commands"
-)
-# Names in the folder of a node; the folder that contains such folders is a bundle.
-NODE_FILES = re.compile(
-    r"(?:ha-log|ha-debug|pacemaker\.log|corosync\.log|messages|syslog|journal|cluster-log|cib\.(?:xml|txt)|crm_mon"
-    r"|crm_configure|pcs[_-]|sysinfo|corosync\.conf|ha\.cf)"
-)
 
 
 class FoundBundle(NamedTuple):
@@ -66,7 +55,7 @@ def find_bundles(given: str) -> Iterator[FoundBundle]:
 
 
 def _found_remotely(url: str) -> Iterator[FoundBundle]:
-    bundles = remote_bundles.bundles(url, ARCHIVE, BUNDLE_FILES, NODE_FILES)
+    bundles = remote_bundles.bundles(url)
     if not bundles:
         raise NothingToRead(
             f"{without_password(url)}: no bundle there.\nGive a bundle, a folder of bundles, or a pattern."

@@ -5,11 +5,11 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
-from urllib.parse import quote
 
 from ha_report import __version__
 from ha_report.files.safe_regex import when_used
 from ha_report.fleet.bundle_sources import Contents
+from ha_report.fleet.index_layout import folder_name
 from ha_report.fleet.tables import (
     BundleRow,
     EventRow,
@@ -20,13 +20,14 @@ from ha_report.fleet.tables import (
     VersionRow,
 )
 from ha_report.incident.audit_result import Rehearsal
-from ha_report.incident.configuration import StackFacts, VersionFacts
+from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import agent_of, agent_type, known_nodes
 from ha_report.incident.finding import Finding
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import COMPLETE, FailedOperation, base_name
 from ha_report.times import utc
+from reports.configuration_table import versions_of
 
 # Default names of tools, which many clusters have.
 NO_NAMES = frozenset({"hacluster", "cluster", "debian", "mycluster", "my_cluster"})
@@ -50,7 +51,7 @@ def rows_of(incident: Incident, findings: Sequence[Finding], cluster: str, bundl
         "findings": [_finding(incident, finding, rank, cluster, bundle) for rank, finding in enumerate(findings, 1)],
         "events": list(_events(incident, bundle)),
         "inputs": list(_inputs(incident, bundle)),
-        "versions": list(_versions(incident, bundle)),
+        "versions": [VersionRow(bundle, *version) for version in versions_of(incident)],
     }
 
 
@@ -87,12 +88,10 @@ def cluster_label(incident: Incident) -> str:
 def _short(label: str) -> str:
     """Return a label that can be a folder name; a long one is cut and gets a hash, to stay unique."""
     label = label.encode("utf-8", "replace").decode()
-    if len(quote(label, safe="").replace("_", "%5F")) <= LONGEST_LABEL:
-        return label
     beginning = label
-    while len(quote(beginning, safe="").replace("_", "%5F")) > LONGEST_LABEL:
+    while len(folder_name(beginning)) > LONGEST_LABEL:
         beginning = beginning[:-1]
-    return f"{beginning}~{_identity(label)}"
+    return label if beginning == label else f"{beginning}~{_identity(label)}"
 
 
 def month_of(incident: Incident) -> str:
@@ -193,20 +192,6 @@ def _inputs(incident: Incident, bundle: str) -> Iterator[InputRow]:
         begin, end = utc(entry.first_time_us), utc(entry.last_time_us)
         yield InputRow(bundle, entry.path, entry.node, entry.format, entry.bytes, entry.lines, entry.events, entry.undecoded_count,
                        entry.skipped, begin, end)  # fmt: skip
-
-
-def _versions(incident: Incident, bundle: str) -> Iterator[VersionRow]:
-    listed: dict[tuple[str, str, str | None], None] = {}
-    for entry in incident.facts:
-        if isinstance(entry.facts, VersionFacts):
-            facts = entry.facts
-            packages = dict(facts.packages) | {"distribution": facts.distribution, "kernel": facts.kernel}
-            listed |= dict.fromkeys((name, found.version, entry.node) for name, found in packages.items() if found)
-    yield from (VersionRow(bundle, *version, "package") for version in listed)
-    known = {name for name, _, _ in listed}
-    for name, version in incident.cluster.versions.items():
-        if name.replace("_", "-") not in known:
-            yield VersionRow(bundle, name.replace("_", "-"), version, None, "program")
 
 
 def _identity(*parts: object) -> str:

@@ -30,9 +30,12 @@ class Place(NamedTuple):
 
     def file(self, folder: Path, table: str) -> Path:
         """Return the file with the rows of a table."""
-        # Hive's name for null begins with an underscore, so no cluster name may.
-        cluster = quote(self.cluster, safe="").replace("_", "%5F")
-        return folder / table / f"cluster={cluster}" / f"month={self.month}" / ROWS
+        return folder / table / f"cluster={folder_name(self.cluster)}" / f"month={self.month}" / ROWS
+
+
+def folder_name(cluster: str) -> str:
+    """Return a cluster's name for a path; Hive's name for null begins with an underscore, so none may."""
+    return quote(cluster, safe="").replace("_", "%5F")
 
 
 def require(folder: Path) -> None:

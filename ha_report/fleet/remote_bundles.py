@@ -6,13 +6,22 @@ Names in a listing are not trusted: a copy never leaves its folder.
 import hashlib
 import re
 from collections import defaultdict
-from collections.abc import Iterable
 from pathlib import Path, PurePosixPath
 from typing import Any, NamedTuple
 
 from ha_report.errors import UserError
 from ha_report.fleet.optional_packages import extra
 
+ARCHIVE = re.compile(r"\.(?:tar(?:\.(?:gz|bz2|xz|zst))?|tgz|tbz2?|txz|tzst)$", re.IGNORECASE)
+# Names that only the top folder of a bundle has.
+BUNDLE_FILES = re.compile(
+    r"manifest\.json|description\.txt|analysis\.txt|report\.summary|basic-environment\.txt|sos_commands"
+)
+# Names in the folder of a node; the folder that contains such folders is a bundle.
+NODE_FILES = re.compile(
+    r"(?:ha-log|ha-debug|pacemaker\.log|corosync\.log|messages|syslog|journal|cluster-log|cib\.(?:xml|txt)|crm_mon"
+    r"|crm_configure|pcs[_-]|sysinfo|corosync\.conf|ha\.cf)"
+)
 # Keys that file systems use for what changes with a file.
 CHANGED = ("ETag", "etag", "mtime", "LastModified", "last_modified", "updated", "md5Hash", "created")
 
@@ -30,10 +39,8 @@ class _RemoteFile(NamedTuple):
     info: dict[str, Any]
 
 
-def bundles(
-    url: str, archive: re.Pattern[str], whole: re.Pattern[str], of_a_node: re.Pattern[str]
-) -> list[RemoteBundle]:
-    """Return the bundles at a URL, which may be a pattern; the three expressions match names that only bundles have."""
+def bundles(url: str) -> list[RemoteBundle]:
+    """Return the bundles at a URL, which may be a pattern."""
     system, path = _system(url)
     try:
         paths = sorted(system.glob(path)) if re.search(r"[*\[]", path) else [path]
@@ -43,30 +50,23 @@ def bundles(
                 found.append(_remote_bundle(system, url, top, [_RemoteFile(top, system.info(top))]))
                 continue
             listed = [_RemoteFile(name, info) for name, info in sorted(system.find(top, detail=True).items())]
-            for root, files in _by_bundle(top, listed, archive, whole, of_a_node).items():
+            for root, files in _by_bundle(top, listed).items():
                 found.append(_remote_bundle(system, url, root, files))
     except Exception as problem:  # each file system raises errors of its library: botocore, paramiko, aiohttp, ...
         raise _cannot_be_read(url, problem) from problem
     return found
 
 
-def _by_bundle(
-    top: str,
-    listed: Iterable[_RemoteFile],
-    archive: re.Pattern[str],
-    whole: re.Pattern[str],
-    of_a_node: re.Pattern[str],
-) -> dict[str, list[_RemoteFile]]:
+def _by_bundle(top: str, files: list[_RemoteFile]) -> dict[str, list[_RemoteFile]]:
     """Return the files of each bundle, which is an archive or the outermost folder that looks like a bundle."""
-    files = list(listed)
     roots: set[PurePosixPath] = set()
     for file in files:
         parents = _below(top, file.path).parts
         for depth, part in enumerate(parents):
-            if whole.match(part):
+            if BUNDLE_FILES.match(part):
                 roots.add(PurePosixPath(*parents[:depth]))
                 break
-            if of_a_node.match(part):
+            if NODE_FILES.match(part):
                 roots.add(PurePosixPath(*parents[: max(depth - 1, 0)]))
                 break
     grouped: dict[str, list[_RemoteFile]] = defaultdict(list)
@@ -76,7 +76,7 @@ def _by_bundle(
         if above:
             # As text, since a path object would join the two slashes of https://.
             grouped["/".join((top.rstrip("/"), *above[0].parts)) or "/"].append(file)
-        elif archive.search(file.path):
+        elif ARCHIVE.search(file.path):
             grouped[file.path].append(file)
     return dict(grouped)
 
@@ -135,7 +135,7 @@ def _system(url: str) -> tuple[Any, str]:
         system, path = fsspec.url_to_fs(url)
     except (ImportError, ValueError) as problem:
         raise UserError(
-            f"{_without_login(url.partition('?')[0])}: {problem}.\nInstall what fsspec needs for this kind of URL."
+            f"{without_login(url.partition('?')[0])}: {problem}.\nInstall what fsspec needs for this kind of URL."
         ) from problem
     except Exception as problem:  # as above, such as a refused login
         raise _cannot_be_read(url, problem) from problem
@@ -143,10 +143,10 @@ def _system(url: str) -> tuple[Any, str]:
 
 
 def _cannot_be_read(url: str, problem: Exception) -> UserError:
-    words = _without_login(str(problem).strip().rstrip(".")) or type(problem).__name__
-    return UserError(f"{_without_login(url.partition('?')[0])}: {words}.\nGive a URL that can be read.")
+    words = without_login(str(problem).strip().rstrip(".")) or type(problem).__name__
+    return UserError(f"{without_login(url.partition('?')[0])}: {words}.\nGive a URL that can be read.")
 
 
-def _without_login(text: str) -> str:
+def without_login(text: str) -> str:
     """Return a text without user and password in its URLs, for messages."""
     return re.sub(r"//[^/@\s]*@", "//", text)

@@ -3,23 +3,19 @@
 import json
 import re
 import tempfile
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import ExitStack, contextmanager
+from collections.abc import Callable, Sequence
 from pathlib import Path
 
-from ha_report.diagnosis.checks.run import faults_in
-from ha_report.diagnosis.engine import findings_of
-from ha_report.diagnosis.node_answers import answers_of
 from ha_report.errors import DestinationInTheWay, UserError
 from ha_report.files.destination import NoScratch, exchange, refuse_links
 from ha_report.fleet.bundle_sources import local_copy
 from ha_report.fleet.query import Filters
 from ha_report.fleet.report_page import SCHEMA, WorstCluster, as_json, page_of, render
-from ha_report.incident.incident import Incident
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
+from ha_report.reporting import report_on
 from reports.report_folder import cannot_write
-from reports.write_report import write_report
+from reports.write_report import Contents, write_report
 
 MARKER = "fleet.json"
 
@@ -38,7 +34,7 @@ def write_fleet_report(
         with tempfile.TemporaryDirectory(prefix=".ha-report-", dir=dest.parent, ignore_cleanup_errors=True) as scratch:
             folder = Path(scratch, "page")
             folder.mkdir()
-            page = page._replace(worst=with_reports(page.worst, folder, reports, version, say))
+            page = page._replace(worst=with_reports(page.worst, folder, reports, say))
             page = Mask()(page)  # an earlier version may have written the index
             (folder / "index.html").write_text(render(page, version), encoding="utf-8")
             (folder / MARKER).write_text(as_json(page, version), encoding="utf-8")
@@ -72,18 +68,16 @@ def is_fleet_report(marker: Path) -> bool:
 
 
 def with_reports(
-    worst: Sequence[WorstCluster], folder: Path, most: int, version: str, say: Callable[[str], None]
+    worst: Sequence[WorstCluster], folder: Path, most: int, say: Callable[[str], None]
 ) -> list[WorstCluster]:
     """Return the clusters; the first `most` have a report in a subfolder of `folder`."""
     return [
-        with_report(cluster, number, folder, version, say) if number <= most else cluster
+        with_report(cluster, number, folder, say) if number <= most else cluster
         for number, cluster in enumerate(worst, 1)
     ]
 
 
-def with_report(
-    cluster: WorstCluster, number: int, folder: Path, version: str, say: Callable[[str], None]
-) -> WorstCluster:
+def with_report(cluster: WorstCluster, number: int, folder: Path, say: Callable[[str], None]) -> WorstCluster:
     """Return a cluster with a report on its worst bundle, or with the reason why that was not possible."""
     if cluster.source is None:
         return cluster
@@ -93,19 +87,9 @@ def with_report(
     subfolder = f"clusters/{number}-{name}"
     say(f"Reporting on {cluster.source}")
     try:
-        with _read_bundle(cluster.source) as incident:
-            write_report(
-                incident,
-                findings_of,
-                folder / subfolder,
-                version=version,
-                force=False,
-                mask=Mask(incident),
-                explain=answers_of,
-                checker=faults_in,
-            )
-    except _BundleGone:
-        return cluster._replace(missing="its bundle is not there any more")
+        if (contents := _report_on(cluster.source)) is None:
+            return cluster._replace(missing="its bundle is not there any more")
+        write_report(contents, folder / subfolder)
     except UserError:
         raise  # the folder cannot be written to, so the page cannot be written either
     except Exception as problem:  # noqa: BLE001 - a failure in one report must not prevent the page
@@ -113,18 +97,12 @@ def with_report(
     return cluster._replace(folder=subfolder)
 
 
-class _BundleGone(Exception):
-    """A bundle does not exist any more, or is empty."""
-
-
-@contextmanager
-def _read_bundle(source: str) -> Iterator[Incident]:
-    with ExitStack() as stack:
-        try:
-            path = stack.enter_context(local_copy(source))
-            incident, _ = stack.enter_context(read_incident([str(path)], None, lambda _line: None))
-        except NoScratch:
-            raise  # a full disk here says nothing about the bundle
-        except UserError as problem:
-            raise _BundleGone from problem
-        yield incident
+def _report_on(source: str) -> Contents | None:
+    """Return the report on a bundle; None if it does not exist any more, or is empty."""
+    try:
+        with local_copy(source) as path, read_incident([str(path)], None, lambda _line: None) as (incident, _):
+            return report_on(incident)
+    except NoScratch:
+        raise  # a full disk here says nothing about the bundle
+    except UserError:
+        return None

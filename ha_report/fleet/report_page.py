@@ -11,10 +11,8 @@ from ha_report.diagnosis.in_words import cause_in_words
 from ha_report.diagnosis.rules.setup.known_issues import issue_sentence
 from ha_report.fleet.query import Answer, Filters, open_index, plain, ready_queries, run_query
 from ha_report.knowledge.affected_versions import issues_of, program_of
-from reports.control_characters import encodable
-from reports.formatting import count_text, list_text
-from reports.html.environment import environment
-from reports.html.page import asset
+from reports.formatting import count_text
+from reports.html.environment import environment, rendered
 
 SCHEMA = "ha-report-fleet-page/1"
 TEMPLATES = Path(__file__).with_name("templates")
@@ -136,20 +134,17 @@ def known_bugs(package: str, version: str) -> list[str]:
 def render(page: Page, version: str) -> str:
     """Return the text of index.html."""
     templates = environment(TEMPLATES)
-    templates.filters |= {"thousands": "{:,}".format, "day": day, "listed": list_text, "counted": count_text}
-    return encodable(
-        templates.get_template("fleet.html.j2").render(
-            page=page,
-            most=MOST_ROWS,
-            most_clusters=MOST_CLUSTERS,
-            short=short_names(cluster.row["cluster"] for cluster in page.worst),
-            anchors={
-                cluster.row["cluster"]: f"cluster-{number}"
-                for number, cluster in enumerate(page.worst[:MOST_CLUSTERS], 1)
-            },
-            version=version,
-            styles=[asset(name) for name in STYLES],
-        )
+    templates.filters |= {"day": day, "counted": count_text}
+    names = [cluster.row["cluster"] for cluster in page.worst]
+    return rendered(
+        templates.get_template("fleet.html.j2"),
+        STYLES,
+        page=page,
+        most=MOST_ROWS,
+        most_clusters=MOST_CLUSTERS,
+        short=short_names(names),
+        anchors={name: f"cluster-{number}" for number, name in enumerate(names[:MOST_CLUSTERS], 1)},
+        version=version,
     )
 
 

@@ -2,7 +2,7 @@
 
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from functools import lru_cache
 from itertools import accumulate, chain
 from operator import attrgetter
@@ -75,6 +75,13 @@ def written_by(incident: Incident, node: str, kinds: tuple[str, ...] = _COMMON_K
 def cluster_events(incident: Incident) -> list[Event]:
     """Return the events without those of systemd and the kernel, which every machine logs."""
     return [event for event in incident.event_rows if event.program not in OF_MACHINE]
+
+
+def events_at(incident: Incident, sources: Collection[Source | None]) -> dict[Source, Event]:
+    """Return the events that stand on some lines, by their lines."""
+    lines = {source.line for source in sources if source}
+    found = ((Source(event.file, event.line), event) for event in incident.event_rows if event.line in lines)
+    return {source: event for source, event in found if source in sources}
 
 
 def results_of(incident: Incident, resource: str) -> list[Event]:

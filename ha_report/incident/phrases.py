@@ -29,15 +29,13 @@ def plural(number: int, noun: str) -> str:
     return Phrase.counted(f"{{count}} {noun}", f"{{count}} {noun}s", number)
 
 
-def listed(names: Iterable[str]) -> str:
-    """Return "a", "a and b" or "a, b and c"; of a very long list the first names and the number of the others."""
+def listed(names: Iterable[str], most: int = MOST_LISTED) -> str:
+    """Return "a", "a and b" or "a, b and c"; of more than `most` the first names and the number of the others."""
     distinct = list(dict.fromkeys(names))
     if len(distinct) < 2:  # noqa: PLR2004 - a single name needs no "and"
         return distinct[0] if distinct else ""
-    if len(distinct) > MOST_LISTED:
-        return Phrase(
-            "{items} and {count} more", items=_commas(distinct[:MOST_LISTED]), count=f"{len(distinct) - MOST_LISTED:,}"
-        )
+    if len(distinct) > most:
+        return Phrase("{items} and {count} more", items=_commas(distinct[:most]), count=f"{len(distinct) - most:,}")
     return Phrase("{items} and {last}", items=_commas(distinct[:-1]), last=distinct[-1])
 
 

@@ -32,7 +32,7 @@ class Mask:
     """Returns data about some incidents without their secrets, and without the folders in which their sources lie."""
 
     def __init__(self, *incidents: Incident, secrets: bool = True, pseudonyms: Pseudonyms | None = None) -> None:
-        """Learn the secrets that the configurations name; without `secrets` they stay.
+        """Learn the secrets that the configurations and the messages name; without `secrets` they stay.
 
         With `pseudonyms`, hosts, users and addresses are replaced, too; the files of the incidents must be open then.
         """
@@ -91,6 +91,10 @@ def _learn_secrets(redactor: Redactor, incident: Incident, settings: Collection[
     for name, value in settings:
         learn_setting(redactor, name, value)
     without_found(redactor, [value for _, value in settings], whole_lines=False)
+    # Also of messages that an output does not show: a title may repeat the secret without its name.
+    messages = [event.text for event in incident.event_rows]
+    messages += [failed.exit_reason for failed in incident.failed_operations if failed.exit_reason]
+    without_found(redactor, [*map(encoded, dict.fromkeys(messages))], whole_lines=False)
     redactor.known.common.update(encoded(name).lower() for name in _names_in(incident))
 
 

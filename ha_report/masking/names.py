@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
 
 from collectors.redaction.mask_texts import BETWEEN
+from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import MachineFacts, NetworkFacts, StackFacts
 from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.system_facts import SystemFacts
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
 
 FIRST_LINES = 200  # of each file: hosts, resolv.conf and the nodes of a configuration
-ARCHIVE = re.compile(r"\.(?:tar|t[bgx]z|zip)\b")  # the files of an archive in a folder have its name for that of a node
+ARCHIVE = when_used(r"\.(?:tar|t[bgx]z|zip)\b")  # the files of an archive in a folder have its name for that of a node
 
 
 def learn_names(pseudonyms: Pseudonyms, incident: Incident, settings: Iterable[tuple[bytes, bytes]]) -> None:

@@ -15,7 +15,7 @@ from typing import Any, TypeVar, cast
 
 from ha_report.incident.model import Evidence
 from ha_report.times import TimeWord
-from ha_report.translation import Phrase, with_words
+from ha_report.translation import Phrase, with_words, words_in
 
 T = TypeVar("T")
 
@@ -81,6 +81,8 @@ class Walk:
         if kind is str:
             return self._plain(values, place)
         if not _may_hold_text(kind):
+            return values
+        if kind is Phrase and self._column(words := words_in(values), Place.OTHER) is words:
             return values
         if issubclass(kind, str):
             return _unless_same(values, [self._special(value, place) for value in values])

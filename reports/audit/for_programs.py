@@ -8,7 +8,6 @@ from typing import Any
 from ha_report.incident.audit_result import Audit, Fate, Precondition, Problem, Scenario
 from ha_report.incident.check_result import Level
 from reports.audit import words
-from reports.control_characters import encodable
 from reports.monitoring import STATUS_HELP, Gauge, Status, exposition, plugin_line
 
 SCHEMA = "ha-report-audit/1"
@@ -39,7 +38,7 @@ def as_json(audit: Audit) -> str:
         "margins": [{name: getattr(row, name) for name in _OF_MARGINS} for row in audit.margins],
         "notes": audit.notes,
     }
-    return encodable(json.dumps(document, indent=1, ensure_ascii=True)) + "\n"
+    return json.dumps(document, indent=1) + "\n"
 
 
 def _value(member: Enum | None) -> Any:

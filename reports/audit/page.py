@@ -3,17 +3,13 @@
 Its matrix has a row for each service, a column for the loss of each node, and one for the service's own failure.
 """
 
-from functools import lru_cache, partial
 from typing import NamedTuple
 
-from ha_report.incident.audit_result import Audit, Ending, Fate, Problem, Scenario, Service
+from ha_report.incident.audit_result import Audit, Ending, Fate, Problem, Service
 from ha_report.incident.check_result import Level
 from ha_report.translation import Phrase
 from reports.audit import words
-from reports.control_characters import encodable
-from reports.html.environment import environment
-from reports.html.markup import breakable, phrase, prose
-from reports.html.page import asset
+from reports.html.environment import environment, rendered
 from reports.language import language_of
 from reports.remedy_steps import RemedyStep, has_alternatives, remedy_steps
 
@@ -62,7 +58,9 @@ def rows_of(audit: Audit) -> list[Row]:
     own: dict[str, list[Cell]] = {}
     for place, found in numbered:
         if found.service is not None:
-            own.setdefault(found.service, []).extend(cell(place, fate) for fate in _own_fates(found))
+            own.setdefault(found.service, []).extend(
+                cell(place, fate) for fate in found.fates if fate.service == found.service
+            )
     rows = [
         Row(
             service,
@@ -73,10 +71,6 @@ def rows_of(audit: Audit) -> list[Row]:
         if service.nodes
     ]
     return sorted(rows, key=lambda row: min(min(map(_rank, filter(None, (*row.losses, row.own))), default=2), 2))
-
-
-def _own_fates(scenario: Scenario) -> list[Fate]:
-    return [fate for fate in scenario.fates if fate.service == scenario.service]
 
 
 def _rank(cell: Cell) -> int:
@@ -95,23 +89,19 @@ def _cell(fate: Fate, problem: int | None, *, is_accepted: bool) -> Cell:
 
 def render(audit: Audit, language: str = "en") -> str:
     """Return the text of the page."""
-    say = language_of(language)
 
     def steps_of(problem: Problem) -> list[RemedyStep]:
         return remedy_steps(problem.fix, audit.nodes, problem.place)
 
-    templates = environment(say=say)
-    templates.filters |= {"prose": partial(prose, say=say), "phrase": partial(phrase, say=say), "breakable": breakable}
-    templates.globals |= {"cached": lru_cache(maxsize=None, typed=True), "steps_of": steps_of, "words": words}
-    return encodable(
-        templates.get_template("audit.html.j2").render(
-            audit=audit,
-            language=say.code,
-            levels=list(Level),
-            rows=rows_of(audit),
-            losses=[scenario for scenario in audit.scenarios if not scenario.resources],
-            has_shells=any(has_alternatives(steps_of(problem)) for problem in (*audit.problems, *audit.accepted)),
-            styles=[asset(name) for name in STYLES],
-            scripts=[asset(name) for name in SCRIPTS],
-        )
+    return rendered(
+        environment(say=language_of(language)).get_template("audit.html.j2"),
+        STYLES,
+        SCRIPTS,
+        audit=audit,
+        words=words,
+        steps_of=steps_of,
+        levels=list(Level),
+        rows=rows_of(audit),
+        losses=[scenario for scenario in audit.scenarios if not scenario.resources],
+        has_shells=any(has_alternatives(steps_of(problem)) for problem in (*audit.problems, *audit.accepted)),
     )

@@ -6,16 +6,15 @@ Findings, settings and resources are matched by their subjects.  Different times
 import math
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Literal, NamedTuple
 
 from ha_report.incident.changes.change import differ
-from ha_report.incident.configuration import VersionFacts
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import RUNNING, ResourceState, base_name
 from ha_report.times import utc
-from reports.configuration_table import settings_of
+from reports.configuration_table import settings_of, versions_of
 from reports.formatting import count_text, operation_text, result_text, window_text
 
 Values = dict[tuple[str, str], str]  # subject and name -> value
@@ -261,22 +260,9 @@ def failures(incident: Incident) -> Values:
 def versions(incident: Incident) -> Values:
     """Return the version of each package, with the nodes where they differ."""
     nodes: dict[str, dict[str, list[str]]] = defaultdict(lambda: defaultdict(list))
-    for entry in incident.facts:
-        if isinstance(entry.facts, VersionFacts):
-            for name, version in versions_in(entry.facts):
-                nodes[name][version].append(entry.node or "")
-    for name, version in incident.cluster.versions.items():
-        if name.replace("_", "-") not in nodes:
-            nodes[name.replace("_", "-")][version].append("")
+    for name, version, node, _ in versions_of(incident):
+        nodes[name][version].append(node or "")
     return {(name, "version"): version_text(by_version) for name, by_version in sorted(nodes.items())}
-
-
-def versions_in(facts: VersionFacts) -> Iterator[tuple[str, str]]:
-    """Yield name and version of what one file lists."""
-    yield from ((name, package.version) for name, package in facts.packages.items())
-    for name, system in (("distribution", facts.distribution), ("kernel", facts.kernel)):
-        if system:
-            yield name, system.version
 
 
 def version_text(nodes_by_version: Mapping[str, Sequence[str]]) -> str:

@@ -9,8 +9,7 @@ from collections.abc import Iterator
 
 from reports.control_characters import encodable, one_line
 from reports.difference.compare import CHANGED, GONE, NEW, Change, Difference, Part
-from reports.html.environment import environment
-from reports.html.page import asset
+from reports.markdown_text import code, code_in_cell, escaped, row
 
 WIDTH = 80
 SIGNS = {NEW: "+", GONE: "-", CHANGED: "~"}
@@ -65,35 +64,17 @@ def markdown(difference: Difference) -> str:
     output += [f"- {escaped(note)}" for note in difference.notes]
     for part in difference.parts:
         output += ["", f"### {part.title}", "", "| | subject | what | before | after |", "|---|---|---|---|---|"]
-        output += [row(change, part.direction(change)) for change in part.changes]
+        output += [change_row(change, part.direction(change)) for change in part.changes]
     if difference.still:
         output += ["", "### Still found", "", *(f"- {escaped(title)}" for title in difference.still)]
     return encodable("\n".join(output) + "\n")
 
 
-def row(change: Change, direction: str | None) -> str:
+def change_row(change: Change, direction: str | None) -> str:
     """Return a change as a row of a table."""
     sign = f"{SIGNS[change.kind]} {direction}" if direction else SIGNS[change.kind]
-    cells = [code(change.subject), escaped(change.name), *map(value_of, (change.before, change.after))]
-    return f"| {sign} | {' | '.join(cells)} |"
-
-
-def value_of(value: str | None) -> str:
-    """Return a value as code; "" for None."""
-    return code(value) if value else ""
-
-
-def code(text: str) -> str:
-    """Return text as a code span that no backquote or pipe in it ends."""
-    plain = one_line(text).replace("|", "\\|")
-    fence = "``" if "`" in plain else "`"
-    pad = " " if "`" in plain else ""
-    return f"{fence}{pad}{plain}{pad}{fence}" if "``" not in plain else escaped(text)
-
-
-def escaped(text: str) -> str:
-    """Return text that Markdown shows as it is."""
-    return "".join(f"\\{letter}" if letter in "\\`*_[]<>|#&" else letter for letter in one_line(text))
+    values = (code_in_cell(value or "") for value in (change.before, change.after))
+    return row((sign, code_in_cell(change.subject), escaped(change.name), *values))
 
 
 def entry(part: Part, change: Change) -> dict[str, str | None]:
@@ -120,5 +101,6 @@ def as_json(difference: Difference) -> str:
 
 def render(difference: Difference) -> str:
     """Return the differences as one self-contained page."""
-    template = environment().get_template("difference.html.j2")
-    return encodable(template.render(difference=difference, signs=SIGNS, styles=[asset(name) for name in STYLES]))
+    from reports.html.environment import environment, rendered  # noqa: PLC0415 - loads Jinja
+
+    return rendered(environment().get_template("difference.html.j2"), STYLES, difference=difference, signs=SIGNS)

@@ -1,21 +1,32 @@
 """The Jinja environment of every page: the templates, how values are printed, and a cache of compiled templates."""
 
+import base64
+import hashlib
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
-from functools import cache, partial
+from functools import cache, lru_cache, partial
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import jinja2
 from jinja2.bccache import Bucket
 from markupsafe import Markup, escape
 
 from ha_report import __version__
-from reports.control_characters import visible
+from reports.control_characters import encodable, visible
+from reports.formatting import list_text
+from reports.html.markup import breakable, phrase, prose
 from reports.language import ENGLISH, Language
 
 TEMPLATES = Path(__file__).parents[1] / "templates"
+
+
+class Asset(NamedTuple):
+    """A style sheet or script as it stands in the page, and the hash by which the policy allows it."""
+
+    text: Markup
+    hash: str
 
 
 class TemplateCache(jinja2.FileSystemBytecodeCache):
@@ -51,14 +62,27 @@ def environment(templates: Path = TEMPLATES, say: Language = ENGLISH) -> jinja2.
         bytecode_cache=TemplateCache(templates),
         autoescape=True,
         undefined=jinja2.StrictUndefined,
-        extensions=["jinja2.ext.i18n"],
         finalize=partial(printable, say=say),
         trim_blocks=True,
         lstrip_blocks=True,
     )
-    made.newstyle_gettext = True  # type: ignore[attr-defined]  # the extension adds it; {% trans %} passes words as arguments
-    made.globals |= _gettext_functions(say)
+    made.filters |= {"thousands": "{:,}".format, "listed": list_text, "breakable": breakable}
+    made.filters |= {"prose": partial(prose, say=say), "phrase": partial(phrase, say=say)}
+    made.globals |= _gettext_functions(say) | {"language": say.code}
+    made.globals["cached"] = lru_cache(maxsize=None, typed=True)  # typed: a Phrase is equal to its English text
     return made
+
+
+def rendered(template: jinja2.Template, styles: Sequence[str], scripts: Sequence[str] = (), **values: Any) -> str:
+    """Return the text of a page, with the style sheets and scripts of these names in it."""
+    return encodable(template.render(values, styles=[*map(asset, styles)], scripts=[*map(asset, scripts)]))
+
+
+def asset(name: str) -> Asset:
+    """Return a style sheet or script of this package, which must not contain its own end tag."""
+    text = (TEMPLATES / ("styles" if name.endswith(".css") else "scripts") / name).read_text(encoding="utf-8")
+    digest = base64.b64encode(hashlib.sha256(text.encode()).digest()).decode()
+    return Asset(Markup(text), f"'sha256-{digest}'")  # noqa: S704 -- a file of this package, and no input
 
 
 def printable(value: Any, say: Language = ENGLISH) -> Any:
@@ -92,4 +116,4 @@ def _gettext_functions(say: Language) -> dict[str, Callable[..., Markup]]:
         message = Markup(say.ngettext(singular, plural, num))  # noqa: S704 -- as above
         return message % {name: printable(word, say) for name, word in ({"num": num} | words).items()}
 
-    return {"_": gettext, "gettext": gettext, "ngettext": ngettext}
+    return {"_": gettext, "ngettext": ngettext}

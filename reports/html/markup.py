@@ -3,8 +3,6 @@
 Times are <time> elements, which hold the instant for the scripts of the page.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from datetime import date, datetime

@@ -5,11 +5,9 @@ Content-Security-Policy allows only these, by their hash (CSP level 3, "hash-sou
 smuggled in would neither run nor load anything.
 """
 
-import base64
-import hashlib
 from collections.abc import Callable, Mapping
 from datetime import timedelta
-from functools import lru_cache, partial
+from functools import partial
 from typing import NamedTuple
 
 import jinja2
@@ -17,8 +15,8 @@ from markupsafe import Markup
 
 from ha_report.incident.finding import Finding, Topic
 from ha_report.incident.model import Source, base_name
+from ha_report.times import local
 from reports import markdown
-from reports.control_characters import encodable
 from reports.differences_table import differences_table
 from reports.excerpts import shortened_story
 from reports.finding_parts import further_reading, labelled_parts, short_title
@@ -26,7 +24,6 @@ from reports.formatting import (
     clock_text,
     common_day,
     common_folder,
-    list_text,
     operation_text,
     result_text,
     size_text,
@@ -34,10 +31,9 @@ from reports.formatting import (
 )
 from reports.html.answers_table import AnswersTable
 from reports.html.embedded_data import data_block, report_blocks
-from reports.html.environment import TEMPLATES, environment, escaped
-from reports.html.markup import breakable, event_table_rows, marked, number, path_printer, phrase, prose, time_element
+from reports.html.environment import environment, escaped, rendered
+from reports.html.markup import event_table_rows, marked, number, path_printer, time_element
 from reports.language import Language, language_of
-from reports.local_times import in_local_time
 from reports.node_cards import counts_by_node, counts_by_resource
 from reports.postmortem.as_markdown import text_of
 from reports.remedy_steps import has_alternatives, plan_of, remedy_steps, sections
@@ -64,13 +60,6 @@ MOST_CARDS = 12  # of nodes, that are shown without unfolding
 LONGEST_STORY = 14  # steps that are shown without unfolding
 
 
-class Asset(NamedTuple):
-    """A style sheet or script as it stands in the page, and the hash by which the policy allows it."""
-
-    text: Markup
-    hash: str
-
-
 class FindingsBelow(NamedTuple):
     """The findings that are no headline, as the page sorts them."""
 
@@ -83,29 +72,21 @@ def render(report: Report, language: str = "en", as_markdown: str | None = None)
     """Return the text of index.html; `as_markdown` is the report as Markdown, made here if it is not given."""
     as_markdown = markdown.render(report, language) if as_markdown is None else as_markdown
     blocks = [*report_blocks(report), data_block("colours", node_colours(report))]
-    report = in_local_time(report)
+    report = report.in_local_time
     templates = page_environment(report, language_of(language))
-    return encodable(
-        templates.get_template("index.html.j2").render(
-            report=report,
-            shell_switch=shell_switch(report),
-            dated=common_day(report.window) is None,
-            story=shortened_story(report.story, LONGEST_STORY),
-            styles=[asset(name) for name in STYLES],
-            scripts=[asset(name) for name in SCRIPTS],
-            blocks=blocks,
-            markdown=as_markdown,
-            postmortem_markdown=text_of(report.postmortem, language_of(language)),
-            offset_ms=int((report.zone.utcoffset(None) or timedelta(0)).total_seconds() * 1000),
-        )
+    return rendered(
+        templates.get_template("index.html.j2"),
+        STYLES,
+        SCRIPTS,
+        report=report,
+        shell_switch=shell_switch(report),
+        dated=common_day(report.window) is None,
+        story=shortened_story(report.story, LONGEST_STORY),
+        blocks=blocks,
+        markdown=as_markdown,
+        postmortem_markdown=text_of(report.postmortem, language_of(language)),
+        offset_ms=int((report.zone.utcoffset(None) or timedelta(0)).total_seconds() * 1000),
     )
-
-
-def asset(name: str) -> Asset:
-    """Return a style sheet or script of this package, which must not contain its own end tag."""
-    text = (TEMPLATES / ("styles" if name.endswith(".css") else "scripts") / name).read_text(encoding="utf-8")
-    digest = base64.b64encode(hashlib.sha256(text.encode()).digest()).decode()
-    return Asset(Markup(text), f"'sha256-{digest}'")  # noqa: S704 -- a file of this package, and no input
 
 
 def page_environment(report: Report, say: Language) -> jinja2.Environment:
@@ -121,15 +102,11 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
     made.filters |= {
         "clock": partial(clock_text, day=day),
         "time": partial(time_element, day=day),
+        "local": partial(local, zone=report.zone),
         "number": number,
-        "thousands": "{:,}".format,
-        "listed": list_text,
         "size": size_text,
         "result": result_text,
         "window": window_text,
-        "prose": partial(prose, say=say),
-        "phrase": partial(phrase, say=say),
-        "breakable": breakable,
         "short_title": short_title,
         "path": path_printer(folder),
         "marked": marked,
@@ -143,19 +120,17 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "answers": AnswersTable(report.answers) if report.answers and report.answers.resources else None,
         "svg": SvgWriter(layout, colour, printed, day, in_english, folder=folder) if layout else None,
         "event_table_rows": partial(event_table_rows, printed=printed, path=path_printer(folder), day=day),
-        "cached": lru_cache(maxsize=None, typed=True),  # typed: a Phrase is equal to its English text
         "fail_counts": partial(counts_by_node, counts=counts_by_resource(report.fail_counts)),
         "finding_id": finding_ids(report),
         "nodes_of": partial(nodes_of, report),
         "below": findings_below(report),
         "finding_markdown": partial(finding_markdown, report=report, say=say),
-        "sections_of": lambda finding: list(sections(plan_of(finding, report.node_names))),
+        "sections_of": lambda finding: sections(plan_of(finding, report.node_names)),
         "remedy_steps": partial(remedy_steps, nodes=report.node_names),
         "risky": risky_settings(report),
         "folder": folder,
         "most_rows": MOST_ROWS,
         "few_rows": FEW_ROWS,
-        "language": say.code,
         "in_english": in_english,
         "labelled_parts": labelled_parts,
         "differences": differences_table(report.differences),
@@ -217,7 +192,7 @@ def node_colours(report: Report) -> dict[str, str]:
 
 def node_colour(colours: Mapping[str, str], node: str | None) -> str:
     """Return the colour class of a node; "" for an unknown node."""
-    return colours.get(node, "") if node else ""
+    return colours.get(node or "", "")
 
 
 def event_anchors(report: Report) -> dict[Source, str]:

@@ -3,7 +3,6 @@
 from collections.abc import Iterator
 
 from reports.language import Language, language_of
-from reports.local_times import in_local_time
 from reports.markdown_finding import prose
 from reports.markdown_text import code, header, row
 from reports.report_data import Block, Postmortem, Report
@@ -11,7 +10,7 @@ from reports.report_data import Block, Postmortem, Report
 
 def render(report: Report, language: str = "en") -> str:
     """Return the text of postmortem.md."""
-    return text_of(in_local_time(report).postmortem, language_of(language))
+    return text_of(report.in_local_time.postmortem, language_of(language))
 
 
 def text_of(postmortem: Postmortem | None, say: Language) -> str:

@@ -3,22 +3,22 @@
 Where there are too many bars and marks, short and close ones are merged, so that a timeline of months has a bounded size.
 """
 
-from collections import defaultdict
+from collections import defaultdict, deque
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
-from itertools import chain, product
+from itertools import chain, islice, product
 from string import ascii_uppercase
 
 from ha_report.incident.configuration_lookups import known_nodes
+from ha_report.incident.event_lookups import events_at
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import placement
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence, Source
+from ha_report.incident.model import Event, Evidence, Source
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.phrases import listed
 from ha_report.numerals import natural
 from ha_report.times import instant, microseconds
-from reports.event_table import EventRow, EventTable
 from reports.formatting import message_text
 from reports.report_data import Bar, Lane, Mark, Timeline
 from reports.timeline.affected import fold_quiet, with_members
@@ -46,15 +46,20 @@ FEW = 12  # bars and marks that need no focus
 LONGEST_FOCUS = 0.6  # of the whole time
 
 
-def build_timeline(incident: Incident, events: EventTable, names: Sequence[str]) -> Timeline | None:
-    """Return the timeline, None if no event has a time; `names` are the nodes that the page shows."""
+def build_timeline(
+    incident: Incident, names: Iterable[str], errors: Sequence[bool], wanted: datetime | None
+) -> Timeline | None:
+    """Return the timeline with its focus around the time `wanted`; None if no event has a time.
+
+    `names` are the nodes that the page shows, and `errors` says for each event whether it is one.
+    """
     names = sorted({*names, *known_nodes(incident)} - UNNAMED, key=natural)
-    begin, end = _window(incident, events)
+    begin, end = _window(incident)
     if begin is None or end is None or begin >= end:
         return None
     end_us = microseconds(end)
-    nodes = _node_lanes(incident, names, events, end_us)
-    resources = resource_lanes(incident, _lane_data(incident, events, end_us))
+    nodes = _node_lanes(incident, names, end_us)
+    resources = resource_lanes(incident, _lane_data(incident, end_us))
     cluster = _cluster_lanes(incident, end)
     if not nodes and not resources and not any(lane.marks for lane in cluster):
         return None
@@ -65,29 +70,23 @@ def build_timeline(incident: Incident, events: EventTable, names: Sequence[str])
     return Timeline(
         begin=begin,
         end=end,
-        focus=None,
+        focus=_focus([*nodes, *resources, *quiet], begin, end, wanted),
         letters=letters,
         nodes=tuple(nodes),
         resources=tuple(resources),
         quiet=tuple(quiet),
         cluster=tuple(cluster),
-        density=density_of(incident, [severity == "error" for severity in events.severity], begin, end),
+        density=density_of(incident, errors, begin, end),
     )
 
 
-def with_focus(timeline: Timeline, wanted: datetime | None) -> Timeline:
-    """Return the timeline with its focus, around the time `wanted` of the verdict."""
-    lanes = [*timeline.nodes, *timeline.resources, *timeline.quiet]
-    return timeline._replace(focus=_focus(lanes, timeline.begin, timeline.end, wanted))
-
-
-def _window(incident: Incident, events: EventTable) -> tuple[datetime | None, datetime | None]:
+def _window(incident: Incident) -> tuple[datetime | None, datetime | None]:
     """Return the time from the first to the last event or failure, and to snapshots and log lines soon after.
 
     Without events it is the time from the first to the last snapshot.
     """
-    last = next((time_us for time_us in reversed(events.time_us) if time_us is not None), None)
-    times = [instant(time_us) for time_us in (*events.time_us[:1], last) if time_us is not None]  # they are in order
+    timed = (event.time_us for event in incident.event_rows if event.time_us is not None)
+    times = [instant(time_us) for time_us in (*islice(timed, 1), *deque(timed, 1))]  # they are in order
     times += [failed.time for failed in incident.failed_operations if failed.time is not None]
     later = [instant(snapshot.time_us) for snapshot in incident.snapshots if snapshot.time_us is not None]
     if len(set(times)) < 2:  # noqa: PLR2004 -- a window has two ends
@@ -100,11 +99,11 @@ def _window(incident: Incident, events: EventTable) -> tuple[datetime | None, da
     return begin, max([end, *(time for time in later if time <= soon)])
 
 
-def _lane_data(incident: Incident, events: EventTable, end_us: int) -> LaneData:
+def _lane_data(incident: Incident, end_us: int) -> LaneData:
     """Return the marks and problems of resources, and the lines that report where they ran."""
     wanted: set[Source] = {stay.source for stay in placement(incident)}
     wanted |= {source for failed in incident.failed_operations for source in failed.sources}
-    rows = events.rows_at(wanted)
+    rows = events_at(incident, wanted)
     marks: dict[str, list[Mark]] = defaultdict(list)
     failures = failure_marks(incident, rows)
     for by_resource in (failures, decision_marks(incident, failures), cleanup_marks(incident)):
@@ -114,12 +113,12 @@ def _lane_data(incident: Incident, events: EventTable, end_us: int) -> LaneData:
     return LaneData(marks, lines, end_us, outage_bars(incident, lines, end_us))
 
 
-def _node_lanes(incident: Incident, names: Sequence[str], events: EventTable, end_us: int) -> list[Lane]:
+def _node_lanes(incident: Incident, names: Sequence[str], end_us: int) -> list[Lane]:
     marks, missing = node_marks(incident), missing_lines(incident)
     periods = history_of(incident).nodes
     spans = {name: node_spans(incident, name) for name in names}
     wanted = {entry.source for name in names for entries in (periods.get(name, ()), spans[name]) for entry in entries}
-    lines = _lines(events.rows_at(wanted))
+    lines = _lines(events_at(incident, wanted))
     bars = {
         name: (*node_bars(periods.get(name, ()), spans[name], lines, end_us), *missing.get(name, ())) for name in names
     }
@@ -127,7 +126,7 @@ def _node_lanes(incident: Incident, names: Sequence[str], events: EventTable, en
     return [lane for lane in lanes if lane.bars or lane.marks]
 
 
-def _lines(rows: Mapping[Source, EventRow]) -> dict[Source | None, Evidence]:
+def _lines(rows: Mapping[Source, Event]) -> dict[Source | None, Evidence]:
     return {source: Evidence(*source, message_text(row.text)[:LONGEST_QUOTE]) for source, row in rows.items()}
 
 

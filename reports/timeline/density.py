@@ -7,7 +7,7 @@ from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from datetime import datetime
-from itertools import accumulate, count
+from itertools import accumulate, compress, count
 from operator import add, sub
 
 from ha_report.incident.incident import Incident
@@ -32,8 +32,7 @@ def density_of(incident: Incident, errors: Sequence[bool], begin: datetime, end:
     lines = [0.0] * len(borders)
     for log_lines in _lines_before(incident, borders):
         lines = list(map(add, lines, log_lines))
-    events = zip(incident.event_rows, errors, strict=True)
-    error_times = [event.time_us for event, is_error in events if is_error and event.time_us is not None]
+    error_times = [event.time_us for event in compress(incident.event_rows, errors) if event.time_us is not None]
     lines_before, errors_before = list(map(round, lines)), before_each(borders, error_times)
     steps = (BINS[-1] // bins for bins in BINS)
     return tuple(_density(lines_before[::step], errors_before[::step]) for step in steps)

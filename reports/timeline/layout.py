@@ -177,6 +177,8 @@ class TimelineLayout(NamedTuple):
         if bar.begin == bar.end:
             return Text("short", self.at(bar.begin), SNAPSHOT_WIDTH // 2, fits_phone=True)
         begin, end = (min(max(edge, 0), 100) * WIDE / 100 for edge in self._edges(bar))
+        if end - begin <= width_of("x"):  # as most bars of a long history are
+            return Text("")
         stretches = free_stretches(begin, end, taken)
         for name, text in (("long", long), ("short", short)):
             free = _with_room(stretches, text, WIDE)

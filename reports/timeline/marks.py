@@ -4,15 +4,11 @@ Failed operations, the scheduler's decisions, fencing, quorum, transitions, chan
 page makes a sentence of them (timeline_words.html.j2).
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import datetime, timedelta
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.dataframes import to_frame
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, distinct_events, events_of, file_rank
 from ha_report.incident.history.stays import Stay, placement
 from ha_report.incident.incident import Incident
@@ -20,20 +16,11 @@ from ha_report.incident.model import Event, Evidence, FailedOperation, Source, b
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.partitions import departures_from_cluster
 from ha_report.incident.story.changes import change_steps
-from ha_report.times import SECOND, instant, microseconds
+from ha_report.times import SECOND, instant, microseconds, utc
 from reports.formatting import operation_text, result_text
 from reports.report_data import Mark
 
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping, Sequence
-    from datetime import datetime
-
-    import pandas as pd
-
-    from ha_report.incident.incident import Incident
-    from reports.event_table import EventRow
-
-    Rows = Mapping[Source, EventRow]  # the event rows by their lines
+Rows = Mapping[Source, Event]  # the events by their lines
 
 MOST_EVIDENCE = 3  # lines of one mark
 MOST_TRANSITIONS = 3_000  # that get a mark each; of more, those near each other are counted in one
@@ -87,7 +74,7 @@ def _line(source: Source, rows: Rows) -> Evidence:
 
 def _exact_time(time: datetime, sources: Iterable[Source], rows: Rows) -> datetime:
     """Return the time of a failure with its fraction, which a log often has where a snapshot has only the second."""
-    times = [row.time for source in sources if (row := rows.get(source)) and row.time is not None]
+    times = [instant(row.time_us) for source in sources if (row := rows.get(source)) and row.time_us is not None]
     in_second = [candidate for candidate in times if timedelta(0) <= candidate - time < timedelta(seconds=1)]
     if time.microsecond or not in_second:
         return time
@@ -142,34 +129,21 @@ def quorum_changes(incident: Incident) -> Iterator[Event]:
 
 
 def transition_marks(incident: Incident) -> list[Mark]:
-    """Return the marks of transitions, at their end."""
-    ended = [event for event in events_of(incident, "transition-ended") if event.time_us is not None]
-    if len(ended) > MOST_TRANSITIONS:
-        return _counted_transitions(to_frame(ended))
-    return [_mark(event, *_transition(event.value, event.status, event.writer)) for event in distinct_events(ended)]
+    """Return the marks of transitions, at their end; of many, one for those with one status in each stretch of time."""
+    ended = [event for event in distinct_events(events_of(incident, "transition-ended")) if event.time_us is not None]
+    if len(ended) <= MOST_TRANSITIONS:
+        return [*map(_transition, ended)]
+    times = [event.time_us or 0 for event in ended]
+    stretch_us = (times[-1] - times[0]) // MOST_TRANSITIONS + 1
+    groups: dict[tuple[int, str | None], list[Event]] = defaultdict(list)
+    for event, time_us in zip(ended, times, strict=True):
+        groups[time_us // stretch_us, event.status].append(event)
+    return [_transition(run[0])._replace(times=len(run), last=utc(run[-1].time_us)) for run in groups.values()]
 
 
-def _transition(number: str | None, status: str | None, node: str | None) -> tuple[str, dict[str, str]]:
-    """Return kind and words of a transition's mark."""
-    kind = "transition" if status == "Complete" else "stopped"
-    return kind, {"number": number or "?", "status": status or "", "node": node or ""}
-
-
-def _counted_transitions(ended: pd.DataFrame) -> list[Mark]:
-    """Return a mark for the transitions with the same status in each of MOST_TRANSITIONS stretches of time."""
-    minutes = ended["time"].dt.floor("min")
-    distinct = ended.assign(minute=minutes).drop_duplicates(["writer", "value", "status", "minute"])
-    begin = distinct["time"].iloc[0]
-    stretch = (distinct["time"] - begin) // ((distinct["time"].iloc[-1] - begin) / MOST_TRANSITIONS)
-    groups = distinct.assign(stretch=stretch).groupby(["stretch", "status"], observed=True, sort=False)
-    first, size, last = groups.head(1), groups["line"].transform("size"), groups["time"].transform("last")
-    marks = []
-    for row in first.assign(size=size, last=last).itertuples():
-        kind, words = _transition(str(row.value), str(row.status), str(row.writer))
-        line = Evidence(str(row.file), int(row.line), str(row.text)[:LONGEST_QUOTE])
-        times, until = int(row.size), row.last.to_pydatetime()
-        marks.append(Mark(row.time.to_pydatetime(), kind, tuple(words.items()), (line,), times, until))
-    return marks
+def _transition(event: Event) -> Mark:
+    words = {"number": event.value or "?", "status": event.status or "", "node": event.writer or ""}
+    return _mark(event, "transition" if event.status == "Complete" else "stopped", words)
 
 
 def change_marks(incident: Incident) -> list[Mark]:

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from itertools import accumulate
 from operator import attrgetter
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from ha_report.incident.configuration_lookups import CLONES, agent_of, multi_node_resources, parents_of, states_of
 from ha_report.incident.history.downtime import gaps_of
@@ -23,8 +23,6 @@ from reports.report_data import Bar, Lane, Mark
 
 Stays = Mapping[str, Sequence[Stay]]  # by resource
 Lines = Mapping[Source | None, Evidence]
-NamedBar = tuple[str, Bar]  # the name of the resource, and the bar
-
 
 NOT_RUNNING = ("down", "unsure", "disabled", "removed")  # states of a resource without a node, the gravest first
 
@@ -33,7 +31,7 @@ class LaneData(NamedTuple):
     """What the lanes show besides the stays of resources on nodes."""
 
     marks: Mapping[str, Sequence[Mark]]  # by resource
-    lines: Mapping[Source | None, Evidence]  # the evidence of stays
+    lines: Lines  # the evidence of stays
     end_us: int  # of the timeline
     outage_bars: Mapping[str, Sequence[Bar]]  # by resource
 
@@ -52,17 +50,12 @@ def resource_lanes(incident: Incident, data: LaneData) -> list[Lane]:
         if stay.begin_us <= data.end_us:
             stays[stay.resource].append(stay)
     members: dict[Container, list[str]] = defaultdict(list)
-    for name in _names(incident, stays, data):
-        members[_container(incident, name)].append(name)
+    in_snapshot = (base_name(resource.id) for resource in incident.resources)
+    for name in dict.fromkeys([*in_snapshot, *stays, *data.marks]):  # the others in order of time
+        if name in stays or name in data.marks:
+            members[_container(incident, name)].append(name)
     cloned = multi_node_resources(incident)
     return [_lane(incident, container, names, cloned, stays, data) for container, names in members.items()]
-
-
-def _names(incident: Incident, stays: Stays, data: LaneData) -> list[str]:
-    """Return the resources with a stay or a mark, in the order of the snapshot, then in order of time."""
-    in_snapshot = [base_name(resource.id) for resource in incident.resources]
-    names = dict.fromkeys([*in_snapshot, *stays, *data.marks])
-    return [name for name in names if name in stays or name in data.marks]
 
 
 def _container(incident: Incident, name: str) -> Container:
@@ -204,7 +197,8 @@ def _unions(bars: Iterable[Bar]) -> list[Bar]:
     found: list[Bar] = []
     for bar in sorted(bars, key=lambda bar: (bar.node or "", bar.begin)):
         if found and found[-1].node == bar.node and bar.begin <= found[-1].end:
-            found[-1] = found[-1]._replace(end=max(found[-1].end, bar.end))
+            since = min(filter(None, (found[-1].since, bar.since and min(bar.since, found[-1].begin))), default=None)
+            found[-1] = found[-1]._replace(end=max(found[-1].end, bar.end), since=since)
         else:
             found.append(bar)
     return sorted(found, key=attrgetter("begin"))
@@ -246,39 +240,20 @@ def _merged(bars: Sequence[Bar]) -> list[Bar]:
 def outage_bars(incident: Incident, lines: Lines, end_us: int) -> dict[str, list[Bar]]:
     """Return when each resource ran nowhere, on two nodes at once, and possibly on a node, up to `end_us`."""
     bars: dict[str, list[Bar]] = defaultdict(list)
-    for found in (
-        _gaps(incident, end_us),
-        _doubles(incident, lines, end_us),
-        _doubtful(incident, lines, end_us),
-    ):
-        for name, bar in found:
-            bars[name].append(bar)
-    return bars
 
+    def add(name: str, begin_us: int | None, until_us: int | None, state: str, **more: Any) -> None:
+        if begin_us is not None and begin_us < end_us:
+            bars[name].append(Bar(instant(begin_us), instant(min(until_us or end_us, end_us)), state, **more))
 
-def _gaps(incident: Incident, end_us: int) -> Iterator[NamedBar]:
     for name in history_of(incident).periods.keys() - multi_node_resources(incident):
         for gap in gaps_of(incident, name):
-            if gap.begin_us < end_us:
-                yield name, Bar(instant(gap.begin_us), instant(min(gap.end_us or end_us, end_us)), gap.kind)
-
-
-def _doubles(incident: Incident, lines: Lines, end_us: int) -> Iterator[NamedBar]:
+            add(name, gap.begin_us, gap.end_us, gap.kind)
     for first, second in doubles(incident):
-        if second.begin_us < end_us:
-            end = min(end_us if stay.end_us is None else stay.end_us for stay in (first, second))
-            evidence = lines.get(second.source)
-            yield (
-                first.resource,
-                Bar(instant(second.begin_us), instant(min(end, end_us)), "twice", number=2, evidence=evidence),
-            )
-
-
-def _doubtful(incident: Incident, lines: Lines, end_us: int) -> Iterator[NamedBar]:
-    for period in doubtful_periods(incident):
-        if period.begin_us is not None and period.begin_us < end_us:
-            begin, end = instant(period.begin_us), instant(min(period.end_us or end_us, end_us))
-            yield period.resource, Bar(begin, end, "possibly", period.node, evidence=lines.get(period.source))
+        until_us = min(first.end_us or end_us, second.end_us or end_us)
+        add(first.resource, second.begin_us, until_us, "twice", number=2, evidence=lines.get(second.source))
+    for doubt in doubtful_periods(incident):
+        add(doubt.resource, doubt.begin_us, doubt.end_us, "possibly", node=doubt.node, evidence=lines.get(doubt.source))
+    return bars
 
 
 def uncovered(bars: Iterable[Bar], doubts: Sequence[Bar]) -> list[Bar]:
@@ -303,4 +278,4 @@ def _without(bar: Bar, doubt: Bar) -> Iterator[Bar]:
     if bar.begin < doubt.begin:
         yield bar._replace(end=doubt.begin)
     if bar.end > doubt.end:
-        yield bar._replace(begin=doubt.end)
+        yield bar._replace(begin=doubt.end, since=(bar.since or bar.begin) if bar.state == "down" else None)

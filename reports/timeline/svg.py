@@ -4,8 +4,6 @@ A page has thousands of them, and a template takes several times as long.  Only 
 timeline_words.html.j2.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
@@ -87,7 +85,7 @@ def _stopped(lane: Lane, node: str, time: datetime) -> bool:
     return any(after.begin >= bar.end for bar in ran for after in lane.bars if after is not bar)
 
 
-@dataclass(frozen=True)
+@dataclass(eq=False, repr=False)
 class SvgWriter:
     """Writes what a lane contains; everything is escaped."""
 
@@ -142,7 +140,7 @@ class SvgWriter:
     def _texts(self, bar: Bar, length: str, state: SentenceMacro) -> tuple[str, str]:
         """Return the text in a bar, and a short one for where that does not fit; `length` is that of an outage that ended."""
         if bar.state == "down":
-            since = clock_text(bar.begin.replace(microsecond=0), self.day)
+            since = clock_text((bar.since or bar.begin).replace(microsecond=0), self.day)
             text = state("down" if length else "down-since", bar.dc, length or since, 0, brief=True)
             return str(text).strip(), length or str(state("down-short", bar.dc, "", 0, brief=True)).strip()
         if bar.state in WITH_NODE_LETTER:
@@ -153,7 +151,7 @@ class SvgWriter:
         names_node = bar.state in WITH_NODE_LETTER and bar.node
         return str(words).strip() if names_node else f"{letter} {words}".strip(), letter
 
-    def brief(self, begin: datetime | None = None, end: datetime | None = None) -> SvgWriter | None:
+    def brief(self, begin: datetime | None = None, end: datetime | None = None) -> "SvgWriter | None":
         """Return the writer of the timeline under the headline of an incident; None if nothing was in trouble."""
         timeline = brief_timeline(self.layout.timeline, (begin, end) if begin and end else None)
         return timeline and replace(self, layout=self.layout._replace(timeline=timeline), end=self.layout.timeline.end)

@@ -9,8 +9,9 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.node_answers import answers_of
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
+from reports.build_report import build_report
 from reports.language import LANGUAGES
-from reports.write_report import write_report
+from reports.write_report import contents_of, write_report
 from tests.browser import driver
 from tests.browser.timelines import MADE
 from tests.reports.conftest import SAMPLES
@@ -20,17 +21,8 @@ from tests.reports.incidents import VERSION
 def page_of(diagnosed, folder, language="en", explain=lambda _: None):
     """Return the address of the page that tells of an incident and its findings."""
     incident, findings = diagnosed
-    page = write_report(
-        incident,
-        lambda _: findings,
-        folder,
-        version=VERSION,
-        force=False,
-        mask=Mask(incident),
-        language=language,
-        explain=explain,
-    )
-    return page.as_uri()
+    report = build_report(incident, findings, version=VERSION, answers=explain(incident))
+    return write_report(Mask(incident)(contents_of(incident, report)), folder, language=language).as_uri()
 
 
 @pytest.fixture(scope="session")

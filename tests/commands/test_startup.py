@@ -70,12 +70,14 @@ LATE = {
 }
 MOST_OWN_MODULES, MOST_EXPRESSIONS = 640, 650  # a small report has a twentieth less; each costs up to a millisecond
 COUNTED = """
-import atexit, json, re, sys
+import json, re, sys
 compiled, compile = [], re._compile
 re._compile = lambda *arguments: compiled.append(arguments) or compile(*arguments)
-atexit.register(lambda: print(json.dumps([[*sys.modules], len(set(compiled))])))
 from ha_report.__main__ import main
-main()
+try:
+    main()
+finally:
+    print(json.dumps([[*sys.modules], len(set(compiled))]))
 """
 
 
@@ -94,6 +96,42 @@ def test_a_report_on_a_log_loads_no_scheduler_and_no_reader_of_documents(tmp_pat
     modules, _ = json.loads(subprocess.run(command, check=True, capture_output=True).stdout.splitlines()[-1])
     assert "ha_report.diagnosis.engine" in modules
     assert not {"ha_report.placement.schedule", "ha_report.placement.assignment", "parsers.documents"} & set(modules)
+
+
+@pytest.mark.parametrize(
+    ("view", "unused"),
+    [
+        (["--format", "nagios"], "event_rows event_table proof_lines remedy_steps report_data terminal_style timeline"),
+        (["--brief"], "event_rows event_table excerpts report_data timeline"),
+        ([], "html markdown postmortem"),
+    ],
+    ids=["nagios", "brief", "whole"],
+)
+def test_a_view_loads_nothing_that_only_others_show(view, unused):
+    command = [sys.executable, "-c", COUNTED, "show", *view, demo.path("nic")]
+    modules, _ = json.loads(subprocess.run(command, check=True, capture_output=True).stdout.splitlines()[-1])
+    assert "reports.summary_data" in modules
+    assert not {f"reports.{name}" for name in unused.split()} & set(modules)
+
+
+LATE_WORK = """
+import atexit, sys, threading, time
+from ha_report.commands.main import main as commands
+
+def invoke(_context):
+    atexit.register(print, "handler", end="")
+    threading.Thread(target=lambda: time.sleep(0.1) or print("thread")).start()
+    sys.exit(3)
+
+commands.invoke = invoke
+from ha_report.__main__ import main
+main()
+"""
+
+
+def test_the_quick_exit_waits_for_threads_and_handlers_and_keeps_output_and_status():
+    done = subprocess.run([sys.executable, "-c", LATE_WORK, "show"], check=False, capture_output=True, text=True)
+    assert (done.returncode, done.stdout, done.stderr) == (3, "thread\nhandler", "")
 
 
 def test_show_loads_no_template_engine():

@@ -15,7 +15,7 @@ from ha_report.masking.mask import Mask
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 from reports.context_lines import LONGEST_NEIGHBOUR, context_line
-from tests.reports.incidents import incident
+from tests.reports.incidents import event, incident
 
 VALUE = "Kx7.pQ2z-long"
 
@@ -23,6 +23,11 @@ VALUE = "Kx7.pQ2z-long"
 def mask_of(password=VALUE):
     device = ConfiguredResource("fence1", None, "primitive", {"passwd": password}, {}, (), (), Source("cib.xml", 1), {})
     return Mask(incident(facts=[FileFacts("cib.xml", None, None, Configuration("cib", (device,)))]))
+
+
+def test_a_secret_that_only_a_message_names_is_masked_in_an_output_without_that_message():
+    mask = Mask(incident([event(1, f"connecting with password={VALUE}")]))
+    assert mask(Phrase("web says {words}", words=f"{VALUE} was refused")) == "web says ****** was refused"
 
 
 def test_a_phrase_keeps_its_template_and_its_times():

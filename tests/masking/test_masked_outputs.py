@@ -110,6 +110,8 @@ def test_data_that_the_page_compresses_is_masked(tmp_path):
     [
         "show {cib} {log}",
         "show {cib} {log} --lang ja",
+        "show {cib} {log} --brief",
+        "show {cib} {log} --format json",
         "why {cib} app",
         "why {cib} app --format json",
         "why {other_log} app",

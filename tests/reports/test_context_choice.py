@@ -2,15 +2,16 @@
 
 import pytest
 
-from ha_report.incident.model import Evidence, InputFile, Source
+from ha_report.incident.lines.quotes import CONTEXT_LINES
+from ha_report.incident.model import Evidence, InputFile
 from reports.context_lines import (
     LONGEST_NEIGHBOUR,
     ContextReader,
     TimedLine,
+    around,
     closest,
     context_line,
     nearest,
-    spans,
 )
 from reports.report_data import ContextLine
 from tests.reports.incidents import BEGIN_US, START, event, incident
@@ -33,12 +34,9 @@ def timed(second=0, node="node01", line=1, *, quoted=False):
     return TimedLine(BEGIN_US + second * SECOND, node, ContextLine(Evidence(f"{node}/messages", line, "x"), quoted))
 
 
-@pytest.mark.parametrize(
-    ("lines", "expected"),
-    [([1], [(1, 3)]), ([10, 11], [(8, 13)]), ([10, 15], [(8, 17)]), ([10, 16], [(8, 12), (14, 18)])],
-)
-def test_the_surroundings_of_lines_are_one_stretch_where_they_overlap_or_touch(lines, expected):
-    assert list(spans(lines, 2, 2)) == expected
+@pytest.mark.parametrize(("line", "first"), [(1, 1), (100, 100 - CONTEXT_LINES)])
+def test_the_surroundings_of_a_line_do_not_begin_before_the_file(line, first):
+    assert around(Evidence("messages", line, "x")) == ("messages", first, line + CONTEXT_LINES)
 
 
 @pytest.mark.parametrize(("line", "expected"), [(1, 10), (12, 10), (18, 20), (99, 20)])
@@ -73,9 +71,3 @@ def test_the_lines_of_a_log_whose_clock_was_set_back_are_found_by_number_and_by_
 def test_another_node_is_quoted_from_its_longest_log_with_neighbouring_lines_together():
     reader = reader_of(detail=(0, 1, 2, 3, 4, 5, 30, 30, 30), messages=(30,))
     assert list(reader.other_stretches([timed(30, quoted=True)])) == [("detail", 7, 9)]
-
-
-def test_logs_are_read_one_after_the_other_each_from_top_to_bottom():
-    quoted = {Source(file, line) for file in ("messages", "detail") for line in (100, 200, 300, 400)}
-    stretches = reader_of(messages=(0,), detail=(0,)).log_stretches(quoted)
-    assert [(file, (first + last) // 2) for file, first, last in stretches] == sorted(quoted)

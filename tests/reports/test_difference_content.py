@@ -6,7 +6,7 @@ from ha_report.incident.configuration import Configuration, ConfiguredResource, 
 from ha_report.incident.incident import FileFacts
 from ha_report.incident.model import ClusterFacts, FailCount, NodeState, ResourceState, Source
 from reports.difference import outputs
-from reports.difference.compare import compare
+from reports.difference.compare import Change, compare
 from tests.reports.incidents import NO_ROUTE, VERSION, incident
 
 LINE = Source("file", 1)
@@ -122,7 +122,7 @@ def test_markdown_has_the_numbers_once():
 
 @pytest.mark.parametrize(
     ("value", "shown"),
-    [("eth0", "`eth0`"), ("a|b", r"`a\|b`"), ("`date`", "`` `date` ``"), ("a``b*", r"a\`\`b\*")],
+    [("eth0", "`eth0`"), ("a|b", r"`a\|b`"), ("`date`", "`` `date` ``"), ("a``b*", "```a``b*```")],
 )
 def test_no_value_ends_its_code_span_or_its_cell(value, shown):
-    assert outputs.code(value) == shown
+    assert outputs.change_row(Change("web", "ip", value, None), None) == f"| - | `web` | ip | {shown} |  |"

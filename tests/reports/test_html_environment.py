@@ -64,6 +64,6 @@ def test_every_value_is_escaped_once_and_visible(templates, value, text):
     assert rendered(templates, value) == f"Hello {text}"
 
 
-@pytest.mark.parametrize("source", ["{{ _('to %(x)s', x=x) }}", "{% trans x=x %}to {{ x }}{% endtrans %}"])
+@pytest.mark.parametrize("source", ["{{ _('to %(x)s', x=x) }}", "{{ ngettext('to %(x)s', '', 1, x=x) }}"])
 def test_words_in_translated_messages_are_escaped_and_visible(source):
     assert environment(say=language_of("en")).from_string(source).render(x="\x1b<") == "to \\x1b&lt;"

@@ -6,11 +6,10 @@ import pytest
 
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.model import NodeState, ResourceState, Source
-from reports.event_rows import event_table
 from reports.report_data import Bar, Mark
 from reports.timeline.affected import with_members
 from reports.timeline.build_timeline import merge_bars
-from reports.timeline.marks import failure_marks, merge_marks, node_marks, transition_marks
+from reports.timeline.marks import MOST_TRANSITIONS, failure_marks, merge_marks, node_marks, transition_marks
 from reports.timeline.node_lanes import missing_lines, node_bars, node_spans
 from reports.timeline.resource_lanes import outage_bars, uncovered
 from tests.reports.incidents import BEGIN, BEGIN_US, FAILED_START, NO_ROUTE, START, event, incident, log
@@ -58,9 +57,7 @@ def test_the_focus_is_on_the_problems_around_the_headline():
 
 def test_a_failure_has_its_words_and_its_lines_those_of_the_log_of_its_node_first():
     places = (Source("node02/crm_mon.txt", 3), Source("node01/pacemaker.log", 7), Source("node02/pacemaker.log", 9))
-    rows = event_table([START._replace(file=file, line=line) for file, line in places[1:]]).rows_at(
-        [Source(*place) for place in places]
-    )
+    rows = {place: START._replace(file=place.file, line=place.line) for place in places[1:]}
     [mark] = failure_marks(incident(failed_operations=[FAILED_START._replace(sources=places)]), rows)["r_ip"]
     assert [line.line for line in mark.evidence] == [9, 7, 3]
     assert dict(mark.words) == {
@@ -98,6 +95,17 @@ def test_a_transition_is_marked_with_its_number_its_end_and_its_line(status, kin
     assert transition_marks(incident([ended])) == [
         Mark(second(5), kind, words, ((ended.file, ended.line, ended.text),))
     ]
+
+
+def test_transitions_beyond_the_limit_are_counted_in_the_marks_of_their_status():
+    seconds = range(MOST_TRANSITIONS * 3)
+    status = ("Complete", "Complete", "Stopped")
+    ended = [event(at, "x", kind="transition-ended", value=str(at), status=status[at % 3]) for at in seconds]
+    marks = transition_marks(incident(ended))
+    assert len(marks) <= 2 * (MOST_TRANSITIONS + 1)
+    assert sum(mark.times for mark in marks if mark.kind == "stopped") == MOST_TRANSITIONS
+    assert sum(mark.times for mark in marks) == len(seconds)
+    assert max(mark.last for mark in marks) == second(seconds[-1])
 
 
 def test_marks_are_merged_that_are_closer_than_the_grain():

@@ -13,7 +13,6 @@ from reports import json_report, markdown, terminal
 from reports.build_report import build_report
 from reports.html.markup import phrase
 from reports.html.page import render
-from reports.local_times import in_local_time
 from tests.reports.incidents import BEGIN_US, NO_ROUTE, VERSION, nic_none
 
 TOKYO = timezone(timedelta(hours=9))
@@ -61,11 +60,11 @@ def test_no_log_can_take_the_place_of_a_time():
 
 def test_a_report_in_utc_is_not_copied():
     report = build_report(nic_none(), [LATER], version=VERSION)
-    assert in_local_time(report) is report
+    assert report.in_local_time is report
 
 
 def test_the_headline_stays_the_finding_that_it_was(report):
-    shown = in_local_time(report)
+    shown = report.in_local_time
     assert shown.verdict.finding is shown.findings[0]
 
 

@@ -1,3 +1,4 @@
+import re
 from dataclasses import replace
 
 import pytest
@@ -5,7 +6,9 @@ import pytest
 from ha_report.incident.configuration import Configuration, ConfiguredResource
 from ha_report.incident.incident import FileFacts
 from ha_report.incident.model import NodeState, ResourceState, Snapshot, Source
-from tests.reports.incidents import BEGIN_US, FAILED_START, event, incident, result
+from reports.build_report import build_report
+from reports.html.page import render
+from tests.reports.incidents import BEGIN_US, FAILED_START, VERSION, event, incident, result
 from tests.reports.timelines import node, second, start, stop, timeline_of
 
 END = event(60, "x", kind="controller-state")
@@ -56,6 +59,13 @@ def test_after_a_failed_stop_a_resource_possibly_runs_on_its_node():
     failed = FAILED_START._replace(operation="stop", node="node01", time=second(10))
     made = incident([start(0, "node01"), result(10, "node01", "stop", 1, 9), END], failed_operations=[failed])
     assert bars(timeline_of(made)) == [("started", "node01", 0), ("possibly", "node01", 10)]
+
+
+def test_an_outage_that_a_failed_start_interrupts_is_dated_as_in_the_headline():
+    events = [start(0, "node01"), stop(10, "node01"), result(20, "node02", "start", 1, 20), stop(25, "node02"), END]
+    made = incident(events, failed_operations=[FAILED_START._replace(time=second(20))], **shown())
+    assert bars(timeline_of(made))[1:] == [("down", None, 10), ("possibly", "node02", 20), ("down", None, 25)]
+    assert set(re.findall(r"down since ([\d:]+)", render(build_report(made, [], version=VERSION)))) == {"02:01:10"}
 
 
 def test_fencing_settles_that_a_resource_does_not_run():

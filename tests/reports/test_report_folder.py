@@ -6,17 +6,17 @@ from pathlib import Path
 import pytest
 
 from ha_report.errors import DestinationInTheWay, UserError
-from ha_report.masking.mask import Mask
 from reports import csv_report, write_report
+from reports.build_report import build_report
 from reports.html import page
 from reports.report_folder import NAMES
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, quiet
 
 
 def written(dest, incident=None, *, force=False):
-    return write_report.write_report(
-        incident or nic_none(), lambda _: [NO_ROUTE], dest, version=VERSION, force=force, mask=Mask()
-    )
+    incident = incident or nic_none()
+    contents = write_report.contents_of(incident, build_report(incident, [NO_ROUTE], version=VERSION))
+    return write_report.write_report(contents, dest, force=force)
 
 
 def names(folder):

@@ -6,7 +6,6 @@ import pytest
 
 from ha_report.diagnosis.engine import findings_of, rules
 from ha_report.incident.history.service_state import service_state
-from reports.event_table import EventTable
 from reports.verdict import verdict_of
 from tests.rules.incidents import DATA, copied, diagnosed, diagnosed_copy, errors, incident_of, without_one_line
 
@@ -101,7 +100,7 @@ def test_an_address_that_went_when_the_cluster_stopped_another_one_need_not_have
 def test_what_does_not_run_though_nothing_failed_is_the_verdict(case, said):
     with copied(DATA / "start-refused" / case) as folder, incident_of(folder) as incident:
         state = service_state(incident)
-        assert str(verdict_of(incident, findings_of(incident), (), EventTable(), state).sentence) == said
+        assert str(verdict_of(incident, findings_of(incident), (), state).sentence) == said
 
 
 def test_an_address_that_went_with_its_interface_is_one_story():
