@@ -14,17 +14,29 @@ os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 
 
 def main() -> None:
-    """Run the command that the user gave."""
+    """Run the command that the user gave, and end the process."""
+    statuses: list[int] = []
+    atexit.register(_leave, statuses)  # as the first, it runs last: after all threads, and the handlers of libraries
     try:
         _run()
     except KeyboardInterrupt:  # before click is there to say so, or after it
         print("\nAborted!", file=sys.stderr)  # noqa: T201
         sys.exit(1)
+    except SystemExit as end:
+        statuses += [end.code] if isinstance(end.code, int) else []
+        raise
+
+
+def _leave(statuses: list[int]) -> None:
+    """End with the command's status, if it has one: Python would spend 3 % of a small report on freeing its objects."""
+    for status in statuses:
+        for stream in filter(None, (sys.stdout, sys.stderr)):
+            stream.flush()
+        os._exit(status)
 
 
 def _run() -> None:
     gc.set_threshold(ROWS_BETWEEN_COLLECTIONS)
-    atexit.register(gc.freeze)  # Python would look through them once more before it ends
     _end_on_signals_as_on_ctrl_c()
     # Here, as Ctrl-C may come during the imports.
     from ha_report.commands.main import main as commands  # noqa: PLC0415
