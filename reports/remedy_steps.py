@@ -23,6 +23,7 @@ HEADINGS = {
     "verify": Phrase("Verify"),
 }
 THEN_RESTORE = Phrase("Then, to restore the service")
+FURTHER = Phrase("Further steps")
 SHELLS = ("crm", "pcs")
 MILD = ("reads", "side effects", "changes")  # effects of commands; others follow a sentence that warns of them
 OVERVIEW = "$ crm_mon -1"
@@ -48,7 +49,7 @@ CAPITALS = when_used(
 )
 CLUSTER_TOOLS = ("pacemaker", *SHELLS)  # they act on the whole cluster from any of its nodes
 CLEANS_UP = when_used(r"\b(?:cleanup|refresh|crm_failcount)\b")
-NAME = re.compile(r"[\w.-]+")
+NAME = when_used(r"[\w.-]+")
 CLIENTS = (
     "curl",
     "getent",
@@ -57,7 +58,7 @@ CLIENTS = (
     "ping",
     "ssh-keyscan",
 )  # they ask another machine, such as a fence device
-PLACE = re.compile(  # the sentence says itself where
+PLACE = when_used(  # the sentence says itself where
     r"\bon (?:an?|the|that|this|another) (?:\w+ )?(?:nodes?|machines?|sides?)\b|\bfrom another\b|\bwhich node|^where\b",
     re.IGNORECASE,
 )
@@ -214,11 +215,14 @@ def _is_among(step: RemedyStep, lines: Collection[str]) -> bool:
     return step.sentence in lines or any(f"$ {command.text}" in lines for command in step.commands)
 
 
-def sections(steps: Sequence[RemedyStep]) -> Iterator[tuple[str, list[RemedyStep]]]:
-    """Yield each run of steps of one kind with its heading."""
-    for kind, run in groupby(steps, lambda step: step.kind):
-        found = list(run)
-        yield THEN_RESTORE if kind == "restore" and found[0].number > 1 else HEADINGS[kind], found
+def sections(steps: Sequence[RemedyStep]) -> list[tuple[str, list[RemedyStep]]]:
+    """Return each run of steps of one kind with its heading; once a heading would recur, the rest of the remedy is one run."""
+    found: dict[str, list[RemedyStep]] = {}
+    for kind, (first, *others) in groupby(steps, lambda step: step.kind):
+        heading = THEN_RESTORE if kind == "restore" and first.number > 1 else HEADINGS[kind]
+        is_rest = kind != "verify" and (heading in found or FURTHER in found)
+        found.setdefault(FURTHER if is_rest else heading, []).extend((first, *others))
+    return list(found.items())
 
 
 def first_steps(steps: Sequence[RemedyStep]) -> list[RemedyStep]:

@@ -9,7 +9,7 @@ from ha_report.knowledge.base import commands
 from reports.build_report import build_report
 from reports.html.page import render
 from reports.language import language_of
-from reports.remedy_steps import PLACEHOLDERS, all_steps, remedy_steps
+from reports.remedy_steps import PLACEHOLDERS, RemedyStep, all_steps, remedy_steps, sections
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, of_rule
 
 NODES = ("node01", "node02")
@@ -125,3 +125,22 @@ def test_one_switch_chooses_between_crm_and_pcs():
     alone = render(build_report(nic_none(), [NO_ROUTE._replace(remedy=both[:2])], version=VERSION))
     assert 'name="shell"' not in alone
     assert "for-crm" not in alone[alone.index("<main") :]
+
+
+@pytest.mark.parametrize(
+    ("kinds", "expected"),
+    [
+        (
+            "restore fix restore verify",
+            {"To restore the service": 1, "To fix the cause": 1, "Then, to restore the service": 1, "Verify": 1},
+        ),
+        (
+            "fix restore fix restore fix verify",
+            {"To fix the cause": 1, "Then, to restore the service": 1, "Further steps": 3, "Verify": 1},
+        ),
+    ],
+)
+def test_no_heading_stands_twice_and_no_step_moves(kinds, expected):
+    steps = [RemedyStep("Do this.", (), kind, number) for number, kind in enumerate(kinds.split(), 1)]
+    assert [(heading, len(run)) for heading, run in sections(steps)] == list(expected.items())
+    assert [step for _, run in sections(steps) for step in run] == steps
