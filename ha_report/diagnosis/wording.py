@@ -40,12 +40,14 @@ def findings_in_words(
     for edge in edges:
         if edge.relation == Relation.REPEAT:
             repeated[edge.source].append(claims[edge.target])
-    causes = {edge.target: claims[edge.source] for edge in edges if edge.relation == Relation.CAUSES}
+    causes = {edge.target: edge.source for edge in edges if edge.relation == Relation.CAUSES}
     monitors = {edge.source: claims[edge.target] for edge in edges if edge.relation == Relation.FORESHADOWED}
     findings = []
     for number in order:
         finding = _with_monitor(_counted(claims[number], repeated[number]), monitors.get(number))
-        findings.append(with_misspelt_node(incident, _with_cause(finding, causes.get(number))))
+        if number in causes:
+            finding = _with_cause(finding, claims[causes[number]], order.index(causes[number]))
+        findings.append(with_misspelt_node(incident, finding))
     for addition in (_with_card_fault, _with_planned_fencing, _with_lost_quorum):
         _add_once(incident, findings, addition)
     if findings:
@@ -142,10 +144,11 @@ def _with_monitor(start: Finding, monitor: Finding | None) -> Finding:
     return start._replace(time=monitor.time, parts=(Part(Aspect.IMPACT, sentence, monitor.evidence), *start.parts))
 
 
-def _with_cause(effect: Finding, cause: Finding | None) -> Finding:
+def _with_cause(effect: Finding, cause: Finding, place: int) -> Finding:
     """Return a finding with its cause, unless it quotes that already; one that only knows a state takes the remedy of the cause, too."""
-    if cause is None or (cause.evidence and cause.evidence[0] in effect.evidence):
+    if cause.evidence and cause.evidence[0] in effect.evidence:
         return effect
+    effect = effect._replace(claim=effect.claim._replace(caused_by=place))
     linked = as_deep_as(cause, effect)._replace(evidence=(*effect.evidence, *cause.evidence[:_QUOTED]))
     sentence = Phrase("Most likely cause: {why}.", why=cause.title)
     if effect.rule == "fenced-alive":  # it has a cause of its own, and both need their steps

@@ -53,6 +53,7 @@ class Claim(NamedTuple):
     includes_quorum: bool = False  # it says that quorum is lost, or that the nodes ignore it
     tested: tuple[Tested, ...] = ()
     over_us: int | None = None  # by when its trouble was over; None: it lasts, or the files do not tell
+    caused_by: int | None = None  # the place among the findings of the one that it gives as its cause
 
     @property
     def is_about_future(self) -> bool:

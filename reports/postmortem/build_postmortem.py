@@ -11,7 +11,7 @@ from ha_report.incident.story.step import Step
 from ha_report.knowledge.base import symptoms
 from ha_report.times import TimeWord, microseconds
 from ha_report.translation import Phrase
-from reports.finding_parts import without_clue
+from reports.finding_parts import reworded, without_clue
 from reports.formatting import list_text
 from reports.no_failure import has_logs
 from reports.postmortem import impact
@@ -82,18 +82,8 @@ def _title(subject: Subject, onset_us: int | None) -> str:
 
 def _sentence(title: str) -> str:
     """Return a title as a sentence: without an added quotation, and with "health check" for Pacemaker's "monitor"."""
-    plain = _plain(without_clue(title))
+    plain = reworded(without_clue(title), "failed its monitor", Phrase("failed a health check"))
     return plain if plain.endswith((".", "!", "?")) else Phrase("{sentence}.", sentence=plain)
-
-
-def _plain(title: str) -> str:
-    if not isinstance(title, Phrase):
-        return title
-    if title.template is None:
-        return Phrase.joined(map(_plain, title.parts), title.gap)
-    if title.words.get("attempted") == "failed its monitor":
-        return Phrase(title.template, **{**title.words, "attempted": Phrase("failed a health check")})
-    return title
 
 
 def _paragraph(sentences: Iterable[str]) -> tuple[Block, ...]:
@@ -212,9 +202,13 @@ def _other_failures(subject: Subject) -> list[str]:
         _sentence(other.title)
         for other in subject.other_errors
         if other is not subject.origin
-        if not (lead and other.symptom and (other.resource, other.symptom) == (lead.resource, lead.symptom))
+        if not (lead and other.symptom and _reason(other) == _reason(lead))
         if not (other.resource == subject.resource and known & {part.words for part in other.parts})
     ][:MOST_OTHERS]
+
+
+def _reason(finding: Finding) -> tuple[str | None, ...]:
+    return finding.resource, finding.symptom, finding.claim.faulty
 
 
 def _limits(subject: Subject) -> Iterator[str]:

@@ -21,7 +21,7 @@ from reports.report_data import Report
 LEAD_IN_US = 60 * SECOND  # what happened this shortly before the first failure belongs to the incident
 
 
-@dataclass(frozen=True)
+@dataclass(eq=False, repr=False)
 class Subject:
     """The incident of the headline."""
 
@@ -79,8 +79,9 @@ class Subject:
     @property
     def origin(self) -> Finding | None:
         """The other error that the headline gives as its cause."""
-        cause = self.finding.cause if self.finding else None
-        return next((error for error in self.other_errors if cause and error.title in cause), None)
+        place = self.finding.claim.caused_by if self.finding else None
+        cause = None if place is None else self.report.findings[place]
+        return next((error for error in self.other_errors if error is cause), None)
 
     @cached_property
     def onset_us(self) -> int | None:

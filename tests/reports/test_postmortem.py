@@ -9,12 +9,13 @@ import pytest
 from ha_report import demo
 from ha_report.diagnosis.checks.run import faults_in
 from ha_report.diagnosis.engine import findings_of
+from ha_report.incident.finding import Claim
 from ha_report.reading import read_incident
 from reports.build_report import build_report
 from reports.postmortem.as_markdown import render
 from reports.postmortem.build_postmortem import terms_in
 from reports.postmortem.sequence import MOST_LINES
-from tests.reports.incidents import VERSION, quiet
+from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, quiet
 from tests.rules.small_cases import folder_of
 
 CONFIGURATION = """\
@@ -192,3 +193,12 @@ def test_the_root_cause_is_the_error_from_which_the_headline_followed():
     text = render(report_of(Path(__file__).parents[1] / "data/units/back-before-the-token"))
     assert re.search(r"## Root cause\n\nspool could not stop on node01: .* This followed: node01 was back", text)
     assert "Other failures" not in text
+
+
+def test_a_second_cause_that_the_headline_mentions_is_not_its_origin():
+    title = "r_ip could not start on node01: the address is in use"
+    first = NO_ROUTE._replace(cause=f"There is a second cause: {title}.", symptom="s", claim=Claim(faulty="eth1"))
+    second = first._replace(title=title, node="node01", cause="", claim=Claim(faulty="192.168.200.50"))
+    text = render(build_report(nic_none(), [first, second], version=VERSION))
+    assert f"## Root cause\n\n{NO_ROUTE.title}." in text
+    assert f"## Other failures at that time\n\n- {title}." in text
