@@ -74,8 +74,8 @@ ALL_IS_WELL = "2 of 2 nodes online, 2 of 2 resources running; nothing failed in 
 def test_all_reports_on_a_healthy_cluster_have_the_same_headline():
     report = healthy()
     assert report.verdict.sentence == ALL_IS_WELL
-    assert f"\n# {ALL_IS_WELL}\n" in markdown.render(report)
-    assert ALL_IS_WELL in " ".join(terminal.lines(report, colour=False)[:5])
+    assert markdown.render(report).split("\n\n")[1] == f"# {ALL_IS_WELL}"  # after the state
+    assert "\n".join(terminal.lines(report, colour=False)).split("\n\n")[1] == ALL_IS_WELL
     assert f'<h1 id="sentence">{ALL_IS_WELL}</h1>' in render(report)
 
 

@@ -78,7 +78,7 @@ def test_hostile_words_stay_words():
 def test_every_table_row_has_as_many_cells_as_its_header(report):
     lines = outside_fences(render(report)).splitlines()
     tables = [number for number, line in enumerate(lines) if re.fullmatch(r"\|( --- \|)+", line)]
-    assert tables or not (report.failed_operations)
+    assert len(tables) == sum(map(bool, (report.differences, report.failure_groups, report.cards)))
     for number in tables:
         columns = lines[number].count("---")
         rows = [lines[number - 1]]
@@ -153,10 +153,13 @@ def test_the_proof_is_not_folded_away():
 
 def test_paths_are_without_the_folder_of_all_files():
     files = [log(f"case-7/{name}/pacemaker.log", name) for name in ("node01", "node02")]
+    files.append(dataclasses.replace(log("case-7/node01/core", "node01"), skipped="binary"))
     proof = (Evidence("case-7/node02/pacemaker.log", 3, "case-7/node02 stays"),)
     read = dataclasses.replace(nic_none(), inputs=files)
     text = render(build_report(read, [NO_ROUTE._replace(evidence=proof)], version=VERSION))
     assert "\nnode02/pacemaker.log:3\n    case-7/node02 stays\n" in text
+    assert "- node01/core: skipped, binary" in text
+    assert text.count("case-7") == 1
 
 
 def test_a_finding_alone_is_complete_though_the_report_has_its_sentences_already():

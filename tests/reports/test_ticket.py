@@ -1,5 +1,7 @@
 """`report.md` has the evidence that a reader without the bundle needs, in little room."""
 
+from dataclasses import replace
+
 import pytest
 
 from ha_report import demo
@@ -43,9 +45,10 @@ def test_the_message_has_the_lines_around_it(tmp_path):
 
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_one_cause_in_a_large_cluster_takes_at_most_12_kb(language):
-    assert (
-        4_000 < len(render(build_report(large_cluster()[0], [NO_ROUTE], version=VERSION), language).encode()) <= 12_000
-    )
+    report = build_report(large_cluster()[0], [NO_ROUTE], version=VERSION)
+    text = render(replace(report, failure_groups=report.failure_groups * 30, cards=report.cards * 15), language)
+    assert 11_000 < len(text.encode()) <= 12_000
+    assert text.count("report.json") == 2  # has the rest of both tables
 
 
 @pytest.mark.parametrize(("node", "wanted"), [("node09", "system log of node09"), ("node02", "cibadmin --query")])
