@@ -51,10 +51,10 @@ def build_report(
     """Return the report; `findings` are in their order, the root cause first, and `answers` say where each resource may run."""
     from reports.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
 
-    events, told = table_of(incident), with_change_steps(incident, steps(incident))
-    report = _shared_part(incident, findings, version, told, [severity == "error" for severity in events.severity])
+    told = with_change_steps(incident, steps(incident))
+    report = _shared_part(incident, findings, version, told, for_terminal=False)
     report.quoted_rows, report.excerpt = _rows_and_excerpt(incident, report)
-    report.events, report.answers = events, answers
+    report.events, report.answers = table_of(incident), answers
     report.placement = tuple(
         Placement(stay.resource, stay.node, stay.role, stay.begin, stay.end) for stay in placement(incident)
     )
@@ -69,16 +69,16 @@ def build_report(
 
 def build_for_terminal(incident: Incident, findings: Sequence[Finding], *, version: str) -> Report:
     """Return as much of the report as a terminal shows; it has events only where there is no story."""
-    report = _shared_part(incident, findings, version, with_change_steps(incident, steps(incident)))
+    report = _shared_part(incident, findings, version, with_change_steps(incident, steps(incident)), for_terminal=True)
     if not report.story:
         _, report.excerpt = _rows_and_excerpt(incident, report)
     return in_original_lines(report, incident.line_maps)
 
 
 def _shared_part(
-    incident: Incident, findings: Sequence[Finding], version: str, told: Sequence[Step], errors: Sequence[bool] = ()
+    incident: Incident, findings: Sequence[Finding], version: str, told: Sequence[Step], *, for_terminal: bool
 ) -> Report:
-    """Return what both the files and a terminal show; `errors` says for each event whether it is one."""
+    """Return what both the files and a terminal show."""
     summary = summary_as_read(incident, findings, version)
     verdict, failure_groups = summary.verdict, group_failures(incident.failed_operations)
     summary.proofs = proofs_of(incident, findings, verdict)
@@ -99,7 +99,7 @@ def _shared_part(
         ),
         inputs=tuple(incident.inputs),
         notes=(*incident.notes, *notes_on_limits(incident)),
-        timeline=build_timeline(incident, summary.node_names, errors, time),
+        timeline=build_timeline(incident, summary.node_names, time, for_terminal=for_terminal),
         # Also for a terminal, which prints none: the lines around a quoted one can show that it holds a secret.
         contexts=line_contexts(incident, _quoted(summary)),
         excerpt=Excerpt((), (), 0, ()),

@@ -11,14 +11,16 @@ from string import ascii_uppercase
 
 from ha_report.incident.configuration_lookups import known_nodes
 from ha_report.incident.event_lookups import events_at
+from ha_report.incident.history.model import Span
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import placement
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Event, Evidence, Source
+from ha_report.incident.model import Evidence, Source
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.phrases import listed
 from ha_report.numerals import natural
 from ha_report.times import instant, microseconds
+from reports.event_rows import table_of
 from reports.formatting import message_text
 from reports.report_data import Bar, Lane, Mark, Timeline
 from reports.timeline.affected import fold_quiet, with_members
@@ -33,7 +35,7 @@ from reports.timeline.marks import (
     node_marks,
     transition_marks,
 )
-from reports.timeline.node_lanes import missing_lines, node_bars, node_spans
+from reports.timeline.node_lanes import Lines, missing_lines, node_bars, node_spans
 from reports.timeline.resource_lanes import LaneData, outage_bars, resource_lanes
 
 UNNAMED = frozenset({"(null)"})  # in logs of Pacemaker, a node whose name is not known yet
@@ -47,26 +49,32 @@ LONGEST_FOCUS = 0.6  # of the whole time
 
 
 def build_timeline(
-    incident: Incident, names: Iterable[str], errors: Sequence[bool], wanted: datetime | None
+    incident: Incident, names: Iterable[str], wanted: datetime | None, *, for_terminal: bool
 ) -> Timeline | None:
     """Return the timeline with its focus around the time `wanted`; None if no event has a time.
 
-    `names` are the nodes that the page shows, and `errors` says for each event whether it is one.
+    `names` are the nodes that the page shows.  A terminal draws neither the lanes of the whole cluster nor errors, and
+    quotes no line of a bar.
     """
     names = sorted({*names, *known_nodes(incident)} - UNNAMED, key=natural)
     begin, end = _window(incident)
     if begin is None or end is None or begin >= end:
         return None
     end_us = microseconds(end)
-    nodes = _node_lanes(incident, names, end_us)
-    resources = resource_lanes(incident, _lane_data(incident, end_us))
-    cluster = _cluster_lanes(incident, end)
+    spans = {name: node_spans(incident, name) for name in names}
+    lines = {} if for_terminal else _lines(incident, spans)
+    nodes = _node_lanes(incident, spans, lines, end_us)
+    resources = resource_lanes(
+        incident, LaneData(_marks(incident), lines, end_us, outage_bars(incident, lines, end_us))
+    )
+    cluster = [] if for_terminal and (nodes or resources) else _cluster_lanes(incident, end)
     if not nodes and not resources and not any(lane.marks for lane in cluster):
         return None
     sections = [[_within(lane, begin, end) for lane in lanes] for lanes in (nodes, resources, cluster)]
     nodes, resources, cluster = _bounded(sections, end - begin)
     letters = _letters([*(lane.name for lane in nodes), *names], resources)
     nodes, resources, quiet = fold_quiet(nodes, resources)
+    errors = [] if for_terminal else [severity == "error" for severity in table_of(incident).severity]
     return Timeline(
         begin=begin,
         end=end,
@@ -99,35 +107,34 @@ def _window(incident: Incident) -> tuple[datetime | None, datetime | None]:
     return begin, max([end, *(time for time in later if time <= soon)])
 
 
-def _lane_data(incident: Incident, end_us: int) -> LaneData:
-    """Return the marks and problems of resources, and the lines that report where they ran."""
-    wanted: set[Source] = {stay.source for stay in placement(incident)}
-    wanted |= {source for failed in incident.failed_operations for source in failed.sources}
-    rows = events_at(incident, wanted)
+def _marks(incident: Incident) -> dict[str, list[Mark]]:
+    """Return the marks of each resource in order of time."""
+    rows = events_at(incident, {source for failed in incident.failed_operations for source in failed.sources})
     marks: dict[str, list[Mark]] = defaultdict(list)
     failures = failure_marks(incident, rows)
     for by_resource in (failures, decision_marks(incident, failures), cleanup_marks(incident)):
         for name, more in by_resource.items():
             marks[name] = sorted([*marks[name], *more], key=lambda mark: mark.time)
-    lines = _lines(rows)
-    return LaneData(marks, lines, end_us, outage_bars(incident, lines, end_us))
+    return marks
 
 
-def _node_lanes(incident: Incident, names: Sequence[str], end_us: int) -> list[Lane]:
-    marks, missing = node_marks(incident), missing_lines(incident)
-    periods = history_of(incident).nodes
-    spans = {name: node_spans(incident, name) for name in names}
-    wanted = {entry.source for name in names for entries in (periods.get(name, ()), spans[name]) for entry in entries}
-    lines = _lines(events_at(incident, wanted))
+def _node_lanes(incident: Incident, spans: Mapping[str, Sequence[Span]], lines: Lines, end_us: int) -> list[Lane]:
+    marks, missing, periods = node_marks(incident), missing_lines(incident), history_of(incident).nodes
     bars = {
-        name: (*node_bars(periods.get(name, ()), spans[name], lines, end_us), *missing.get(name, ())) for name in names
+        name: (*node_bars(periods.get(name, ()), spans[name], lines, end_us), *missing.get(name, ())) for name in spans
     }
-    lanes = [Lane(name, "node", bars[name], tuple(marks.get(name, ()))) for name in names]
+    lanes = [Lane(name, "node", bars[name], tuple(marks.get(name, ()))) for name in spans]
     return [lane for lane in lanes if lane.bars or lane.marks]
 
 
-def _lines(rows: Mapping[Source, Event]) -> dict[Source | None, Evidence]:
-    return {source: Evidence(*source, message_text(row.text)[:LONGEST_QUOTE]) for source, row in rows.items()}
+def _lines(incident: Incident, spans: Mapping[str, Sequence[Span]]) -> Lines:
+    """Return the lines that report where resources ran and failed, and the states of the nodes."""
+    wanted: set[Source | None] = {stay.source for stay in placement(incident)}
+    wanted |= {source for failed in incident.failed_operations for source in failed.sources}
+    wanted |= {period.source for periods in history_of(incident).nodes.values() for period in periods}
+    wanted |= {span.source for of_node in spans.values() for span in of_node}
+    events = events_at(incident, wanted)
+    return {source: Evidence(*source, message_text(event.text)[:LONGEST_QUOTE]) for source, event in events.items()}
 
 
 def _cluster_lanes(incident: Incident, end: datetime) -> list[Lane]:

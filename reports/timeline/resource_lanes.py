@@ -17,12 +17,12 @@ from ha_report.incident.history.downtime import gaps_of
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.stays import Stay, doubles, doubtful_periods, placement
 from ha_report.incident.incident import Incident
-from ha_report.incident.model import Evidence, Source, base_name
+from ha_report.incident.model import base_name
 from ha_report.times import instant
 from reports.report_data import Bar, Lane, Mark
+from reports.timeline.node_lanes import Lines
 
 Stays = Mapping[str, Sequence[Stay]]  # by resource
-Lines = Mapping[Source | None, Evidence]
 
 NOT_RUNNING = ("down", "unsure", "disabled", "removed")  # states of a resource without a node, the gravest first
 

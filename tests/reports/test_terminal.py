@@ -2,7 +2,7 @@ import re
 import unicodedata
 
 from ha_report.incident.model import FailCount, NodeState
-from reports.build_report import build_report
+from reports.build_report import build_for_terminal, build_report
 from reports.terminal import lines
 from reports.terminal_style import WIDTH
 from tests.reports.incidents import NO_ROUTE, VERSION, event, incident, nic_none, quiet, repeating
@@ -76,3 +76,9 @@ def test_colour_is_the_only_escape_and_only_when_asked_for(report):
     plain, coloured = lines(report, colour=False), lines(report, colour=True)
     assert coloured != plain
     assert [re.sub(r"\x1b\[[0-9;]+m", "", line) for line in coloured] == plain
+
+
+def test_the_part_of_a_report_that_is_built_for_a_terminal_has_all_that_it_shows(sample, report):
+    part = build_for_terminal(*sample, version=VERSION)
+    assert (part.events.size, part.settings, part.postmortem) == (0, (), None)
+    assert lines(part, colour=False, everything=True) == lines(report, colour=False, everything=True)
