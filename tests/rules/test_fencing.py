@@ -232,3 +232,15 @@ def test_a_device_that_has_worked_since_its_failure_is_not_said_to_need_repair(t
     (tmp_path / "messages").write_text(f"{DEVICE_FAILED}\nNov 23 02:05:19 beta {then}\n")
     [finding] = [each for each in diagnosed(tmp_path) if "fence device st" in each.title]
     assert ("until it is repaired" in finding.cause) == is_broken
+
+
+def test_a_failed_fencing_is_not_put_down_to_a_loss_that_was_over_long_before(tmp_path):
+    state = "beta pacemaker-controld[97]:  notice: Node alpha state is now"
+    (tmp_path / "messages").write_text(
+        f"Nov 23 01:00:00 {state} lost | nodeid=1 previous=member\n"
+        f"Nov 23 01:05:00 {state} member | nodeid=1 previous=lost\n"
+        f"Nov 23 02:05:00 {state} lost | nodeid=1 previous=member\n"
+        f"{AT} pacemaker-fenced[95]:  error: Operation 'reboot' targeting alpha by beta for pacemaker-controld.97@beta: Timer expired\n"
+    )
+    [finding] = [each for each in diagnosed(tmp_path) if each.rule == "fencing-failed"]
+    assert "alpha was lost at 02:05:00" in finding.cause

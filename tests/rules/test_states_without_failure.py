@@ -193,3 +193,13 @@ def test_votes_that_are_missing_are_counted(tmp_path):
     [finding] = diagnosed(tmp_path)
     assert (finding.severity, finding.title) == ("error", "No resource is started: this partition has no quorum")
     assert "corosync expects 4 votes but has 2" in finding.cause
+
+
+def test_a_standby_counts_from_its_last_beginning(tmp_path):
+    states = (("08:00", "in standby-mode"), ("08:10", "online"), ("09:30", "in standby-mode"))
+    log = "".join(
+        f"May  4 {time}:00 red pacemaker-schedulerd[9]: info: Node blue is {state}\n" for time, state in states
+    )
+    (tmp_path / "messages").write_text(log)
+    (tmp_path / "status.txt").write_text(status("Node blue: standby\nOnline: [ red ]", WEB.format("Started red")))
+    assert "blue has been in standby since 09:30:00" in diagnosed(tmp_path)[0].title

@@ -1,7 +1,6 @@
 """Fence devices that switch another machine than the one that is to be fenced."""
 
 from collections.abc import Iterator
-from typing import NamedTuple
 
 from ha_report.diagnosis.advice import list_fence_plugs, set_parameter
 from ha_report.diagnosis.rule import rule
@@ -21,25 +20,17 @@ _MAP = "pcmk_host_map"
 _AROUND = 30 * SECOND  # the device answers when the machine is off or on again, and the others notice the loss later
 
 
-class _Hit(NamedTuple):
-    """A fencing after which another node was gone."""
-
-    device: str
-    plugs: dict[str, str]  # by node
-    result: Event
-    victim: Departure
-
-
 @rule("wrong-node-fenced", topic=Topic.FENCING)
 def wrong_node_fenced(incident: Incident) -> Iterator[Finding]:
     """Say that a fence device fenced a healthy node because pcmk_host_map maps the target to that node's plug."""
     for device in fence_devices(incident):
         plugs = host_map(parameters_of(incident, device) or {})
         if hit := next(_hits(incident, device, plugs), None):
-            yield _finding(incident, hit)
+            yield _finding(incident, device, plugs, *hit)
 
 
-def _hits(incident: Incident, device: str, plugs: dict[str, str]) -> Iterator[_Hit]:
+def _hits(incident: Incident, device: str, plugs: dict[str, str]) -> Iterator[tuple[Event, Departure]]:
+    """Yield the results of fencing after which another node was gone, each with that loss."""
     results = events_of(incident, "fencing-device-result", "fencing-result") if plugs else []
     for victim in departures(incident) if results else ():
         near = [
@@ -51,47 +42,45 @@ def _hits(incident: Incident, device: str, plugs: dict[str, str]) -> Iterator[_H
             continue
         for result in near:
             if result.node and plugs.get(result.node) and plugs[result.node] in (victim.node, plugs.get(victim.node)):
-                yield _Hit(device, plugs, result, victim)
+                yield result, victim
 
 
-def _finding(incident: Incident, hit: _Hit) -> Finding:
-    target, victim, device = hit.result.node or "", hit.victim.node, resource_of(incident, hit.device)
-    words = {"target": target, "victim": victim, "device": hit.device, "plug": hit.plugs[target]}
+def _finding(incident: Incident, name: str, plugs: dict[str, str], result: Event, loss: Departure) -> Finding:
+    target, victim, device = result.node or "", loss.node, resource_of(incident, name)
+    words = {"target": target, "victim": victim, "device": name, "plug": plugs[target]}
     return Finding(
-        confidence="certain" if hit.plugs[target] == victim else "likely",
+        confidence="certain" if plugs[target] == victim else "likely",
         title=Phrase("Fencing {target} hit {victim}: pcmk_host_map of {device} has the wrong plug", **words),
         cause=Phrase(
             'The map has "{target}:{plug}". {device} reported success at {time}, and {victim} left the cluster at'
             " {left} without a shutdown.",
-            time=clock(hit.result.time_us),
-            left=clock(hit.victim.time_us),
+            time=clock(result.time_us),
+            left=clock(loss.time_us),
             **words,
         ),
         parts=(Part(Aspect.IMPACT, Phrase("A node that this device reports as fenced may still be running.")),),
         node=victim,
-        time=utc(min(hit.result.time_us or 0, hit.victim.time_us)),
+        time=utc(min(result.time_us or 0, loss.time_us)),
         claim=Claim(nodes=(victim, target)),
-        evidence=quotes(
-            incident, [device.parameter_sources.get(_MAP) if device else None, hit.result, hit.victim.reports[0]]
-        ),
+        evidence=quotes(incident, [device.parameter_sources.get(_MAP) if device else None, result, loss.reports[0]]),
         remedy=(
             Phrase("Make sure that {target} is really off, or that it runs no resources.", target=target),
-            *_correction(incident, hit),
+            *_correction(incident, name, plugs),
         ),
         verify=(
             Phrase("Each node must be mapped to the plug of its own machine."),
-            *list_fence_plugs(incident, hit.device),
+            *list_fence_plugs(incident, name),
         ),
     )
 
 
-def _correction(incident: Incident, hit: _Hit) -> Iterator[str]:
+def _correction(incident: Incident, name: str, plugs: dict[str, str]) -> Iterator[str]:
     """Yield the right map if the plugs are the names of the nodes, in another order."""
-    if set(hit.plugs) == set(hit.plugs.values()):
+    if set(plugs) == set(plugs.values()):
         yield Phrase(
             "Give each node the plug that matches its name. The cluster can then fence an unclean node at once:"
         )
-        yield from set_parameter(incident, hit.device, _MAP, ";".join(f"{node}:{node}" for node in hit.plugs))
+        yield from set_parameter(incident, name, _MAP, ";".join(f"{node}:{node}" for node in plugs))
     else:
-        yield Phrase("Correct pcmk_host_map of {device}. These are its plugs:", device=hit.device)
-        yield from list_fence_plugs(incident, hit.device)
+        yield Phrase("Correct pcmk_host_map of {device}. These are its plugs:", device=name)
+        yield from list_fence_plugs(incident, name)

@@ -32,7 +32,7 @@ from ha_report.diagnosis.rules.fencing.fencing_by_others import (
 )
 from ha_report.incident import troubles
 from ha_report.incident.configuration_lookups import fencing_option
-from ha_report.incident.event_lookups import between, events_of, quotes
+from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, quotes
 from ha_report.incident.finding import Aspect, Finding, Part, Topic
 from ha_report.incident.history.present import has_returned
 from ha_report.incident.incident import Incident
@@ -46,6 +46,8 @@ from ha_report.incident.phrases import clock, listed, some
 from ha_report.incident.trouble import Trouble
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
+
+_LONGEST_TRY = 600 * SECOND  # from the request of a fencing to its first result
 
 
 class _Attempt(NamedTuple):
@@ -121,8 +123,6 @@ def _still_off(incident: Incident) -> Iterator[Finding]:
 
 
 def _attempt(incident: Incident, fencing: Fencing) -> _Attempt:
-    before = (lost for lost in departures(incident) if lost.time_us <= fencing.begin_us + 5 * SECOND)
-    departure = next((lost for lost in before if lost.node == fencing.node), None)
     device_failures = [failure for failure in failures(incident) if failure.is_fence_device]
     device = next(iter(fencing.devices), None) or device_for(incident, fencing.node)
     device = device or (
@@ -141,7 +141,14 @@ def _attempt(incident: Incident, fencing: Fencing) -> _Attempt:
     if not (has_answer(incident, trouble) or related or fencing.timed_out):
         trouble = troubles.of_fencing(incident, given_up_here, device, trouble.node, fencing.node)
     others = () if fencing.done else tuple(failure for failure in device_failures if failure not in related)
-    return _Attempt(fencing, departure, device, related, others, trouble, given_up_here)
+    return _Attempt(fencing, _loss_before(incident, fencing), device, related, others, trouble, given_up_here)
+
+
+def _loss_before(incident: Incident, fencing: Fencing) -> Departure | None:
+    """Return the loss for which a node was to be fenced; one from which it had long been back is another incident."""
+    own = (lost for lost in departures(incident) if lost.node == fencing.node and lost.kind != "shutdown")
+    before = [lost for lost in own if lost.time_us <= fencing.begin_us + 5 * SECOND]
+    return next((lost for lost in before if (lost.back_us or END_OF_TIME) > fencing.begin_us - _LONGEST_TRY), None)
 
 
 def _why(incident: Incident, attempt: _Attempt) -> str | None:

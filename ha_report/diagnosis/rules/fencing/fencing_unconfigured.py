@@ -126,7 +126,7 @@ def _cannot_fence(
     is_back = refused is not None and has_returned(incident, node, refused.end_us)
     blocked = [] if is_back else waiting_resources(incident, node)
     silent = [event for event in distinct_events(events_of(incident, "fence-ineligible")) if event.node == node]
-    departure = next((departure for departure in departures(incident) if departure.node == node), None)
+    departure = next((departure for departure in reversed(departures(incident)) if departure.node == node), None)
     is_unclean = any(shown.name == node for shown in unclean_nodes(incident))
     # By hand, of a node that nobody lost.
     tested_with = refused.client if refused and departure is None and not is_unclean else None

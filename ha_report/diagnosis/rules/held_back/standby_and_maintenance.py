@@ -13,6 +13,7 @@ from ha_report.incident.configuration_lookups import FALSE, TRUE, properties_of,
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.finding import Claim, Finding
 from ha_report.incident.history.downtime import downtime
+from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Evidence, Source
 from ha_report.incident.nodes.unwatched_services import DeadService, dead_services
@@ -36,7 +37,9 @@ def _standby(incident: Incident, node: str, *, by_failure: bool) -> Finding:
     events = distinct_events(
         each for each in events_of(incident, "online-status") if (each.node, each.value) == (node, "standby")
     )
-    since_us = events[0].time_us if events else None
+    ended_us = max((span.end_us for span in history_of(incident).modes.get(node, ()) if not span.lasts), default=0)
+    first = [event for event in events if (event.time_us or ended_us) >= ended_us][:1]  # of this time in standby
+    since_us = first[0].time_us if first else None
     gaps = (gap for gap in downtime(incident) if since_us and abs(gap.begin_us - since_us) < _SOON)
     moved = listed(gap.resource for gap in gaps if gap.end_us is not None)
     went = Phrase(" {resources} moved away.", resources=moved) if moved else ""
@@ -57,7 +60,7 @@ def _standby(incident: Incident, node: str, *, by_failure: bool) -> Finding:
         else Phrase("An administrator requested this.{went}", went=went),
         node=node,
         time=utc(since_us),
-        evidence=(*quotes(incident, events[:1]), *line_of(incident, node, "tandby"), *_attribute(incident, node)),
+        evidence=(*quotes(incident, first), *line_of(incident, node, "tandby"), *_attribute(incident, node)),
         remedy=tuple(_end_standby(incident, node, by_failure=by_failure)),
     )
 
@@ -95,9 +98,11 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     managed_off = properties_of(incident).get("is-managed-default", "true").lower() in FALSE
     if not nodes and not whole and not managed_off:
         return
-    dead = list(dead_services(incident))
-    if dead:
-        yield _died_unwatched(incident, dead, set_property(incident, "maintenance-mode", "false") if whole else ())
+    setting = ("maintenance-mode", "false") if whole else ("is-managed-default", "true") if managed_off else None
+    of_nodes = (command for node in nodes for command in node_command(incident, "unmaintenance", node))
+    end = set_property(incident, *setting) if setting else tuple(of_nodes)
+    if dead := list(dead_services(incident)):
+        yield _died_unwatched(incident, dead, end)
         return
     source = property_source(incident, "maintenance-mode", "is-managed-default")
     down = stopped if whole or managed_off else []
@@ -133,13 +138,7 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
         ),
         remedy=(
             Phrase("Turn off maintenance mode when the work is done. The cluster then recovers failed resources:"),
-            *(
-                set_property(incident, "maintenance-mode", "false")
-                if whole
-                else set_property(incident, "is-managed-default", "true")
-                if managed_off
-                else [command for node in nodes for command in node_command(incident, "unmaintenance", node)]
-            ),
+            *end,
         ),
     )
 

@@ -178,8 +178,10 @@ def _is_of_problem(event: Event, reported: list[Symptom]) -> bool:
 @per_incident
 def _errors(incident: Incident) -> dict[Event, str]:
     """Return the errors of daemons and agents with their shapes, without reports on operations and fencing."""
-    errors = filter(_is_grave, incident.event_rows)
-    return {event: _shape(event) for event in errors if not event.kind.startswith(_OF_OPERATIONS)}
+    errors = [event for event in filter(_is_grave, incident.event_rows) if not event.kind.startswith(_OF_OPERATIONS)]
+    distinct = {(event.kind, event.text): event for event in errors}
+    shapes = {key: _shape(event) for key, event in distinct.items()}
+    return {event: shapes[event.kind, event.text] for event in errors}
 
 
 def _is_grave(event: Event) -> bool:

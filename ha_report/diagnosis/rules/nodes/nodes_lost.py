@@ -25,7 +25,7 @@ from ha_report.diagnosis.investigation.before_loss import suspect_of_loss
 from ha_report.diagnosis.investigation.hypothesis import Hypothesis
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.rule import OPEN_CAUSE, rule
-from ha_report.diagnosis.rules.nodes.lonely_nodes import cut_off, lonely_nodes
+from ha_report.diagnosis.rules.nodes.lonely_nodes import lonely_nodes
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_nodes
 from ha_report.incident import troubles
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, logged_by, quotes, written_by
@@ -60,9 +60,9 @@ def node_lost(incident: Incident) -> Iterator[Finding]:
     Its own log ends abruptly, and corosync on the other nodes reports that no leave message came.  If a daemon on the node
     had just died, the loss is part of that finding (daemon-died).
     """
-    lonely = [found for found in lonely_nodes(incident) if not seen_only_by_cut_off(incident, found.lost[0])]
-    yield from (cut_off(incident, found) for found in lonely)
-    of_lonely = {departure for found in lonely for departure in found.lost}
+    lonely = list(lonely_nodes(incident))
+    yield from (finding for finding, _ in lonely)
+    of_lonely = {departure for _, lost in lonely for departure in lost}
     for departure in departures(incident):
         if departure in of_lonely or seen_only_by_cut_off(incident, departure):
             continue
