@@ -17,9 +17,10 @@ from ha_report.incident.configuration_lookups import (
     parameters_of,
 )
 from ha_report.incident.event_lookups import between, events_of
+from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, OcfRc, Source, base_name
-from ha_report.incident.nodes.node_network import bare_name, ip_of, last_networks, network_of
+from ha_report.incident.nodes.node_network import bare_name, covers, ip_of, last_networks, network_of
 from ha_report.incident.operations.failure import Failure
 from ha_report.times import SECOND
 
@@ -70,20 +71,18 @@ def sharing(incident: Incident) -> dict[str, list[ConfiguredResource]]:
     """
     found: dict[str, list[ConfiguredResource]] = {}
     for configuration in configurations(incident):
-        by_address: dict[str, list[ConfiguredResource]] = {}
-        for resource in configuration.resources:
-            address = ip_of(resource.parameters.get("ip"))
-            if address is not None and agent_type(resource.agent) in ADDRESS_AGENTS and _is_single(incident, resource):
-                by_address.setdefault(str(address), []).append(resource)
-        for shared, several in by_address.items():
+        single = (resource for resource in configuration.resources if _is_single_address(incident, resource))
+        for shared, several in grouped(single, lambda resource: str(ip_of(resource.parameters["ip"]))).items():
             if len(several) > 1 and all(_still(incident, resource) for resource in several):
                 found.setdefault(shared, several)
     return found
 
 
-def _is_single(incident: Incident, resource: ConfiguredResource) -> bool:
+def _is_single_address(incident: Incident, resource: ConfiguredResource) -> bool:
     return (
         resource.kind == "primitive"
+        and agent_type(resource.agent) in ADDRESS_AGENTS
+        and ip_of(resource.parameters.get("ip")) is not None
         and "ip" not in resource.by_rule
         and resource.id not in multi_node_resources(incident)
     )
@@ -123,13 +122,8 @@ def segment_of(incident: Incident, address: str | None, parameters: Mapping[str,
     network = network_of(address, (parameters or {}).get("cidr_netmask"))
     if network is not None and network.prefixlen < network.max_prefixlen:
         return str(network)
-    for known in last_networks(incident):
-        for _, destination, _ in known.segments():
-            segment = network_of(*destination.split("/", 1)) if "/" in destination else None
-            ip = ip_of(address)
-            if segment is not None and ip is not None and ip.version == segment.version and ip in segment:
-                return str(segment)
-    return None
+    segments = (segment for known in last_networks(incident) for _, segment, _ in known.segments())
+    return next((str(network_of(*each.split("/", 1))) for each in segments if covers(each, ip_of(address))), None)
 
 
 def needs_route(parameters: Mapping[str, str]) -> bool:

@@ -1,6 +1,6 @@
 """Builds the incident from the rows that the parsers made."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Sequence
 from datetime import timedelta, timezone
 
 from ha_report.files.rotation import file_order
@@ -20,7 +20,7 @@ from ha_report.times import microseconds
 _SCHEDULERS = {"pengine", "pacemaker-schedulerd"}
 _CLUSTER_LAYERS = {"heartbeat": "Heartbeat", "ccm": "Heartbeat", "corosync": "corosync", "openais": "openais"}
 _STARTS = {"Corosync Cluster ": "corosync", "Starting heartbeat": "heartbeat"}
-_ONLY_ON_DC = {"dc-takeover", "transition-ended", "transition-calculated", "action-failed"}
+_ONLY_ON_DC = {"dc-takeover", "transition-ended", "transition-calculated", "action-failed", "action-requested"}
 
 
 def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) -> Incident:
@@ -34,10 +34,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         snapshot.nodes, snapshot.leftovers = without_leftovers(snapshot.nodes)
         snapshot.fencings = [event for event in snapshot.fencings if window.holds(event.time_us)]
     agents = {resource: agent for snapshot in snapshots for resource, agent in snapshot.agents.items()}
-    ordered = in_order(readings.events)
-    cluster = _cluster(
-        [snapshot.cluster for snapshot in reversed(snapshots)] + [cluster_of(ordered, readings.programs)]
-    )
+    ordered = sorted(readings.events, key=lambda event: (event.time_us is not None, event.time_us or 0))
     agents |= {
         instance.id: instance.agent
         for snapshot in snapshots
@@ -46,7 +43,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
     }
     failed = [
         operation
-        for operation in failed_operations(readings.records, agents, recovery_times(readings.events))
+        for operation in failed_operations(readings.records, agents, recovery_times(ordered))
         if window.holds(None if operation.time is None else microseconds(operation.time))
     ]
     incident = Incident(
@@ -55,7 +52,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
             (event for event in attributed(readings.events, agents) if window.holds(event.time_us)), key=_by_time
         ),
         failed_operations=failed,
-        cluster=cluster,
+        cluster=_cluster(snapshots, ordered, readings.programs),
         nodes=[],
         resources=[],
         fail_counts=_last_fail_counts(snapshots),
@@ -88,7 +85,8 @@ def _add_last_state(incident: Incident, agents: dict[str, str]) -> None:
     for snapshot in incident.snapshots if incident.strangers else ():
         snapshot.nodes = [node for node in snapshot.nodes if node.name not in incident.strangers]
     status = last_status(incident)
-    incident.attributes = (status.snapshot.attributes if status else {}) or _last_attributes(incident.snapshots)
+    shown = (*([status.snapshot] if status else []), *reversed(incident.snapshots))  # an excerpt may list no node
+    incident.attributes = next((snapshot.attributes for snapshot in shown if snapshot.attributes), {})
     incident.nodes = listed_nodes(incident)
     incident.resources = listed_resources(incident, agents)
 
@@ -103,25 +101,6 @@ def _by_age(snapshot: Snapshot) -> tuple[bool, int, int, str]:
     best_last = ("cib", "crm_mon-text", "crm_mon-xml")
     place = best_last.index(snapshot.format) if snapshot.format in best_last else 0
     return snapshot.time_us is not None, snapshot.time_us or 0, place, snapshot.file
-
-
-def _last_attributes(snapshots: list[Snapshot]) -> dict[str, dict[str, str]]:
-    """Return the node attributes of the latest snapshot that has any: an excerpt may list no node."""
-    return next((snapshot.attributes for snapshot in reversed(snapshots) if snapshot.attributes), {})
-
-
-def _cluster(facts: list[ClusterFacts]) -> ClusterFacts:
-    """Return the cluster's facts, each from the first of `facts` that has it."""
-    versions: dict[str, str] = {}
-    for cluster in facts:
-        versions = cluster.versions | versions
-    return ClusterFacts(
-        name=next((cluster.name for cluster in facts if cluster.name), None),
-        stack=next((cluster.stack for cluster in facts if cluster.stack), None),
-        dc=next((cluster.dc for cluster in facts if cluster.dc), None),
-        quorum=next((cluster.quorum for cluster in facts if cluster.quorum is not None), None),
-        versions=versions,
-    )
 
 
 def _last_fail_counts(snapshots: list[Snapshot]) -> list[FailCount]:
@@ -144,16 +123,17 @@ def period_of(inputs: list[InputFile], failed: list[FailedOperation]) -> tuple[i
     return min(firsts, default=None), max(lasts, default=None)
 
 
-def cluster_of(events: Sequence[Event], programs: Collection[str] = ()) -> ClusterFacts:
-    """Return what is known of the cluster as a whole from `events`, in order, and from the `programs` that wrote any line."""
+def _cluster(snapshots: list[Snapshot], events: Sequence[Event], programs: Collection[str]) -> ClusterFacts:
+    """Return the cluster's facts: each from the latest snapshot that has it, else from the logs."""
+    shown = [snapshot.cluster for snapshot in reversed(snapshots)]
+    quorum = next((cluster.quorum for cluster in shown if cluster.quorum is not None), None)
     return ClusterFacts(
-        stack=_stack(events, programs), dc=_dc(events), quorum=_quorum(events), versions=_versions(events)
+        name=next((cluster.name for cluster in shown if cluster.name), None),
+        stack=next((cluster.stack for cluster in shown if cluster.stack), None) or _stack(events, programs),
+        dc=next((cluster.dc for cluster in shown if cluster.dc), None) or _dc(events),
+        quorum=_quorum(events) if quorum is None else quorum,
+        versions=_versions(events) | {name: each for cluster in shown[::-1] for name, each in cluster.versions.items()},
     )
-
-
-def in_order(events: Iterable[Event]) -> list[Event]:
-    """Return events in order of time, those without a time first."""
-    return sorted(events, key=lambda event: (event.time_us is not None, event.time_us or 0))
 
 
 def _dc(events: Sequence[Event]) -> str | None:
@@ -161,9 +141,7 @@ def _dc(events: Sequence[Event]) -> str | None:
     for event in reversed(events):
         if event.kind == "dc-set":
             return event.node
-        if event.writer and (
-            event.program in _SCHEDULERS or event.kind in _ONLY_ON_DC or event.kind == "action-requested"
-        ):
+        if event.writer and (event.program in _SCHEDULERS or event.kind in _ONLY_ON_DC):
             return event.writer
     return None
 

@@ -1,13 +1,11 @@
 """Gives each node and each resource one name, where files of one incident have several for it."""
 
-from __future__ import annotations
-
-from collections import defaultdict
 from collections.abc import Iterable, Iterator
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import Configuration
 from ha_report.incident.configuration_lookups import CLONES, primitives_in, resource_of
+from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, Readings
 from ha_report.incident.model import ResourceState, Snapshot, base_name
 
@@ -16,14 +14,13 @@ _ADDRESS = when_used(r"[\d.:]+")
 
 def aliases_among(hosts: Iterable[str], nodes: Iterable[str]) -> dict[str, str]:
     """Return the node that each of `hosts` stands for, if it is a short or long name of exactly one, in any case."""
-    by_label: dict[str, set[str]] = defaultdict(set)
-    for node in nodes:
-        by_label[_first_label(node)].add(node)
-    same = {host: by_label.get(_first_label(host), set()) for host in hosts}
-    return {host: min(names) for host, names in same.items() if len(names) == 1 and host not in names}
+    by_label = grouped(set(nodes), first_label)
+    same = {host: by_label.get(first_label(host), []) for host in hosts}
+    return {host: names[0] for host, names in same.items() if len(names) == 1 and host not in names}
 
 
-def _first_label(name: str) -> str:
+def first_label(name: str) -> str:
+    """Return what all names of a host have in common: syslog shortens them, and may change their case."""
     return name if _ADDRESS.fullmatch(name) else name.partition(".")[0].lower()
 
 

@@ -1,7 +1,5 @@
 """The text of the services' configurations, in any syntax, and the lines in which two nodes differ."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator
@@ -9,6 +7,7 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.addresses import addresses
+from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.node_network import network_at
 from ha_report.incident.nodes.node_system import system_of
@@ -68,30 +67,25 @@ def _neutral(incident: Incident, node: str, file: ConfigFile) -> dict[ConfigLine
 
 def _surplus(own: dict[ConfigLine, str], other: dict[ConfigLine, str]) -> list[ConfigLine]:
     """Return the lines for which the other file has no equal, as it stands or in its neutral form."""
-    lines = list(own)
-    for text_of, available in (
-        (lambda line: line.text, Counter(line.text for line in other)),
-        (own.__getitem__, _unmatched(other, own)),
-    ):
-        remaining = []
-        for line in lines:
-            available[text_of(line)] -= 1
-            if available[text_of(line)] < 0:
-                remaining.append(line)
-        lines = remaining
-    return lines
+    texts = {line.text for line in own}
+    unequal = _beyond({line: line.text for line in own}, Counter(line.text for line in other))
+    unmatched = Counter(neutral for line, neutral in other.items() if line.text not in texts)
+    return _beyond({line: own[line] for line in unequal}, unmatched)
 
 
-def _unmatched(lines: dict[ConfigLine, str], others: dict[ConfigLine, str]) -> Counter[str]:
-    texts = {line.text for line in others}
-    return Counter(neutral for line, neutral in lines.items() if line.text not in texts)
+def _beyond(texts: dict[ConfigLine, str], available: Counter[str]) -> list[ConfigLine]:
+    """Return the lines that are left when each has used up one of the `available` texts."""
+    remaining = []
+    for line, text in texts.items():
+        available[text] -= 1
+        if available[text] < 0:
+            remaining.append(line)
+    return remaining
 
 
 def _paired(path: str, own: list[ConfigLine], other: list[ConfigLine]) -> Iterator[LineDifference]:
     """Yield the lines that set the same thing together."""
-    waiting: dict[str, list[ConfigLine]] = {}
-    for line in reversed(other):
-        waiting.setdefault(key_of(line), []).append(line)
+    waiting = grouped(reversed(other), key_of)
     for line in own:
         alike = waiting.get(key_of(line))
         yield LineDifference(path, line, alike.pop() if alike else None)

@@ -1,6 +1,5 @@
 """Finds how resources, nodes and the cluster are configured, by the latest files."""
 
-from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
@@ -14,6 +13,7 @@ from ha_report.incident.configuration import (
     StackFacts,
 )
 from ha_report.incident.event_lookups import events_of
+from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import (
     PROMOTED,
@@ -67,17 +67,18 @@ def _current_configurations(incident: Incident) -> Iterator[Configuration]:
             return
 
 
+def configured_resources(incident: Incident) -> Iterator[ConfiguredResource]:
+    """Yield the resources of all configurations, those of the latest first."""
+    return (resource for configuration in configurations(incident) for resource in configuration.resources)
+
+
+@per_incident
 def resource_of(incident: Incident, name: str) -> ConfiguredResource | None:
     """Return how the resource `name`, with or without an instance number, is configured.
 
     Files that were collected together complete each other.
     """
-    return _resource(incident, base_name(name))
-
-
-@per_incident
-def _resource(incident: Incident, wanted: str) -> ConfiguredResource | None:
-    versions = _configured(incident).get(wanted)
+    versions = _configured(incident).get(base_name(name))
     if not versions:
         return None
     latest = versions[0][0]
@@ -98,27 +99,20 @@ def _resource(incident: Incident, wanted: str) -> ConfiguredResource | None:
 @per_incident
 def _configured(incident: Incident) -> dict[str, list[tuple[int | None, ConfiguredResource]]]:
     """Return the configurations of each resource with the time at which they were collected, the latest first."""
-    found: dict[str, list[tuple[int | None, ConfiguredResource]]] = defaultdict(list)
-    for time_us, configuration in _dated_configurations(incident):
-        for resource in configuration.resources:
-            found[resource.id].append((time_us, resource))
-    return dict(found)
+    dated = ((time_us, resource) for time_us, each in _dated_configurations(incident) for resource in each.resources)
+    return grouped(dated, lambda version: version[1].id)
 
 
 def _near(first_us: int | None, second_us: int | None) -> bool:
     return first_us is not None and second_us is not None and abs(first_us - second_us) <= SECOND
 
 
+@per_incident
 def parents_of(incident: Incident, name: str) -> tuple[ConfiguredResource, ...]:
     """Return the groups and clones that hold the resource `name`, the nearest first."""
-    return _parents(incident, base_name(name))
-
-
-@per_incident
-def _parents(incident: Incident, wanted: str) -> tuple[ConfiguredResource, ...]:
     for holders, names in _parents_by_child(incident):
         found: list[ConfiguredResource] = []
-        inner = wanted
+        inner = base_name(name)
         # A damaged file may have a group that contains itself.
         while (outer := holders.get(inner)) is not None and outer not in found:
             found.append(outer)
@@ -168,20 +162,28 @@ def primitives_in(incident: Incident, name: str) -> list[str]:
     ]
 
 
+def levels_of(incident: Incident, name: str) -> list[ConfiguredResource]:
+    """Return a resource and the groups and clones that hold it, the nearest first."""
+    return [level for level in (resource_of(incident, name), *parents_of(incident, name)) if level is not None]
+
+
+def _meta_of(incident: Incident, name: str, attribute: str) -> str:
+    """Return a meta attribute of a resource; a group or clone sets it for members without one."""
+    return next((level.meta[attribute] for level in levels_of(incident, name) if attribute in level.meta), "")
+
+
 def is_disabled(incident: Incident, name: str) -> bool:
-    """Say whether target-role keeps a resource stopped; a group or clone sets it for members without one."""
-    levels = (level for level in (resource_of(incident, name), *parents_of(incident, name)) if level is not None)
-    return next((level.meta["target-role"] for level in levels if "target-role" in level.meta), "").lower() == "stopped"
+    """Say whether target-role keeps a resource stopped."""
+    return _meta_of(incident, name, "target-role").lower() == "stopped"
 
 
 def is_promotable(incident: Incident, name: str) -> bool:
     """Say whether a resource is a promotable clone, or is inside one."""
-    levels = filter(None, (resource_of(incident, name), *parents_of(incident, name)))
     return any(
         level.kind == "master"
         or level.meta.get("promotable", "").lower() in TRUE
         or any(level.parameters.get(count, "0") != "0" for count in ("promoted-max", "masters"))  # of a bundle
-        for level in levels
+        for level in levels_of(incident, name)
     )
 
 
@@ -200,10 +202,7 @@ def states_of(incident: Incident, name: str) -> list[ResourceState]:
 
 @per_incident
 def _states(incident: Incident) -> dict[str, list[ResourceState]]:
-    found: dict[str, list[ResourceState]] = defaultdict(list)
-    for instance in incident.resources:
-        found[base_name(instance.id)].append(instance)
-    return dict(found)
+    return grouped(incident.resources, lambda instance: base_name(instance.id))
 
 
 def properties_of(incident: Incident) -> dict[str, str]:
@@ -283,16 +282,8 @@ def node_list(incident: Incident) -> tuple[Member, ...]:
 
 def failure_timeout_of(incident: Incident, name: str) -> str | None:
     """Return the failure-timeout of a resource; None if none is set."""
-    holders = [
-        resource for resource in (resource_of(incident, name), *parents_of(incident, name)) if resource is not None
-    ]
-    configured = next(
-        (resource.meta["failure-timeout"] for resource in holders if "failure-timeout" in resource.meta), None
-    )
-    default = next(
-        (configuration.rsc_defaults.get("failure-timeout") for configuration in configurations(incident)), None
-    )
-    timeout = configured or default
+    defaults = next((configuration.rsc_defaults for configuration in configurations(incident)), {})
+    timeout = _meta_of(incident, name, "failure-timeout") or defaults.get("failure-timeout")
     return timeout if timeout and timeout.strip("0smh") else None
 
 
@@ -321,7 +312,7 @@ def machine_facts(incident: Incident) -> list[tuple[str | None, MachineFacts]]:
 @per_incident
 def multi_node_resources(incident: Incident) -> frozenset[str]:
     """Return what a clone or bundle holds: by the configuration, else by instance numbers, roles and operations."""
-    kinds = {resource.id: resource.kind for known in configurations(incident) for resource in known.resources}
+    kinds = {resource.id: resource.kind for resource in configured_resources(incident)}
     holders = [name for name, kind in kinds.items() if kind in CLONES]
     # Old versions of crm_mon name the clone alone.
     many = {name for holder in holders for name in members_in(incident, holder)}

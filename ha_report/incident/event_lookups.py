@@ -6,11 +6,12 @@ from collections.abc import Callable, Collection, Iterable, Iterator
 from functools import lru_cache
 from itertools import accumulate, chain
 from operator import attrgetter
-from typing import Generic, TypeVar
+from typing import Generic
 
 from ha_report.files.rotation import file_order
+from ha_report.incident.grouping import Row, grouped
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event, Evidence, Source, base_name
+from ha_report.incident.model import Event, Evidence, FailedOperation, Source, base_name
 from ha_report.times import SECOND
 
 LONGEST = 4096  # characters of a text that rules look at: some expressions take a time that grows with its square
@@ -21,48 +22,27 @@ _BEST_FILES = ("pacemaker.log", "corosync.log", "ha-log", "messages", "syslog")
 _COMMON_KINDS = (
     "operation-result", "node-state", "controller-state", "transition-ended", "membership", "dc-set", "attribute-changed",
 )  # fmt: skip
-_OF_RESOURCES = (
-    "operation-result",
-    "action-planned",
-    "resource-cleaned",
-    "fail-count",
-    "restart-prevented",
-    "banned-by-failures",
-    "cannot-run",
-)
-Row = TypeVar("Row")
+_MESSAGE = attrgetter("writer", "kind", "node", "resource", "operation", "value", "rc")  # is the same in all files
 
 
-class _EventsByKind(dict[tuple[str, ...], list[Event]]):
-    """The events of some kinds, in order of time, those without a time last; collected on first use."""
+@per_incident
+def events_of(incident: Incident, *kinds: str) -> list[Event]:
+    """Return the events of `kinds` in order of time, those without a time last."""
+    places = sorted(chain.from_iterable(_places(incident).get(kind, ()) for kind in set(kinds)))
+    events = map(incident.event_rows.__getitem__, places)
+    return [event if len(event.text) <= LONGEST else _short(event) for event in events]
 
-    def __init__(self, incident: Incident) -> None:
-        super().__init__()
-        self._places: dict[str, list[int]] = defaultdict(list)
-        for place, event in enumerate(incident.event_rows):
-            self._places[event.kind].append(place)
-        self._all = [event if len(event.text) <= LONGEST else _short(event) for event in incident.event_rows]
 
-    def __missing__(self, kinds: tuple[str, ...]) -> list[Event]:
-        places = sorted(chain.from_iterable(self._places.get(kind, ()) for kind in set(kinds)))
-        self[kinds] = [*map(self._all.__getitem__, places)]
-        return self[kinds]
+@per_incident
+def _places(incident: Incident) -> dict[str, list[int]]:
+    kinds = [event.kind for event in incident.event_rows]
+    return grouped(range(len(kinds)), kinds.__getitem__)
 
 
 def _short(event: Event) -> Event:
     """Return an event with its texts cut to LONGEST characters."""
     reason, value = event.reason and event.reason[:LONGEST], event.value and event.value[:LONGEST]
     return event._replace(text=event.text[:LONGEST], reason=reason, value=value)
-
-
-@per_incident
-def _by_kind(incident: Incident) -> _EventsByKind:
-    return _EventsByKind(incident)
-
-
-def events_of(incident: Incident, *kinds: str) -> list[Event]:
-    """Return the events of `kinds` in order of time, those without a time last."""
-    return _by_kind(incident)[kinds]
 
 
 @per_incident
@@ -86,7 +66,7 @@ def events_at(incident: Incident, sources: Collection[Source | None]) -> dict[So
 
 def results_of(incident: Incident, resource: str) -> list[Event]:
     """Return the results of the operations of `resource`, a name without an instance number, in order of time."""
-    return _of_resources(incident).get((resource, "operation-result"), [])
+    return _of_resources(incident, "operation-result").get(resource, [])
 
 
 def events_about(incident: Incident, resources: Iterable[str], *kinds: str) -> list[Event]:
@@ -96,18 +76,19 @@ def events_about(incident: Incident, resources: Iterable[str], *kinds: str) -> l
 
 @per_incident
 def _events_about(incident: Incident, resources: frozenset[str], kinds: tuple[str, ...]) -> list[Event]:
-    by_resource = _of_resources(incident)
-    found = [event for name in resources for kind in kinds for event in by_resource.get((name, kind), ())]
-    return sorted(found, key=lambda event: (_when(event), file_order(event.file), event.line))
+    found = [event for name in resources for kind in kinds for event in _of_resources(incident, kind).get(name, ())]
+    return sorted(found, key=lambda event: (time_or_end(event), file_order(event.file), event.line))
 
 
 @per_incident
-def _of_resources(incident: Incident) -> dict[tuple[str, str], list[Event]]:
-    found: dict[tuple[str, str], list[Event]] = defaultdict(list)
-    for event in events_of(incident, *_OF_RESOURCES):
-        if event.resource is not None:
-            found[base_name(event.resource), event.kind].append(event)
-    return dict(found)
+def _of_resources(incident: Incident, kind: str) -> dict[str | None, list[Event]]:
+    return grouped(events_of(incident, kind), lambda event: event.resource and base_name(event.resource))
+
+
+@per_incident
+def failed_by_resource(incident: Incident) -> dict[str, list[FailedOperation]]:
+    """Return the failed operations of each resource, by its name without an instance number."""
+    return grouped(incident.failed_operations, lambda failed: base_name(failed.resource))
 
 
 def first_about(
@@ -118,7 +99,7 @@ def first_about(
     `place` is the node or the value that it must have.
     """
     for events in _by_log(incident, frozenset(resources), kinds, place):
-        first = 0 if since_us is None else bisect_left(events, since_us - SECOND, key=_when)
+        first = 0 if since_us is None else bisect_left(events, since_us - SECOND, key=time_or_end)
         if first < len(events):
             return events[first]
     return None
@@ -128,20 +109,19 @@ def first_about(
 def _by_log(
     incident: Incident, resources: frozenset[str], kinds: tuple[str, ...], place: str | None
 ) -> list[list[Event]]:
-    by_rank: dict[int, list[Event]] = defaultdict(list)
-    for event in _events_about(incident, resources, kinds):
-        if place in (None, event.node, event.value):
-            by_rank[file_rank(event.file)].append(event)
+    events = (event for event in _events_about(incident, resources, kinds) if place in (None, event.node, event.value))
+    by_rank = grouped(events, lambda event: file_rank(event.file))
     return [by_rank[rank] for rank in sorted(by_rank)]
 
 
-def _when(event: Event) -> int:
+def time_or_end(event: Event) -> int:
+    """Return the key by which events are in order: their time, and those without one last."""
     return END_OF_TIME if event.time_us is None else event.time_us
 
 
 def between(events: list[Event], begin_us: int, end_us: int) -> list[Event]:
     """Return those of `events`, which are in order of time, from `begin_us` to `end_us`."""
-    return events[bisect_left(events, begin_us, key=_when) : bisect_right(events, end_us, key=_when)]
+    return events[bisect_left(events, begin_us, key=time_or_end) : bisect_right(events, end_us, key=time_or_end)]
 
 
 def logged_by(incident: Incident, node: str | None, begin_us: int, end_us: int, *kinds: str) -> list[Event]:
@@ -160,19 +140,10 @@ def any_between(times: list[int], first: int, last: int) -> bool:
     return place < len(times) and times[place] <= last
 
 
-def quote(incident: Incident, source: Source | Event) -> Evidence:
-    """Return the line at `source` as proof."""
-    return incident.quotes.evidence(Source(source.file, source.line))
-
-
 def quotes(incident: Incident, sources: Iterable[Source | Event | None]) -> tuple[Evidence, ...]:
     """Return the lines at `sources` as proof: each once, and none that cannot be read."""
-    found: dict[Source, Evidence] = {}
-    for source in sources:
-        if source is not None:
-            place = Source(source.file, source.line)
-            found.setdefault(place, incident.quotes.evidence(place))
-    return tuple(evidence for evidence in found.values() if evidence.text)
+    places = dict.fromkeys(Source(source.file, source.line) for source in sources if source is not None)
+    return tuple(evidence for evidence in map(incident.quotes.evidence, places) if evidence.text)
 
 
 @lru_cache(maxsize=1024)
@@ -186,37 +157,26 @@ def distinct_events(events: Iterable[Event]) -> list[Event]:
     """Return the events without those that repeat the same message of another file, in order of time."""
     found: list[Event] = []
     # Message -> second -> calls of the executor: a second start soon after the first has another call.
-    known: dict[tuple[object, ...], dict[int | None, set[int | None]]] = defaultdict(dict)
+    known: dict[object, dict[int | None, set[int | None]]] = defaultdict(dict)
     for event in _best_first(events):
-        seconds, call = known[_message_key(event)], event.call
+        attribute = event.reason if event.kind == "attribute-changed" else None
+        seconds, call = known[_MESSAGE(event), attribute], event.call
         second = None if event.time_us is None else round(event.time_us / SECOND)
         for near in (None,) if second is None else (second, second - 1, second + 1):
-            if near in seconds and _is_same_call(call, seconds[near]):
+            # A line without a number can be of any call.
+            if near in seconds and (call is None or None in seconds[near] or call in seconds[near]):
                 break
         else:
             seconds.setdefault(second, set()).add(call)
             found.append(event)
-    return sorted(found, key=_when)
-
-
-def _is_same_call(call: int | None, known: set[int | None]) -> bool:
-    """Say whether a call is among those `known`; a line without a number can be of any call."""
-    return call is None or None in known or call in known
+    return sorted(found, key=time_or_end)
 
 
 def _best_first(events: Iterable[Event]) -> Iterator[Event]:
-    """Yield the events file by file, those of the most detailed log first."""
-    by_file: dict[str, list[Event]] = defaultdict(list)
-    for event in events:
-        by_file[event.file].append(event)
-    for file in sorted(by_file, key=lambda name: (file_rank(name), file_order(name))):
-        yield from sorted(by_file[file], key=attrgetter("line"))
-
-
-def _message_key(event: Event) -> tuple[object, ...]:
-    """Return a key that is equal for the same message in several files; `reason` has the name of an attribute."""
-    key = event.writer, event.kind, event.node, event.resource, event.operation, event.value, event.rc
-    return (*key, event.reason) if event.kind == "attribute-changed" else key
+    """Return the events file by file, those of the most detailed log first."""
+    by_file = grouped(events, attrgetter("file"))
+    files = sorted(by_file, key=lambda name: (file_rank(name), file_order(name)))
+    return chain.from_iterable(sorted(by_file[file], key=attrgetter("line")) for file in files)
 
 
 class TimeIndex(Generic[Row]):

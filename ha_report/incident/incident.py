@@ -48,7 +48,7 @@ class FileFacts(NamedTuple):
     facts: NetworkFacts | Configuration | StackFacts | VersionFacts | MachineFacts | SystemFacts
 
 
-@dataclass
+@dataclass(repr=False)
 class Readings:
     """The rows that the parsers made of all sources, before they are merged."""
 

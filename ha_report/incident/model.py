@@ -105,9 +105,8 @@ class OperationRecord(NamedTuple):
     time_us: int | None
     exec_ms: int | None
     expected_rc: int | None  # from the transition key; None if not known
-    reported_by: (
-        str  # "controller", "executor", "transition", "scheduler", "crm_mon", "cib"; "agent": only the exit reason
-    )
+    # "controller", "executor", "transition", "scheduler", "crm_mon", "cib"; "agent": only the exit reason
+    reported_by: str
     source: Source
     moment: str = "start"  # what time_us is: the operation's "start" or "end", or when a later line "reported" it
 

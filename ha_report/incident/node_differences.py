@@ -140,11 +140,8 @@ def _interfaces(incident: Incident, node: str) -> _Rows:
     for interface in network.interfaces if network and network.is_whole else ():
         if not interface.name.startswith(_OF_CONTAINERS) and ":" not in interface.name:
             state = "DOWN" if interface.up is False else "NO-CARRIER" if interface.carrier is False else "UP"
-            yield (
-                bare_name(interface.name),
-                f"{state} mtu {interface.mtu}" if interface.mtu else state,
-                interface.source,
-            )
+            text = f"{state} mtu {interface.mtu}" if interface.mtu else state
+            yield bare_name(interface.name), text, interface.source
 
 
 def _sysctls(incident: Incident, node: str) -> _Rows:

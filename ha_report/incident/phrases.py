@@ -1,6 +1,5 @@
 """Parts of sentences: lists of names, numbers with a noun, times of day, and messages of agents."""
 
-import re
 from collections.abc import Iterable, Sequence
 from functools import reduce
 
@@ -67,8 +66,7 @@ def without_loose_end(value: str) -> str:
 
 def clean(text: str) -> str:
     """Return the text that an agent printed, with "; " for the line breaks that the log encodes."""
-    # Split first, then strip: a single expression for both takes quadratic time on a long run of blanks.
-    return "; ".join(filter(None, (piece.strip() for piece in re.split(r"\\n|#012", text))))
+    return "; ".join(filter(None, map(str.strip, text.replace("#012", r"\n").split(r"\n"))))
 
 
 def shortened(text: str) -> str:

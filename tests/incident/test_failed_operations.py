@@ -107,10 +107,8 @@ RECOVERED = LATER | {"operation": "monitor", "interval_ms": None, "rc": 7, "rc_t
 
 
 def recoveries(started_at):
-    found = RecoveryTimes()
-    found.starts["node02", "r_ip"] = [started_at * SECOND]
-    found.recoveries["node02", "r_ip"] = [1000 * SECOND, 1020 * SECOND]
-    return found
+    place = "node02", "r_ip"
+    return RecoveryTimes({place: [started_at * SECOND]}, {place: [1000 * SECOND, 1020 * SECOND]})
 
 
 def monitor_failures(found):

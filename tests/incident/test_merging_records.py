@@ -91,7 +91,7 @@ def test_the_line_with_a_fraction_of_a_second_gives_the_time_and_the_first_proof
 )
 def test_a_repeat_is_a_new_failure_if_the_resource_was_started_and_is_to_be_recovered_again(starts, recoveries, again):
     place = "node02", "r_ip"
-    times = RecoveryTimes(*({place: [second * SECOND for second in kind]} for kind in (starts, recoveries))).in_order()
+    times = RecoveryTimes(*({place: [second * SECOND for second in sorted(kind)]} for kind in (starts, recoveries)))
     repeat = OperationRecord(**BASE | LATER | at(2000))
     assert times.failed_again(repeat, 1000 * SECOND) is again
     assert not times.failed_again(repeat, None)

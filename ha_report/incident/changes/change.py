@@ -3,6 +3,7 @@
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.configuration_lookups import TRUE
 from ha_report.incident.model import Source
 from ha_report.incident.phrases import listed
 from ha_report.translation import Phrase
@@ -17,7 +18,6 @@ _MASK = when_used(r"\*{4,}")  # as collectors write it in place of a secret
 _LONGEST = 300  # characters of a value in a sentence; a longer one is left out, as a cut could hide that it is a secret
 _BAN = when_used(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")
 _MOVE = when_used(r"location cli-prefer-\S+ (?P<resource>\S+) (?:role=Started )?inf: (?P<node>\S+)")
-_TRUE = ("true", "on", "yes", "y", "1")  # crm_str_to_boolean of Pacemaker
 
 SENTENCES = {
     (TICKET, "granted"): "The ticket {subject} was granted",
@@ -64,9 +64,8 @@ class Change(NamedTuple):
     node: str | None = None  # on which it was done
     user: str | None = None
     command: str | None = None  # that sudo ran, else the program that wrote the CIB
-    since_us: int | None = (
-        None  # if `time_us` is not exact: it happened between the two; of a reboot, when it was asked for
-    )
+    # If `time_us` is not exact: it happened between the two.  Of a reboot, when it was asked for.
+    since_us: int | None = None
     resources: tuple[str, ...] = ()  # that it names
     sources: tuple[Source, ...] = ()
 
@@ -101,11 +100,11 @@ def _switch(change: Change) -> Phrase | None:
     words = {"user": change.user, "subject": change.subject or Phrase("the cluster")}
     value = (change.after or "").lower()
     if change.name == "attributes standby":
-        if value in _TRUE:
+        if value in TRUE:
             return Phrase("{user|Someone} put {subject} in standby", **words)
         return Phrase("{user|Someone} took {subject} out of standby", **words)
     if change.name in ("attributes maintenance", "meta maintenance", "property maintenance-mode"):
-        if value in _TRUE:
+        if value in TRUE:
             return Phrase("{user|Someone} put {subject} in maintenance mode", **words)
         return Phrase("{user|Someone} took {subject} out of maintenance mode", **words)
     if change.name == "meta target-role" and value == "stopped":

@@ -5,7 +5,7 @@ Sources: `xml_show_patchset()` in lib/common/patchset_display.c for Pacemaker 1.
 their parents.
 """
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from html import unescape
 from itertools import pairwise
@@ -15,6 +15,7 @@ from xml.etree.ElementTree import Element
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.changes.limits import MOST_DIFFS
 from ha_report.incident.event_lookups import events_of
+from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Evidence, Source
 
@@ -72,29 +73,23 @@ def patches_of(incident: Incident) -> list[Patch]:
     found: dict[tuple[int, int], Patch] = {}
     counts: Counter[tuple[str, str | None, int]] = Counter()  # a cluster that is set up anew repeats its epochs
     heads = [event for event in events_of(incident, "cib-diff") if event.time_us is not None][-MOST_DIFFS:]
-    ahead = read_ahead(incident, heads)
+    read_ahead(incident, heads)
     for head in heads:
         epoch = int(head.value) if head.value else int(head.reason or 0) + 1
         counts[head.file, head.writer, epoch] += 1
         key = epoch, counts[head.file, head.writer, epoch]
         if key not in found:
-            lines, origin = diff_at(incident, head, is_ahead=head.file in ahead)
+            lines, origin = diff_at(incident, head)
             patch = Patch(head.time_us or 0, epoch, tuple(_edits(lines)), origin)
             if not (patch.is_of_cluster and origin.operation == "cib_replace"):  # a node that joins gets a copy
                 found[key] = patch
     return list(found.values())
 
 
-def read_ahead(incident: Incident, heads: Iterable[Event]) -> set[str]:
-    """Read the lines around some events in one pass through each compressed log, and return these logs."""
-    ranges: dict[str, list[tuple[int, int]]] = defaultdict(list)
-    for head in heads:
-        ranges[head.file].append(_compressed_range(head))
-    slow = {file for file in ranges if incident.quotes.is_compressed(file)}
-    for file in slow:
-        if missing := incident.quotes.only_from_the_beginning(file, ranges[file]):
-            incident.quotes.read_ahead(file, missing)
-    return slow
+def read_ahead(incident: Incident, heads: Iterable[Event]) -> None:
+    """Read the lines around some events in one pass through each compressed log."""
+    for file, own in grouped(heads, lambda head: head.file).items():
+        incident.quotes.read_ahead(file, map(_compressed_range, own))
 
 
 class _Line(NamedTuple):
@@ -103,14 +98,14 @@ class _Line(NamedTuple):
     source: Source
 
 
-def diff_at(incident: Incident, head: Event, *, is_ahead: bool) -> tuple[list[_Line], Origin]:
+def diff_at(incident: Incident, head: Event) -> tuple[list[_Line], Origin]:
     """Return the lines of the diff to which an event belongs, and who asked for it."""
-    host = incident.fields_of(next(_lines_from(incident, head, 1, is_ahead=is_ahead), Evidence("", 0, "")).text).node
-    behind, origin = _part_of_diff(incident, head, host, _lines_from(incident, head, 1, is_ahead=is_ahead))
+    host = incident.fields_of(next(_lines_from(incident, head, 1), Evidence("", 0, "")).text).node
+    behind, origin = _part_of_diff(incident, head, host, _lines_from(incident, head, 1))
     if "@epoch=" not in head.text:
         return behind, origin
     # Deletions are logged before the new epoch.
-    before, _ = _part_of_diff(incident, head, host, _lines_from(incident, head, -1, is_ahead=is_ahead))
+    before, _ = _part_of_diff(incident, head, host, _lines_from(incident, head, -1))
     return [*reversed(before), *behind], origin
 
 
@@ -141,9 +136,9 @@ def _compressed_range(head: Event) -> tuple[int, int]:
     return max(head.line - _FIRST_READ, 1), head.line + _COMPRESSED_DIFF
 
 
-def _lines_from(incident: Incident, head: Event, step: int, *, is_ahead: bool) -> Iterator[Evidence]:
+def _lines_from(incident: Incident, head: Event, step: int) -> Iterator[Evidence]:
     """Yield the lines from an event on, or with a `step` of -1 those before it, the nearest first."""
-    if is_ahead:
+    if incident.quotes.is_compressed(head.file):  # it was read ahead
         lines = incident.quotes.stretch(head.file, *_compressed_range(head))
         yield from [line for line in lines if (line.line >= head.line) == (step > 0)][::step]
         return

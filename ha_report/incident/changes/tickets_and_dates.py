@@ -51,9 +51,9 @@ def _logged_tickets(incident: Incident) -> Iterator[Change]:
         return
     from ha_report.incident.changes.patches import diff_at, read_ahead  # noqa: PLC0415 - few clusters have tickets
 
-    ahead = read_ahead(incident, events)
+    read_ahead(incident, events)
     for event in events:
-        origin = diff_at(incident, event, is_ahead=event.file in ahead)[1]
+        origin = diff_at(incident, event)[1]
         for flag, value in _FLAG.findall(event.text) if origin.operation != "cib_replace" else ():
             source = Source(event.file, event.line)
             change = _ticket(event.time_us or 0, event.value or "", flag, source, is_set=value == "true")

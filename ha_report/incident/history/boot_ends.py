@@ -4,8 +4,6 @@ Sources: `inquisitor_child()` of sbd, which feeds the watchdog while it has most
 `set_servant_health()`; src/core/job.c and src/shutdown/shutdown.c of systemd.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from enum import Enum

@@ -38,8 +38,8 @@ def unwanted_times(incident: Incident, results: Iterable[Observation]) -> dict[s
     for change in sorted(changes, key=lambda change: change.time_us):
         _apply(spans[change.resource], change)
     for name in names | {name for status in statuses(incident) for name in shown_resources(status)}:
-        if resource_of(incident, name) is not None:
-            _apply_configuration(spans[name], is_disabled_now=is_disabled(incident, name))
+        if not spans[name] and resource_of(incident, name) is not None and is_disabled(incident, name):
+            spans[name].append(Span(END_OF_TIME - 1, END_OF_TIME, DISABLED, is_exact=False))  # nothing shows since when
     return {name: of_resource for name, of_resource in spans.items() if of_resource}
 
 
@@ -55,12 +55,6 @@ def _apply(spans: list[Span], change: _Change) -> None:
         spans.append(
             Span(min(change.time_us, END_OF_TIME - 1), END_OF_TIME, change.what, change.source, change.is_exact)
         )
-
-
-def _apply_configuration(spans: list[Span], *, is_disabled_now: bool) -> None:
-    """Add that the last configuration disables a resource, if nothing shows since when."""
-    if is_disabled_now and not spans:
-        spans.append(Span(END_OF_TIME - 1, END_OF_TIME, DISABLED, is_exact=False))
 
 
 def _logged(incident: Incident) -> Iterator[_Change]:

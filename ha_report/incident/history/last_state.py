@@ -9,14 +9,13 @@ from ha_report.incident.configuration_lookups import (
     FALSE,
     configurations,
     known_nodes,
-    parents_of,
-    resource_of,
+    levels_of,
     states_of,
 )
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.model import ANY_NODE, AWAY, DOES_NOT_RUN, RUNS, Membership, NodePeriod, State
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import PROMOTED, UNPROMOTED, Source, base_name
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.node_views import last_views
@@ -43,6 +42,7 @@ class Whereabouts(NamedTuple):
         return self.every_node_known and not (self.runs or self.possibly or self.unknown)
 
 
+@per_incident
 def whereabouts(incident: Incident, resource: str) -> Whereabouts:
     """Return where a resource, whatever its instance number, runs, may run, and is known not to run."""
     last = history_of(incident).last(base_name(resource))
@@ -159,21 +159,18 @@ def lists_nodes(incident: Incident) -> bool:
 
 def is_stopped_on_all_nodes(incident: Incident) -> bool:
     """Say whether the cluster was shut down on each of several nodes, or a collector found it stopped there."""
-    ends = [absence_of(incident, node)[-1:] for node in known_nodes(incident)]
-    stopped = [
-        end
-        for last in ends
-        for end in last
-        if end.state == Membership.SHUT_DOWN or has_stopped_cluster(incident, end.node)
-    ]
-    return len(stopped) == len(ends) > 1 and not any(view.is_of_member for view in last_views(incident))
+    absences = {node: absence_of(incident, node) for node in known_nodes(incident)}
+    are_stopped = all(
+        away and (away[-1].state == Membership.SHUT_DOWN or has_stopped_cluster(incident, node))
+        for node, away in absences.items()
+    )
+    return are_stopped and len(absences) > 1 and not any(view.is_of_member for view in last_views(incident))
 
 
 def is_left_alone(incident: Incident, resource: str) -> bool:
     """Say whether an administrator has disabled, deleted or unmanaged a resource, so that the cluster does not start it."""
-    levels = filter(None, (resource_of(incident, resource), *parents_of(incident, resource)))
     return (
         history_of(incident).unwanted_now(resource) is not None
         or any(state.managed is False for state in states_of(incident, resource))
-        or any(level.meta.get("is-managed", "").lower() in FALSE for level in levels)
+        or any(level.meta.get("is-managed", "").lower() in FALSE for level in levels_of(incident, resource))
     )

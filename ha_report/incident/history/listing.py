@@ -1,18 +1,18 @@
 """The nodes and resources when the files end: the last status with what the history knows beyond it, and who is down."""
 
-from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from itertools import combinations
 from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import configurations, node_list
 from ha_report.incident.event_lookups import events_of
+from ha_report.incident.grouping import grouped
 from ha_report.incident.history.intentions import REMOVED
 from ha_report.incident.history.last_state import absence_of, cluster_nodes, is_down_now, is_node_up
 from ha_report.incident.history.model import AWAY, RUNS, Cause, Membership, Period, State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import Status, statuses
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import NodeState, ResourceState, base_name
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.nodes.node_views import View, last_views, separate_memberships
@@ -76,9 +76,7 @@ def listed_resources(incident: Incident, agents: Mapping[str, str]) -> list[Reso
     shown = status.snapshot.resources if status is not None else []
     since_us = status.order_us if status is not None and shown else 0
     configured = next((snapshot.resources for snapshot in reversed(incident.snapshots) if snapshot.resources), [])
-    rows: dict[str, list[ResourceState]] = defaultdict(list)
-    for instance in shown or configured:
-        rows[base_name(instance.id)].append(instance)
+    rows = grouped(shown or configured, lambda instance: base_name(instance.id))
     later = {result.resource for result in history.results if result.is_logged and (result.time_us or 1) > since_us}
     for name in sorted(later - rows.keys()):
         if history.unwanted_now(name) != REMOVED:
@@ -140,6 +138,7 @@ class Members(NamedTuple):
         return bool(self.sides)
 
 
+@per_incident
 def members_of(incident: Incident) -> Members:
     """Return the nodes by the last status, else by the membership that corosync logged and by the configuration."""
     status = last_status(incident)

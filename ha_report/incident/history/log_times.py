@@ -7,8 +7,10 @@ from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
+from operator import attrgetter
 
-from ha_report.incident.event_lookups import distinct_events, events_of
+from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of
+from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.lost_nodes import departures
@@ -82,11 +84,10 @@ def _corrections(incident: Incident) -> Iterator[tuple[tuple[str, int], int]]:
     """Yield file and line of each event that was logged with a wrong clock, and an estimate of its time."""
     if not events_of(incident, _BOOT):
         return
-    logs: dict[tuple[str, str | None], list[Event]] = defaultdict(list)
-    for event in events_of(incident, *OF_CONTROLLER, _BOOT, "stack-stopped", "action-confirmed"):
-        if event.time_us is not None:
-            logs[event.file, event.writer].append(event)
-    for events in logs.values():
+    kinds = (*OF_CONTROLLER, _BOOT, "stack-stopped", "action-confirmed")
+    for events in grouped(
+        between(events_of(incident, *kinds), 0, END_OF_TIME - 1), attrgetter("file", "writer")
+    ).values():
         if any(earlier.line > later.line for earlier, later in pairwise(events)):
             in_order = sorted(distinct_events(events), key=lambda event: event.line)
             yield from (((event.file, event.line), time_us) for event, time_us in _of_log(incident, in_order))

@@ -5,6 +5,7 @@ The log of a node shows when its cluster started and stopped.  That it was lost 
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
+from operator import itemgetter
 from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import configurations
@@ -14,7 +15,7 @@ from ha_report.incident.history.model import AWAY, Membership, NodePeriod, Span
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import MEMBER, Event, Source
-from ha_report.incident.nodes.boots import Boot, boots_by_node, is_without_pacemaker
+from ha_report.incident.nodes.boots import Boot, boots_by_node, without_pacemaker_since
 from ha_report.incident.nodes.fencing import fencings, fencings_while_away
 from ha_report.incident.nodes.node_views import separate_memberships
 from ha_report.incident.nodes.partitions import departures_from_cluster, partitions
@@ -46,14 +47,14 @@ class _Sighting(NamedTuple):
     time_us: int | None
     node: str
     state: Membership
-    source: Source | None
+    source: Source | Event | None
     boot: Boot | None = None
 
 
 def node_periods(incident: Incident, times: LogTimes) -> dict[str, list[NodePeriod]]:
     """Return the states of each node in order of time."""
     recorder = _Recorder(times)
-    for sighting in sorted(_sightings(incident, times), key=lambda sighting: sighting[:2]):
+    for sighting in sorted(_sightings(incident, times), key=itemgetter(0, 1)):
         recorder.add(sighting)
     return dict(recorder.periods)
 
@@ -63,23 +64,17 @@ def _sightings(incident: Incident, times: LogTimes) -> list[_Sighting]:
     found = [*_by_itself(incident, times), *_by_others(incident), *_by_statuses(incident, times)]
     found += _by_any_line(incident, {sighting.node for sighting in found})
     known = {sighting.node for sighting in found} | {name for each in configurations(incident) for name in each.nodes}
-    found += (
-        sighting for sighting in _by_fencing(incident, times) if sighting.node in known
-    )  # a target may be no node
+    found += (each for each in _by_fencing(incident, times) if each.node in known)  # a target may be no node
     found += (
         _Sighting(boot.time_us, _LOGGED, boot.time_us, node, Membership.BOOTED, boot.source, boot)
         for node, boots in boots_by_node(incident).items()
         for boot in boots
         if node in known
     )
-    # The others call a node a member as soon as its corosync has joined.
-    found = [
-        each
-        for each in found
-        if each.boot or each.state in AWAY or not is_without_pacemaker(incident, each.node, each.order_us)
-    ]
     others = {*incident.strangers, *(event.reason for event in events_of(incident, "ping-node"))}
-    return [sighting for sighting in found if sighting.node not in others and " " not in sighting.node]
+    # The others call a node a member as soon as its corosync has joined.
+    until = {node: without_pacemaker_since(incident, node) for node in known - others if " " not in node}
+    return [each for each in found if each.node in until and (each.order_us < until[each.node] or each.state in AWAY)]
 
 
 class _Recorder:
@@ -121,7 +116,8 @@ class _Recorder:
                 last_us = max(sighting.boot.last_us or 0, self._last_seen[sighting.node] or 0)
                 last_us = min(last_us + SECOND, sighting.order_us) if sighting.boot.last_us else 0  # it is rounded down
                 periods[-1] = periods[-1]._replace(end_us=last_us or sighting.time_us)
-        periods.append(NodePeriod(sighting.node, sighting.state, sighting.time_us, None, is_exact, sighting.source))
+        source = Source(sighting.source.file, sighting.source.line) if sighting.source else None
+        periods.append(NodePeriod(sighting.node, sighting.state, sighting.time_us, None, is_exact, source))
 
     def _forget_unwatched(self, start: _Sighting) -> None:
         """Make the nodes without a log unknown when a node starts again, if no other log shows what they did meanwhile."""
@@ -136,7 +132,7 @@ class _Recorder:
 
 def _next_state(before: NodePeriod | None, sighting: _Sighting) -> Membership:
     """Return the state after a sighting; a node that was lost is online again only if it is seen to be back."""
-    if before is None:
+    if before is None or before.state is sighting.state:
         return sighting.state
     old, new, age_us = before.state, sighting.state, sighting.order_us - (before.begin_us or 0)
     if sighting.witness == _SHOWN:
@@ -174,7 +170,7 @@ def _is_explained_by(old: Membership, new: Membership) -> bool:
 
 
 def _of_event(event: Event, node: str, state: Membership, witness: int, time_us: int | None) -> _Sighting:
-    return _Sighting(time_us or 0, witness, time_us, node, state, Source(event.file, event.line))
+    return _Sighting(time_us or 0, witness, time_us, node, state, event)
 
 
 def _by_itself(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:

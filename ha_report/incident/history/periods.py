@@ -5,7 +5,7 @@ A failed operation and a lost node leave a resource possibly running.  A log or 
 
 from collections import defaultdict
 from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from operator import itemgetter
 from typing import NamedTuple
 
 from ha_report.incident.configuration_lookups import multi_node_resources
@@ -57,8 +57,7 @@ _DEPENDS = ("required ", "colocation with", "unrunnable ")  # in the scheduler's
 _ENDING = ("Stop", "Move", "Migrate", "Restart", "Recover", "Demote")
 
 
-@dataclass(frozen=True)
-class History:
+class History(NamedTuple):
     """The states of all resources and nodes over time."""
 
     periods: Mapping[str, Mapping[str, Sequence[Period]]]  # resource -> node -> in order of time
@@ -85,7 +84,7 @@ def history_of(incident: Incident) -> History:
     results = result_observations(incident, times)
     nodes, node_modes, unwanted = node_periods(incident, times), modes(incident), unwanted_times(incident, results)
     recorder = _Recorder(incident, times, _Causes(incident, unwanted, node_modes))
-    for _, _, evidence in sorted(_evidence(incident, results, nodes, unwanted), key=lambda entry: entry[:2]):
+    for _, _, evidence in sorted(_evidence(incident, results, nodes, unwanted), key=itemgetter(0, 1)):
         recorder.add(evidence)
     timed = sorted(results, key=lambda result: result.time_us or END_OF_TIME)
     return History(recorder.periods, nodes, node_modes, unwanted, timed, times)
@@ -300,9 +299,7 @@ class _Recorder:
 
     def _ended(self, period: Period, time_us: int | None, *, is_exact: bool) -> list[Period]:
         """Return a period with its end; if the time of the change is not known, an unknown period follows."""
-        if is_exact and time_us is not None:
-            return [period._replace(end_us=time_us)]
-        if period.confirmed_us is None or period.state == State.UNKNOWN:
+        if (is_exact and time_us is not None) or period.confirmed_us is None or period.state == State.UNKNOWN:
             return [period._replace(end_us=time_us)]
         logged_us = self._times.covered_until(period.node, period.confirmed_us) or 0
         end_us = min(max(period.confirmed_us, logged_us), time_us or END_OF_TIME)

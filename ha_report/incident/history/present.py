@@ -1,7 +1,7 @@
 """What is left of a trouble when the files end: whether it is over, and whether the cluster still has a record of it."""
 
-from collections import defaultdict
 from collections.abc import Sequence
+from itertools import takewhile
 from typing import NamedTuple
 
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_about, events_of, written_by
@@ -171,20 +171,16 @@ def _is_seen_outside(incident: Incident, boot: Boot) -> bool:
 
 def later_success(incident: Incident, node: str | None, begin_us: int) -> Fencing | None:
     """Return the fencing that ended the wait for a node after the failed one of `begin_us`, if none has failed since."""
-    return _later_successes(incident).get((node, begin_us))
+    failed, success = _failures_and_success(incident, node)
+    return success if begin_us in failed else None
 
 
 @per_incident
-def _later_successes(incident: Incident) -> dict[tuple[str | None, int], Fencing]:
-    successes: dict[str, Fencing] = {}  # the first of each node after its last failure
-    failed: dict[str, list[int]] = defaultdict(list)
-    for fencing in fencings(incident):
-        if fencing.done:
-            successes.setdefault(fencing.node, fencing)
-        else:
-            successes.pop(fencing.node, None)
-            failed[fencing.node].append(fencing.begin_us)
-    return {(node, begin_us): success for node, success in successes.items() for begin_us in failed[node]}
+def _failures_and_success(incident: Incident, node: str | None) -> tuple[set[int], Fencing | None]:
+    """Return when each failed fencing of a node began, and the first success after the last of them."""
+    own = [fencing for fencing in fencings(incident) if fencing.node == node]
+    successes = [*takewhile(lambda fencing: fencing.done, reversed(own))]
+    return {fencing.begin_us for fencing in own if not fencing.done}, successes[-1] if successes else None
 
 
 @per_incident

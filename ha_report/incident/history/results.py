@@ -38,6 +38,7 @@ _ONLY_AFTER_SUCCESS = {
     "migrate_from": ("monitor",),
     "stop": ("start",),
 }
+_TELLING = frozenset({*AFTER_SUCCESS, "asyncmon"})
 _ENDING = ("stop", "demote", "migrate_to")
 _ENDS_OF_WAITING = ("transition-ended", "action-failed", "action-lost", "fail-count", "node-state")
 _WITHOUT_PENDING = ("Complete", "Stopped")  # how a transition ends in which every requested action has a result
@@ -52,7 +53,7 @@ def result_observations(incident: Incident, times: LogTimes) -> list[Observation
     confirmed = [
         event
         for event in _confirmed(incident)
-        if _is_result(event) and not logged.has(event) and not times.covers(event.node or "", event.time_us or 0)
+        if not times.covers(event.node or "", event.time_us or 0) and _is_result(event) and not logged.has(event)
     ]
     return [
         *(_of_event(event, *times.time_of(event)) for event in (*own, *confirmed)),
@@ -64,7 +65,7 @@ def result_observations(incident: Incident, times: LogTimes) -> list[Observation
 def _is_result(result: Event | FailedOperation) -> bool:
     """Say whether an operation has ended that shows the state of its resource; a notification does not."""
     has_ended = result.rc not in NO_RESULT_YET and result.status not in (CANCELLED, PENDING)
-    return bool(result.resource and result.node) and has_ended and result.operation in (*AFTER_SUCCESS, "asyncmon")
+    return bool(result.resource and result.node) and has_ended and result.operation in _TELLING
 
 
 def _shown(operation: str, rc: int | None) -> tuple[State, str | None, Cause | None]:

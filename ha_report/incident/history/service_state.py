@@ -14,6 +14,7 @@ from ha_report.incident.configuration_lookups import (
     resource_of,
     serves,
 )
+from ha_report.incident.event_lookups import failed_by_resource
 from ha_report.incident.history.downtime import DOWN, UNSURE, Gap, downtime, gaps_of
 from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.history.intentions import DISABLED
@@ -109,7 +110,7 @@ def service_state(incident: Incident) -> ServiceState:
 def down_resources(incident: Incident) -> frozenset[str]:
     """Return the services that are meant to run, and are down at the end or were last seen in trouble."""
     history = history_of(incident)
-    failed = {base_name(operation.resource) for operation in incident.failed_operations}
+    failed = failed_by_resource(incident).keys()
     names = {base_name(instance.id) for instance in incident.resources} | failed
     wanted = (name for name in names if serves(incident, name) and history.unwanted_now(name) is None)
     return frozenset(
@@ -163,17 +164,12 @@ def _outages(incident: Incident) -> tuple[Outage, ...]:
             *_promoted_but_failed(incident),
         ],
     }
-    return tuple(
-        outage
-        for trouble, names in troubles.items()
-        for outage in sorted(
-            (
-                _outage(incident, name, trouble, members)
-                for name, members in _with_groups(incident, sorted(names)).items()
-            ),
-            key=lambda outage: (outage.since_us is None, outage.since_us or 0),
-        )
-    )
+    found: list[Outage] = []
+    for trouble, names in troubles.items():
+        services = _with_groups(incident, sorted(names))
+        outages = (_outage(incident, name, trouble, members) for name, members in services.items())
+        found += sorted(outages, key=lambda outage: (outage.since_us is None, outage.since_us or 0))
+    return tuple(found)
 
 
 def _running_twice(incident: Incident) -> list[str]:
@@ -226,23 +222,13 @@ def _outage(incident: Incident, name: str, trouble: Trouble, members: list[str])
     lost = [absence_of(incident, node) for member in members for node in whereabouts(incident, member).possibly]
     if first is None and (losses := [away[0].begin_us or 0 for away in lost if away and away[0].is_exact]):
         return outage._replace(since_us=min(losses), cause=Cause.LOST_NODE)
-    failures = [time_us for member in members if (time_us := _first_failures(incident).get(member))]
+    failed = (each for member in members for each in failed_by_resource(incident).get(member, ()))
+    failures = (microseconds(each.time) for each in failed if each.time)
     return outage._replace(failed_us=min(failures, default=None), cause=first and first.cause)
 
 
 def _lasts(gap: Gap) -> bool:
     return gap.end_us is None and gap.kind in (DOWN, UNSURE)
-
-
-@per_incident
-def _first_failures(incident: Incident) -> dict[str, int]:
-    """Return when an operation of each resource failed first."""
-    first: dict[str, int] = {}
-    for failed in incident.failed_operations:
-        if failed.time is not None:
-            name, time_us = base_name(failed.resource), microseconds(failed.time)
-            first[name] = min(time_us, first.get(name, time_us))
-    return first
 
 
 def _recoveries(incident: Incident) -> tuple[Recovery, ...]:

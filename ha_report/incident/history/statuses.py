@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from ha_report.incident.event_lookups import END_OF_TIME, events_of
+from ha_report.incident.grouping import grouped
 from ha_report.incident.history.model import ANY_NODE, Cause, Observation, State
 from ha_report.incident.history.results import AFTER_SUCCESS
 from ha_report.incident.incident import Incident, per_incident
@@ -137,11 +138,8 @@ def _knows_better(own: View, other: View) -> bool:
 
 def shown_resources(status: Status) -> dict[str, list[ResourceState]]:
     """Return the instances of each resource whose state a status shows."""
-    found: dict[str, list[ResourceState]] = defaultdict(list)
-    for instance in status.snapshot.resources:
-        if instance.role or instance.failed or instance.node:
-            found[base_name(instance.id)].append(instance)
-    return found
+    shown = (instance for instance in status.snapshot.resources if instance.role or instance.failed or instance.node)
+    return grouped(shown, lambda instance: base_name(instance.id))
 
 
 def status_observations(status: Status, name: str, instances: list[ResourceState]) -> Iterator[Observation]:

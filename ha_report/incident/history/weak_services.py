@@ -13,6 +13,7 @@ from ha_report.incident.configuration_lookups import (
     states_of,
 )
 from ha_report.incident.constraints import constraints, holder_names
+from ha_report.incident.event_lookups import failed_by_resource
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.history.model import RUNS, Cause
 from ha_report.incident.history.periods import history_of
@@ -60,7 +61,7 @@ def degraded_clones(incident: Incident) -> tuple[Degraded, ...]:
 def _missing_on(incident: Incident, name: str) -> Iterator[str]:
     """Yield the active nodes on which an instance failed, or is stopped though nothing is known to keep it away."""
     ready = {node.name: node for node in incident.nodes if node.state == "online" and is_node_up(incident, node.name)}
-    failed = {failed.node for failed in incident.failed_operations if failed.resource.partition(":")[0] == name}
+    failed = {failed.node for failed in failed_by_resource(incident).get(name, ())}
     is_free = _may_run_everywhere(incident, name)
     for node, period in history_of(incident).last(name).items():
         if node in ready and period.state not in RUNS:

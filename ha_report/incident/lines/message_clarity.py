@@ -23,30 +23,32 @@ class Clarity(IntEnum):
     REASON = 12  # "no such file"
 
 
+# These are held against lower case: to ignore the case is several times as slow.
 _STEPS = {
     Clarity.REASON: when_used(
-        r"(?i)no such (?!process)|\bnot found|(?:can(?:no|')t|could ?n[o']t|unable to) find|(?:does|do|did) ?n[o']t (?:exist|match|contain)"
+        r"no such (?!process)|\bnot found|(?:can(?:no|')t|could ?n[o']t|unable to) find|(?:does|do|did) ?n[o']t (?:exist|match|contain)"
         r"|\bno (?:valid|suitable|usable|active|interface|device|route|space|room|key)\b|\bmissing\b|refused|denied|forbidden|unauthori[sz]ed"
         r"|not (?:be )?(?:authori[sz]ed|permitted|allowed|supported|available|implemented|configured|installed|accessible|executable|writable|mounted|defined|enough|unique|in sync)"
         r"|not a (?:valid|mount|directory|block)|permission|authkey|already|in use\b|\bbusy\b|duplicate|conflict|mismatch|\bdiffers?\b|inconsisten"
         r"|incompatible|unsupported|too (?:old|new|many|few|long|short|big|large|small|slow)|invalid|illegal|malformed|syntax error|pars(?:e|er|ing) error"
         r"|unknown (?!error)|unrecogni[sz]ed|wrong\b|incorrect|\bmust (?:be|not|have)\b|\bshould (?:be|have)\b|\brequires?\b|needs? to be|\bfull\b(?! list)"
         r"|read-only|out of memory|cannot allocate|exceed|beyond|corrupt|damaged|unreachable|\bexpired|\bstale\b|split.?brain|suspended|\bheld by|orphan"
-        r"|(?:older|newer) than|can(?:no|')t locate|is required|is not empty|exists,? but|\bbad (?:file )?format|outdated|verification failed|certificate|no module named|(?-i:[a-z]Error: )"
+        r"|(?:older|newer) than|can(?:no|')t locate|is required|is not empty|exists,? but|\bbad (?:file )?format|outdated|verification failed|certificate|no module named"
     ),
     Clarity.EVENT: when_used(
-        r"(?i)timed?[ -]?out|I/O error|\bh[au]ng\b|stuck|\bblocked\b|unexpected|disconnected|is down\b|link down|offline|degraded|\bdisabled (?:since|due)|crash|segfault|killed"
-        r"|\babort|panic|\bbug:|limit (?:\w+ )?reached|interrupt|Traceback \(most recent"
+        r"timed?[ -]?out|i/o error|\bh[au]ng\b|stuck|\bblocked\b|unexpected|disconnected|is down\b|link down|offline|degraded|\bdisabled (?:since|due)|crash|segfault|killed"
+        r"|\babort|panic|\bbug:|limit (?:\w+ )?reached|interrupt|traceback \(most recent"
     ),
     Clarity.TROUBLE: when_used(
-        r"(?i)\berr(?:or|no)?\b|fail|unable|can(?:not|'t)\b|could ?n[o']t|fatal|\bcrit|emerg\b|alert\b|reject"
+        r"\berr(?:or|no)?\b|fail|unable|can(?:not|'t)\b|could ?n[o']t|fatal|\bcrit|emerg\b|alert\b|reject"
     ),
 }
 # Says no more than that an operation failed, or what the cluster does about it.
 _RESTATING = when_used(
-    r"(?i)unknown error|generic error|status ?= ?-?\d|return(?:ed|s)? (?:code|-?\d)|exit(?:ed|ing)? with|exit code|\brc ?= ?\d|result(?: of|:)"
+    r"unknown error|generic error|status ?= ?-?\d|return(?:ed|s)? (?:code|-?\d)|exit(?:ed|ing)? with|exit code|\brc ?= ?\d|result(?: of|:)"
     r"|_(?:start|stop|monitor|promote|demote|notify)_\d+|will be fenced|fail-?count|failure-timeout|giving up|action lost|timeout=\d"
 )
+_NAMED_ERROR = when_used(r"[a-z]Error: ")  # a reason, too: "ValueError: "
 _LEVELS = {  # what a low level takes from a message
     9: when_used(r"(?i)\b(?:info|debug|trace)\b\s*[:\]]|\b(?:skipping|ignoring) missing\b"),
     5: when_used(r"\[(?:Warning|Note)\]"),  # of MySQL, which logs them at each start
@@ -108,7 +110,7 @@ def clearest_message(messages: Sequence[str]) -> str | None:
 
 def is_restating(text: str) -> bool:
     """Say whether a message reports a result, or what the cluster does about it."""
-    return _RESTATING.search(text[:_SEARCHED]) is not None
+    return _RESTATING.search(text[:_SEARCHED].lower()) is not None
 
 
 def names_something(text: str) -> bool:
@@ -123,10 +125,12 @@ def clarity(text: str) -> int:
 
 @lru_cache(maxsize=4096)  # most lines of a busy machine differ only in their numbers
 def _clarity(text: str) -> int:
-    step = next((step for step, pattern in _STEPS.items() if pattern.search(text)), Clarity.NOTHING)
+    lower = text.lower()
+    steps = (step for step, pattern in _STEPS.items() if pattern.search(lower))
+    step = Clarity.REASON if "Error: " in text and _NAMED_ERROR.search(text) else next(steps, Clarity.NOTHING)
     if step is Clarity.NOTHING:
         return 0
-    less = 5 * bool(_RESTATING.search(text)) + 2 * bool(_CLUSTER.search(text))
+    less = 5 * bool(_RESTATING.search(lower)) + 2 * bool(_CLUSTER.search(text))
     if not _INNER_LEVEL.search(text):
         less += next((points for points, pattern in _LEVELS.items() if pattern.search(text)), 0)
     return max(step - less + bool(_NAMED.search(text)), 0)

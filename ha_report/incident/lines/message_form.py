@@ -41,7 +41,7 @@ _ONLY_FAILED = when_used(
 )
 # Without a level, a line must complain: "expired" and "certificate" are also in the reports of a healthy service.
 _COMPLAINT = when_used(
-    r"(?i)\b(?:not|(?<!in )no|cannot|unable|bad|wrong|too|invalid|illegal|unknown|missing|denied|refused|in use(?!:)|busy|out of|read-only|must|has expired|is full)\b|n't\b"
+    r"\b(?:not|(?<!in )no|cannot|unable|bad|wrong|too|invalid|illegal|unknown|missing|denied|refused|in use(?!:)|busy|out of|read-only|must|has expired|is full)\b|n't\b"
     r"|\b(?:fail|corrupt|damaged|mismatch|malformed|incompatible|exceeded|killed|segfault|un(?:reachable|supported|recogni|expected)|timed out)"
     r"|(?<!\b0 )(?:error|exception)\b(?![:=] ?0\b)"
 )
@@ -127,7 +127,7 @@ def weight_of(words: str, level: Level) -> Weight:
 
 def is_complaint(words: str) -> bool:
     """Say whether the words of a message alone show that something is wrong."""
-    return _COMPLAINT.search(words) is not None
+    return _COMPLAINT.search(words.lower()) is not None
 
 
 def reports_success(words: str) -> bool:

@@ -1,7 +1,5 @@
 """What a message names, and which kind of error it reports, whichever program wrote it."""
 
-from __future__ import annotations
-
 import posixpath
 from enum import Enum
 from typing import NamedTuple
@@ -51,7 +49,7 @@ class Error(Enum):
     )
 
 
-_ERRORS = {error: when_used(f"(?i){error.value}") for error in Error}
+_ERRORS = {error: when_used(error.value.lower()) for error in Error}  # for lower case: to ignore case is much slower
 
 
 class Message(NamedTuple):
@@ -61,10 +59,11 @@ class Message(NamedTuple):
     errors: frozenset[Error] = frozenset()
 
     @classmethod
-    def of(cls, text: str) -> Message:
+    def of(cls, text: str) -> "Message":
         """Return the message that a program wrote."""
         words = text[:_SEARCHED].replace(" /run/systemd/unit-root/", " /")  # where systemd prepares a sandbox
-        return cls(words, frozenset(error for error, pattern in _ERRORS.items() if pattern.search(words)))
+        lower = words.lower()
+        return cls(words, frozenset(error for error, pattern in _ERRORS.items() if pattern.search(lower)))
 
     @property
     def paths(self) -> list[str]:

@@ -29,10 +29,8 @@ _QUOTED_BYTES = 4 * LONGEST  # in which so many characters fit
 _CONTINUED = when_used(r".* (?:status|origin)=.*,")
 _CONTINUATION = when_used(r"\s+(?:last-rc-change|last-failed|last-successful|completed)=")
 _BACK = 300  # lines: up to this distance, reading backwards from a known place is faster
-_PAGE, _MOST_PAGES = (
-    100,
-    100,
-)  # lines of a page, which neighbouring troubles share; pages of routine lines that are passed
+_PAGE = 100  # lines, which neighbouring troubles share
+_MOST_PAGES = 100  # of routine lines that are passed
 _Test = Callable[[Evidence], bool]
 _MESSAGES = {
     r"(?:CROND?|crond?|/USR/SBIN/CRON)": r"\(\S+\) CMD(?:END)? \(",
@@ -45,7 +43,7 @@ _MESSAGES = {
 _ROUTINE = when_used("|".join(rf" {program}(?:\[\d+\])?: (?:{message})" for program, message in _MESSAGES.items()))
 
 
-@dataclass
+@dataclass(repr=False)
 class Places:
     """Where lines of a file begin, so that a quote need not read the file from its beginning."""
 
@@ -166,14 +164,14 @@ class Quotes:
         return not self._places[file].passed
 
     def read_ahead(self, file: str, wanted: Iterable[tuple[int, int]]) -> None:
-        """Read ranges of lines, given by first and last line, in one pass, and keep them.
+        """Read those ranges of lines that are `only_from_the_beginning` in one pass, and keep them.
 
         Ranges that can no longer be read are empty.
         """
-        stretches = sorted(wanted)
+        stretches = sorted(self.only_from_the_beginning(file, wanted))
         self._ahead |= {(file, first, last): () for first, last in stretches}
         path = self._paths.get(file)
-        if path is None:
+        if path is None or not stretches:
             return
         with suppress(*DAMAGE), opened(path) as stream:
             lines = _Lines(stream, 1, _BLOCK)
@@ -294,5 +292,5 @@ def _shown(lines: Iterable[bytes]) -> tuple[str, ...]:
 
 @lru_cache(maxsize=2048)  # neighbouring troubles share their lines
 def is_routine(line: str) -> bool:
-    """Say whether a whole line is one of them; its program is the word before the first colon and blank."""
+    """Say whether a whole line is of a login or of cron; its program is the word before the first colon and blank."""
     return _ROUTINE.match(line, line.rfind(" ", 0, line.find(": "))) is not None

@@ -55,6 +55,8 @@ _PATHS = {
     "SAPHana": r"/trace/(?:nameserver|daemon)",
     "SAPHanaController": r"/trace/(?:nameserver|daemon)",
 }
+_ANY_PATH = when_used("|".join(dict.fromkeys(path for path in _PATHS.values() if "/" in path)))
+_ANY_NAME = when_used("|".join(dict.fromkeys(path for path in _PATHS.values() if "/" not in path)))
 # "==> /var/log/nginx/error.log" (ha-report, tail), "# /var/log/mysqld.log - Last 500 Lines" (supportconfig), and a
 # configuration test, "$ haproxy -c -f /etc/haproxy/haproxy.cfg".
 _HEADING = when_used(r"^(?:==> |# )(?P<path>/\S+)(?: <==| - Last \d+ Lines)?$|^\$ (?P<test>\S.*)$")
@@ -95,7 +97,7 @@ def service_log_between(
     incident: Incident, trouble: Trouble, node: str | None, begin_us: int, end_us: int
 ) -> Iterator[tuple[int, str, Evidence]]:
     """Yield the lines of a period in the service's logs on `node`, each with its time in whole seconds and its log's path."""
-    if trouble.time_us is None or trouble.resource is None:
+    if trouble.time_us is None or trouble.resource is None or not _sections(incident, node):
         return
     ahead = (clock - trouble.time_us // SECOND for clock, _ in _clocks(incident, trouble))
     zones_s = {(round(seconds / _ZONE_STEP_S) * _ZONE_STEP_S + _WEST_S) % DAY_S - _WEST_S for seconds in ahead}
@@ -137,7 +139,7 @@ def _is_log_of(incident: Incident, trouble: Trouble, path: str) -> bool:
     return (
         is_known
         or is_named_so
-        or path in _logs_in_output(incident, trouble.resource)
+        or (trouble.resource, path) in _logs_in_output(incident)
         or _is_configured(incident, trouble, path)
     )
 
@@ -154,12 +156,10 @@ def _is_configured(incident: Incident, trouble: Trouble, log: str) -> bool:
 
 
 @per_incident
-def _logs_in_output(incident: Incident, resource: str | None) -> frozenset[str]:
-    """Return the logs that the lines about a resource name."""
-    texts = {
-        event.text for event in incident.event_rows if resource and event.resource == resource and "/log/" in event.text
-    }
-    return frozenset(path.rstrip(".") for text in texts for path in _LOG_PATH.findall(text))
+def _logs_in_output(incident: Incident) -> frozenset[tuple[str | None, str]]:
+    """Return the logs that lines name, each with the resource that the line is about."""
+    texts = {(event.resource, event.text) for event in incident.event_rows if event.resource and "/log/" in event.text}
+    return frozenset((resource, path.rstrip(".")) for resource, text in texts for path in _LOG_PATH.findall(text))
 
 
 @per_incident
@@ -176,9 +176,7 @@ def _sections(incident: Incident, node: str | None) -> tuple[_Section, ...]:
 def _may_hold(file: str) -> bool:
     """Say whether a file can be a service's log, by the end of its path: a bundle may be named after the service, too."""
     name = file.rpartition("/log/" if "/log/" in file else "/")[2]
-    return file.endswith(COLLECTED) or any(
-        re.search(path, file if "/" in path else name) for path in set(_PATHS.values())
-    )
+    return file.endswith(COLLECTED) or bool(_ANY_PATH.search(file) or _ANY_NAME.search(name))
 
 
 def _parted(incident: Incident, file: str, count: int) -> Iterator[_Section]:

@@ -1,7 +1,5 @@
 """The time at the head of a line of any program, as it is written: without a year or a zone."""
 
-from __future__ import annotations
-
 from datetime import timezone
 from functools import lru_cache
 from typing import NamedTuple
@@ -29,7 +27,7 @@ class Stamp(NamedTuple):
     second: int  # of the day
     day: tuple[int, int] | None  # month and day
 
-    def is_near(self, other: Stamp, before_s: int, after_s: int) -> bool:
+    def is_near(self, other: "Stamp", before_s: int, after_s: int) -> bool:
         """Say whether it is at most so long before or after another time."""
         if self.day and other.day and self.day != other.day:
             return False

@@ -3,13 +3,12 @@
 The parsers make no events of such lines, so they are read from the log around the nearest event.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections.abc import Iterator
-from itertools import groupby
 
+from ha_report.incident.event_lookups import time_or_end
+from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.quotes import NEARBY_LINES
 from ha_report.incident.lines.stamps import DAY_S, are_days_apart, clock_of
@@ -51,9 +50,7 @@ def lines_between(incident: Incident, node: str | None, begin_us: int, end_us: i
 def _lines_in(incident: Incident, event: Event, seconds: range) -> Iterator[tuple[Evidence, int]]:
     """Yield the lines around an event that were written in some seconds, each with its time."""
     anchor = Source(event.file, event.line)
-    if incident.quotes.only_from_the_beginning(anchor.file, [_stretch(anchor)]):
-        _read_ahead(incident)
-    text = incident.quotes.evidence(anchor).text
+    text = _text_at(incident, anchor)
     if (known := clock_of(text)) is None:
         return
     own = (event.time_us or 0) // SECOND
@@ -88,26 +85,19 @@ def _events_near(incident: Incident, node: str | None, time_us: int | None) -> I
     """Yield for each mixed log of `node` the event nearest to `time_us`."""
     if time_us is None or node is None:
         return
-    for (writer, _), (times, events) in _mixed(incident).items():
-        if writer == node:
-            place = bisect_left(times, time_us)
-            near = [number for number in (place - 1, place) if 0 <= number < len(times)]
-            nearest = min(near, key=lambda number: abs(times[number] - time_us))
-            if abs(times[nearest] - time_us) <= _SECONDS * 1_000_000:
-                yield events[nearest]
+    for events in _mixed(incident).get(node, {}).values():
+        place = bisect_left(events, time_us, key=time_or_end)
+        nearest = min(events[max(place - 1, 0) : place + 1], key=lambda event: abs(time_or_end(event) - time_us))
+        if abs(time_or_end(nearest) - time_us) <= _SECONDS * SECOND:
+            yield nearest
 
 
 @per_incident
-def _mixed(incident: Incident) -> dict[tuple[str, str], tuple[list[int], list[Event]]]:
-    """Return the events of each mixed log of each node, and their times, in order."""
+def _mixed(incident: Incident) -> dict[str | None, dict[str, list[Event]]]:
+    """Return the events of each node in each mixed log, in order."""
     mixed = {file.path for file in incident.inputs if _is_mixed(file)}
-    found: dict[tuple[str, str], tuple[list[int], list[Event]]] = {}
-    for event in incident.event_rows:
-        if event.time_us is not None and event.writer is not None and event.file in mixed:
-            times, events = found.setdefault((event.writer, event.file), ([], []))
-            times.append(event.time_us)
-            events.append(event)
-    return found
+    by_node = grouped((event for event in incident.event_rows if event.file in mixed), lambda event: event.writer)
+    return {node: grouped(events, lambda event: event.file) for node, events in by_node.items()}
 
 
 def _is_mixed(file: InputFile) -> bool:
@@ -119,16 +109,20 @@ def _is_mixed(file: InputFile) -> bool:
 
 def _near(incident: Incident, anchor: Source, pattern: re.Pattern[str]) -> Iterator[Evidence]:
     """Yield the matching lines around `anchor` from nearly the same time."""
-    quotes = incident.quotes
-    if quotes.only_from_the_beginning(anchor.file, [_stretch(anchor)]):
-        _read_ahead(incident)
-    text = quotes.evidence(anchor).text
+    text = _text_at(incident, anchor)
     begin = clock_of(text)
-    for line in quotes.matching(anchor, NEARBY_LINES, pattern):
+    for line in incident.quotes.matching(anchor, NEARBY_LINES, pattern):
         now = clock_of(line.text)
         is_near = begin is not None and now is not None and min(abs(now - begin), DAY_S - abs(now - begin)) <= _SECONDS
         if is_near and not are_days_apart(text, line.text):
             yield line
+
+
+def _text_at(incident: Incident, anchor: Source) -> str:
+    """Return the line at an anchor, whose neighbours are read next."""
+    if incident.quotes.only_from_the_beginning(anchor.file, [_stretch(anchor)]):
+        _read_ahead(incident)
+    return incident.quotes.evidence(anchor).text
 
 
 def _stretch(anchor: Source) -> tuple[int, int]:
@@ -138,23 +132,16 @@ def _stretch(anchor: Source) -> tuple[int, int]:
 @per_incident
 def _read_ahead(incident: Incident) -> None:
     """Read all lines that may be needed from each compressed log in one pass, as it can be read only from its beginning."""
-    anchors = [
-        source for departure in departures(incident) for source in _anchors(incident, departure.node, departure.time_us)
-    ]
-    anchors += [
-        source for failure in failures(incident) for source in _anchors(incident, failure.node, failure.time_us)
-    ]
-    anchors += [
-        source
-        for failure in failures(incident)
-        for node, period in ((failure.node, period_of(incident, failure)), *good_periods(incident, failure))
-        for time_us in (_instants(*period) if period else ())
-        for source in _anchors(incident, node, time_us)
-    ]
-    for file, sources in groupby(sorted([*dict.fromkeys(anchors)][:_MOST_AHEAD]), key=lambda anchor: anchor.file):
-        ranges = [stretch for source in sources for stretch in (_stretch(source), (source.line, source.line))]
-        if missing := incident.quotes.only_from_the_beginning(file, ranges):
-            incident.quotes.read_ahead(file, missing)
+    moments: list[tuple[str | None, int | None]] = [(each.node, each.time_us) for each in departures(incident)]
+    moments += [(failure.node, failure.time_us) for failure in failures(incident)]
+    for failure in failures(incident):
+        for node, period in ((failure.node, period_of(incident, failure)), *good_periods(incident, failure)):
+            moments += [(node, time_us) for time_us in _instants(*period)] if period else []
+    anchors = [*dict.fromkeys(anchor for moment in moments for anchor in _anchors(incident, *moment))][:_MOST_AHEAD]
+    for file, sources in grouped(anchors, lambda anchor: anchor.file).items():
+        incident.quotes.read_ahead(
+            file, [part for each in sources for part in (_stretch(each), (each.line, each.line))]
+        )
 
 
 def words_of(line: Evidence) -> str:

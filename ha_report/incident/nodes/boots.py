@@ -6,9 +6,11 @@ journal starts again after a shutdown.
 
 from bisect import bisect_left
 from collections.abc import Iterator
+from math import inf
 from typing import NamedTuple
 
-from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, written_by
+from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, time_or_end, written_by
+from ha_report.incident.grouping import in_runs
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.stamps import DAY_S, clock_of
 from ha_report.incident.model import Event, Evidence, Source
@@ -52,23 +54,22 @@ def next_boot(incident: Incident, node: str, time_us: int) -> Boot | None:
     return boots[place] if place < len(boots) else None
 
 
-def is_without_pacemaker(incident: Incident, node: str, time_us: int) -> bool:
-    """Say whether a time is after the last boot of a machine, and its log shows that only corosync has started since."""
-    boot_us = max((boot.time_us - SECOND for boot in boots_by_node(incident).get(node, ())), default=END_OF_TIME)
-    own = (
-        written_by(incident, node, ("stack-started", "controller-state", "operation-result"))
-        if boot_us <= time_us
-        else []
-    )
+@per_incident
+def without_pacemaker_since(incident: Incident, node: str) -> float:
+    """Return when a machine last booted, if its log shows that only corosync has started since; else infinity."""
+    if not (boots := boots_by_node(incident).get(node)):
+        return inf
+    boot_us = boots[-1].time_us - SECOND
+    own = written_by(incident, node, ("stack-started", "controller-state", "operation-result"))
     programs = {event.program for event in between(own, boot_us, END_OF_TIME)}
-    return programs == {"corosync"} and any(event.program != "corosync" for event in own)
+    return boot_us if programs == {"corosync"} and any(event.program != "corosync" for event in own) else inf
 
 
 def _boots(incident: Incident, node: str) -> list[Boot]:
     listed = sorted(system_of(incident, node).boots, key=lambda row: row.first_us)
     starts = sorted(_starts(incident, node, listed), key=lambda start: start.time_us)
     boots: list[Boot] = []
-    for same in _same_boots(starts):
+    for same in in_runs(starts, _is_same_boot):
         previous_us = boots[-1].time_us if boots else 0
         read = [_with_tail(incident, start._replace(previous_us=previous_us)) for start in same]
         boot = max(read, key=lambda each: (bool(each.tail), each.kernel is not None))
@@ -101,21 +102,14 @@ def _starts(incident: Incident, node: str, listed: list[ListedBoot]) -> Iterator
 def _has_wrong_clock(incident: Incident, mark: Event) -> bool:
     """Say whether a machine booted with a clock that was behind: its log has later times in earlier lines."""
     events = written_by(incident, mark.writer or "")
-    place = bisect_left(events, (mark.time_us or 0) + SECOND, key=lambda event: event.time_us or END_OF_TIME)
+    place = bisect_left(events, (mark.time_us or 0) + SECOND, key=time_or_end)
     return any(each.file == mark.file and each.line < mark.line for each in events[place : place + _TAIL])
 
 
-def _same_boots(starts: list[Boot]) -> list[list[Boot]]:
-    groups: list[list[Boot]] = []
-    for start in starts:
-        last = groups[-1] if groups else []
-        in_file = [each for each in last if each.source.file == start.source.file]
-        reach_us = _SAME_BOOT if not in_file else _REPLAYED if start.kernel else 0
-        if last and start.time_us - (in_file or last)[0].time_us <= reach_us:
-            last.append(start)
-        else:
-            groups.append([start])
-    return groups
+def _is_same_boot(same: list[Boot], start: Boot) -> bool:
+    in_file = [each for each in same if each.source.file == start.source.file]
+    reach_us = _SAME_BOOT if not in_file else _REPLAYED if start.kernel else 0
+    return start.time_us - (in_file or same)[0].time_us <= reach_us
 
 
 def _with_tail(incident: Incident, boot: Boot) -> Boot:

@@ -9,7 +9,14 @@ without daemons is lost to the others, though the machine and corosync keep runn
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, distinct_events, events_of, written_by
+from ha_report.incident.event_lookups import (
+    TimeIndex,
+    between,
+    distinct_events,
+    events_of,
+    time_or_end,
+    written_by,
+)
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.lost_nodes import Departure, departures
@@ -37,7 +44,7 @@ def deaths(incident: Incident) -> list[Event]:
         for event in (*died, *restarted, *_ends_of_corosync(incident))
         if event.reason not in _ASKED and not _after_split(incident, event)
     ]
-    return sorted(unexpected, key=lambda event: END_OF_TIME if event.time_us is None else event.time_us)
+    return sorted(unexpected, key=time_or_end)
 
 
 def _ends_of_corosync(incident: Incident) -> Iterator[Event]:

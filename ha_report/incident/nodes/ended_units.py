@@ -4,8 +4,7 @@ import re
 from collections.abc import Iterable, Iterator
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import MachineFacts
-from ha_report.incident.configuration_lookups import agent_of, configurations
+from ha_report.incident.configuration_lookups import agent_of, configured_resources, machine_facts
 from ha_report.incident.event_lookups import LONGEST, between, events_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, OcfRc, base_name
@@ -32,7 +31,7 @@ def is_about_other_unit(incident: Incident, program: str | None, text: str) -> b
 
 @per_incident
 def _units_of_resources(incident: Incident) -> set[str]:
-    agents = [resource.agent for configuration in configurations(incident) for resource in configuration.resources]
+    agents = [resource.agent for resource in configured_resources(incident)]
     agents += [resource.agent for snapshot in incident.snapshots for resource in snapshot.resources]
     names = (
         agent.partition(":")[2] for agent in agents if agent and agent.startswith(("systemd:", "service:", "lsb:"))
@@ -65,25 +64,17 @@ def ends_before_monitors(incident: Incident, results: Iterable[Event]) -> Iterat
 
 def ends_of_units(incident: Incident) -> Iterator[Event]:
     """Yield for each service that ended with an error the message that systemd logged then."""
-    for file in incident.facts:
-        if isinstance(file.facts, MachineFacts):
-            for ended in file.facts.ended_units:
-                yield Event(
-                    time_us=None,
-                    writer=file.node,
-                    node=file.node,
-                    program="systemd",
-                    level=None,
-                    kind="unit-failed",
-                    resource=None,
-                    operation=None,
-                    interval_ms=None,
-                    call=None,
-                    rc=None,
-                    status=None,
-                    reason=None,
-                    value=ended.unit,
-                    text=f"{ended.unit}: Main process exited, code={ended.code}, status={ended.status}",
-                    file=ended.source.file,
-                    line=ended.source.line,
-                )
+    unknown = Event._make([None] * len(Event._fields))
+    for node, facts in machine_facts(incident):
+        for unit, code, status, (file, line) in facts.ended_units:
+            text = f"{unit}: Main process exited, code={code}, status={status}"
+            yield unknown._replace(
+                writer=node,
+                node=node,
+                program="systemd",
+                kind="unit-failed",
+                value=unit,
+                text=text,
+                file=file,
+                line=line,
+            )

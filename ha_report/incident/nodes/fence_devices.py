@@ -7,10 +7,17 @@ A fence agent writes to stderr, which the fencer logs under the agent's or the d
 from collections.abc import Mapping
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration_lookups import FALSE, configurations, parameters_of, properties_of
+from ha_report.incident.configuration import ConfiguredResource
+from ha_report.incident.configuration_lookups import (
+    FALSE,
+    configured_resources,
+    fencing_option,
+    parameters_of,
+    properties_of,
+)
 from ha_report.incident.event_lookups import events_of, file_rank, results_of
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model import Event, OcfRc, base_name
+from ha_report.incident.model import Event, OcfRc, ResourceState, base_name
 from ha_report.incident.operations.failure import Failure
 from ha_report.incident.operations.failures import agent_message
 from ha_report.incident.phrases import clean
@@ -41,23 +48,23 @@ BOARD_AGENTS = (
 
 def fence_devices(incident: Incident) -> list[str]:
     """Return the fence devices that the configuration or the status lists."""
-    named = [resource.id for configuration in configurations(incident) for resource in configuration.resources
-             if (resource.agent or "").startswith("stonith:")]  # fmt: skip
-    named += [instance.id for instance in incident.resources if (instance.agent or "").startswith("stonith:")]
-    return list(dict.fromkeys(named))
+    rows: list[ConfiguredResource | ResourceState] = [*configured_resources(incident), *incident.resources]
+    return list(dict.fromkeys(row.id for row in rows if _is_device(row)))
+
+
+def _is_device(resource: ConfiguredResource | ResourceState) -> bool:
+    return (resource.agent or "").startswith("stonith:")
 
 
 def fencing_is_off(incident: Incident) -> bool:
     """Say whether the configuration turns fencing off."""
-    properties = properties_of(incident)
-    return properties.get("fencing-enabled", properties.get("stonith-enabled", "true")).lower() in FALSE
+    return (fencing_option(incident, "enabled")[1] or "").lower() in FALSE
 
 
 def fences_by_watchdog(incident: Incident) -> bool:
     """Say whether nodes reset themselves by SBD: then no fence device is needed."""
-    properties = properties_of(incident)
-    timeout = properties.get("fencing-watchdog-timeout", properties.get("stonith-watchdog-timeout", ""))
-    return properties.get("have-watchdog", "").lower() == "true" and timeout.strip("0smh") != ""
+    timeout = fencing_option(incident, "watchdog-timeout")[1] or ""
+    return properties_of(incident).get("have-watchdog", "").lower() == "true" and timeout.strip("0smh") != ""
 
 
 def device_for(incident: Incident, node: str) -> str | None:
@@ -87,17 +94,12 @@ def listed_hosts(parameters: Mapping[str, str]) -> list[str]:
 def waiting_resources(incident: Incident, node: str) -> list[str]:
     """Return the resources that a status shows on a node; they wait until it is fenced.  Fence devices need not be recovered."""
     running = (instance for instance in incident.resources if instance.node == node and instance.runs)
-    return list(
-        dict.fromkeys(
-            base_name(instance.id) for instance in running if not (instance.agent or "").startswith("stonith:")
-        )
-    )
+    return list(dict.fromkeys(base_name(instance.id) for instance in running if not _is_device(instance)))
 
 
 def failed_devices(incident: Incident) -> list[str]:
     """Return the fence devices that a status shows as failed."""
-    shown = (instance for instance in incident.resources if (instance.agent or "").startswith("stonith:"))
-    return list(dict.fromkeys(base_name(instance.id) for instance in shown if instance.failed))
+    return list(dict.fromkeys(base_name(row.id) for row in incident.resources if row.failed and _is_device(row)))
 
 
 def has_worked(incident: Incident, device: str) -> bool:

@@ -1,12 +1,12 @@
 """Attempts to fence a node: which node, with which device, and with what result."""
 
 import re
-from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, distinct_events, events_of, logged_about
+from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.boots import next_boot
@@ -21,9 +21,7 @@ LISTED = "crm_mon"  # the program of results that only snapshots list
 _NO_DEVICE = when_used(r"[Nn]o such device|No fence device")
 _TIMED_OUT = when_used(r"[Tt]imed? ?out|TIMEOUT|Timer expired|did not complete within")
 # The client that requested it, as in: for pacemaker-controld.95@node01, on behalf of stonith_admin.1940, client=crmd.95.
-_CLIENT = when_used(
-    r"(?:\bfor (?:client )?|on behalf of |client=|by client )(?P<program>[\w-]+)\.\d+(?:@(?P<node>[^\s.:,]+))?"
-)
+_CLIENT = when_used(r"(?:\bfor (?:client )?|on behalf of |client=|by client )(?P<program>[\w-]+)\.\d+")
 # "stonith-api" is the name under which the lock manager asks: stonith_api_kick() in lib/fencing/st_client.c.
 _OF_CLUSTER = ("stonith-api", "crmd", "pacemaker-controld", "tengine")
 
@@ -42,7 +40,6 @@ class Fencing(NamedTuple):
     agent_lines: tuple[Event, ...]  # what the fence agents logged
     fenced_by: str | None  # the node that fenced
     client: str | None  # the program that requested it, if that was not the cluster: "stonith_admin"
-    client_node: str | None  # the node on which that program ran
     no_device: bool  # no device was found that could fence the node
     timed_out: bool
 
@@ -62,18 +59,17 @@ def worked(event: Event) -> bool:
 @per_incident
 def fencings(incident: Incident) -> tuple[Fencing, ...]:
     """Return the attempts to fence nodes, in order of time."""
-    by_node: dict[str, list[Event]] = defaultdict(list)
-    for event in distinct_events(events_of(incident, "fencing-result")):
-        if event.node and event.time_us is not None:
-            by_node[event.node].append(event)
-    for node, event in _told_by_devices(incident).items():
-        by_node.setdefault(node, [event])
-    for event in distinct_events(events_of(incident, "fencing-impossible")):
-        if event.node and event.time_us is not None and event.node not in by_node:  # a result says more
-            by_node[event.node] = [event]
-    for node, events in _listed(incident).items():
-        by_node.setdefault(node, events)  # logs say more than snapshots
-    found = [_fencing(incident, node, run) for node, events in by_node.items() for run in _runs(events)]
+    # The first of these that has anything on a node counts: a result says most, and logs say more than snapshots.
+    sources = (
+        _by_node(events_of(incident, "fencing-result")),
+        _told_by_devices(incident),
+        {node: events[:1] for node, events in _by_node(events_of(incident, "fencing-impossible")).items()},
+        _by_node(event for snapshot in incident.snapshots for event in snapshot.fencings),
+    )
+    by_node: dict[str, list[Event]] = {}
+    for source in sources:
+        by_node |= {node: events for node, events in source.items() if node not in by_node}
+    found = [_fencing(incident, node, run) for node, events in by_node.items() for run in in_runs(events, _continues)]
     return tuple(sorted(found, key=lambda fencing: fencing.begin_us))
 
 
@@ -87,53 +83,40 @@ def _by_time(incident: Incident) -> TimeIndex[Fencing]:
     return TimeIndex(fencings(incident), lambda fencing: (fencing.begin_us, fencing.end_us))
 
 
-def _told_by_devices(incident: Incident) -> dict[str, Event]:
+def _told_by_devices(incident: Incident) -> dict[str, list[Event]]:
     """Return as a result the last answer of a device on each node, if it is that the node was reset or powered off."""
     last = {event.node: event for event in events_of(incident, "fencing-device-result") if event.time_us is not None}
     return {
-        node: event._replace(status="OK", value=None)
+        node: [event._replace(status="OK", value=None)]
         for node, event in last.items()
         if node and event.operation in ("reboot", "off") and event.rc == 0
     }
 
 
-def _listed(incident: Incident) -> dict[str, list[Event]]:
-    """Return the results that snapshots list, by target node, each once and in order of time."""
-    listed: dict[str, list[Event]] = defaultdict(list)
-    for event in distinct_events(event for snapshot in incident.snapshots for event in snapshot.fencings):
-        if event.node and event.time_us is not None:
-            listed[event.node].append(event)
-    return listed
+def _by_node(events: Iterable[Event]) -> dict[str, list[Event]]:
+    """Return the events that have a time by their target, each once and in order."""
+    timed = (event for event in distinct_events(events) if event.node and event.time_us is not None)
+    return grouped(timed, lambda event: event.node or "")
 
 
-def _runs(events: list[Event]) -> Iterator[list[Event]]:
-    run: list[Event] = []
-    for event in events:
-        if run and (event.time_us or 0) - (run[-1].time_us or 0) > _APART:
-            yield run
-            run = []
-        run.append(event)
-    if run:
-        yield run
+def _continues(run: list[Event], event: Event) -> bool:
+    return (event.time_us or 0) - (run[-1].time_us or 0) <= _APART
 
 
 def _fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
     begin, end = run[0].time_us or 0, run[-1].time_us or 0
     near = between(events_of(incident, "fencing-device-result"), begin - 120 * SECOND, end + 5 * SECOND)
     devices = [event for event in distinct_events(near) if event.node == node]
-    bad = [event for event in devices if event.rc not in (0, None) or (event.rc is None and not worked(event))]
-    words = [
-        event
-        for event in agent_statements(incident)
-        if begin - 120 * SECOND <= (event.time_us or begin) <= end + SECOND
-    ]
+    bad = [event for event in devices if not _device_worked(event)]
+    said = agent_statements(incident)
+    words = [*between(said, begin - 120 * SECOND, end + SECOND), *between(said, END_OF_TIME, END_OF_TIME)]
     failed = [event for event in run if not worked(event)]
     times = {round((event.time_us or 0) / SECOND) for event in failed}
     impossible = logged_about(incident, node, begin - 5 * SECOND, end, "fencing-impossible")
     clients = [found for event in run if (found := _CLIENT.search(event.text))]
     by_hand = bool(clients) and not any(match["program"] in _OF_CLUSTER for match in clients)
     boot = next_boot(incident, node, end - 120 * SECOND)
-    resets = [each.time_us or 0 for each in devices if each not in bad] if boot and boot.time_us < end else []
+    resets = [each.time_us or 0 for each in devices if _device_worked(each)] if boot and boot.time_us < end else []
     done_us = next((time_us for time_us in resets if boot and time_us < boot.time_us), end)  # it was confirmed late
     return Fencing(
         node=node,
@@ -145,20 +128,21 @@ def _fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
         devices=tuple(dict.fromkeys(event.value for event in (bad or devices) if event.value)),
         device_lines=tuple(bad),
         agent_lines=tuple(sorted(words, key=lambda event: event.kind == "fencing-plugin-failed")),
-        fenced_by=next((event.value for event in run if worked(event) and event.value and " " not in event.value), None)
-        or next(
-            (
-                event.reason.split()[0]
-                for event in run
-                if worked(event) and event.reason and " on behalf of " in event.reason
-            ),
-            None,
-        ),
+        fenced_by=_fenced_by([event for event in run if worked(event)]),
         client=clients[0]["program"] if by_hand else None,
-        client_node=clients[0]["node"] if by_hand else None,
         no_device=not bad and (bool(impossible) or any(_matches(event, _NO_DEVICE) for event in failed)),
         timed_out=any(_matches(event, _TIMED_OUT) for event in (*failed, *bad)),
     )
+
+
+def _device_worked(answer: Event) -> bool:
+    return worked(answer) if answer.rc is None else answer.rc == 0
+
+
+def _fenced_by(successes: list[Event]) -> str | None:
+    named = [event.value for event in successes if event.value and " " not in event.value]
+    named += [event.reason.split()[0] for event in successes if event.reason and " on behalf of " in event.reason]
+    return next(iter(named), None)
 
 
 def _matches(event: Event, words: re.Pattern[str]) -> bool:

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from ha_report.incident.canonical_names import aliases_among
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import node_list
-from ha_report.incident.event_lookups import quote
+from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import MEMBER, Evidence, NodeState, Snapshot, Source, has_name
 
@@ -94,5 +94,5 @@ def _in_lists(incident: Incident) -> Iterator[LeftoverNode]:
             members = {member.name: member for member in facts.nodes}
             for lost in facts.lost_nodes:
                 if lost.name in members and lost.name is not None:
-                    proof = tuple(quote(incident, entry.source) for entry in (lost, members[lost.name]))
+                    proof = quotes(incident, (lost.source, members[lost.name].source))
                     yield LeftoverNode(lost.name, str(lost.id), "lost", proof)

@@ -21,7 +21,7 @@ from ha_report.incident.event_lookups import (
 from ha_report.incident.finding import Finding
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
-from ha_report.incident.nodes.boots import is_without_pacemaker, next_boot
+from ha_report.incident.nodes.boots import next_boot, without_pacemaker_since
 from ha_report.incident.nodes.fencing import Fencing, fencings, fencings_while_away
 from ha_report.incident.nodes.members_left import changes_of_members, label_of, node_names
 from ha_report.times import SECOND
@@ -54,10 +54,8 @@ class Departure(NamedTuple):
 @per_incident
 def departures(incident: Incident) -> tuple[Departure, ...]:
     """Return the nodes that left the cluster, in order of time."""
-    found = [_departure(incident, events, back) for events, back in _goings(incident)]
-    return tuple(
-        sorted((departure for departure in found if departure is not None), key=lambda departure: departure.time_us)
-    )
+    found = (_departure(incident, events, back) for events, back in _goings(incident))
+    return tuple(sorted(found, key=lambda departure: departure.time_us))
 
 
 def fencings_after(incident: Incident, departure: Departure) -> list[Fencing]:
@@ -124,27 +122,26 @@ def _is_another(reports: list[Event], event: Event, starts: list[Event]) -> bool
     return has_restarted or time_us - (reports[0].time_us or 0) > _LONGEST_SHUTDOWN
 
 
-def _departure(incident: Incident, events: list[Event], back_us: int | None) -> Departure | None:
-    node, time_us = events[0].node, events[0].time_us
-    if node is None or time_us is None:
-        return None
-    reported_us, time_us = time_us, _down_unnoticed_us(incident, node, time_us) or time_us
-    back_us = None if back_us and is_without_pacemaker(incident, node, back_us) else back_us
+def _departure(incident: Incident, events: list[Event], back_us: int | None) -> Departure:
+    node, reported_us = events[0].node or "", events[0].time_us or 0
+    time_us = _down_unnoticed_us(incident, node, reported_us) or reported_us
+    back_us = None if back_us and back_us >= without_pacemaker_since(incident, node) else back_us
+
+    def departure(kind: str, proof: list[Event]) -> Departure:
+        return Departure(node, time_us, kind, tuple(events), tuple(proof), back_us)
+
     shutdown = _shutdown(incident, node, time_us)
     if shutdown and not _was_fenced_meanwhile(incident, node, shutdown[0].time_us or time_us, time_us):
-        return Departure(node, time_us, "shutdown", tuple(events), tuple(shutdown), back_us)
+        return departure("shutdown", shutdown)
     if _left_remotely(incident, events):
-        return Departure(node, time_us, "shutdown", tuple(events), tuple(events[:1]), back_us)
+        return departure("shutdown", events[:1])
     alive = _alive(incident, node, time_us, back_us) or _on_other_side(incident, node, time_us, events)
     if alive and time_us == reported_us:
-        return Departure(node, time_us, "cut off", tuple(events), tuple(alive), back_us)
-    fenced = _fenced_alive(incident, node, time_us)
-    if fenced:
-        return Departure(node, time_us, "fenced", tuple(events), tuple(fenced), back_us)
-    proof = tuple(_unclean(incident, node, events, reported_us))
-    return Departure(
-        node, time_us, "lost" if proof or not _has_left(incident, events) else "left", tuple(events), proof, back_us
-    )
+        return departure("cut off", alive)
+    if fenced := _fenced_alive(incident, node, time_us):
+        return departure("fenced", fenced)
+    proof = _unclean(incident, node, events, reported_us)
+    return departure("lost" if proof or not _has_left(incident, events) else "left", proof)
 
 
 def _down_unnoticed_us(incident: Incident, node: str, time_us: int) -> int | None:
@@ -153,7 +150,7 @@ def _down_unnoticed_us(incident: Incident, node: str, time_us: int) -> int | Non
     if (
         boot is None
         or not boot.last_us
-        or not between(written_by(incident, node, ("stack-started",)), boot.time_us - SECOND, time_us)
+        or not logged_by(incident, node, boot.time_us - SECOND, time_us, "stack-started")
     ):
         return None
     states = between(events_of(incident, "node-state"), boot.last_us - _ALIVE, time_us - 1)
@@ -196,7 +193,7 @@ def _was_fenced_meanwhile(incident: Incident, node: str, begin_us: int, time_us:
     """Say whether the cluster had a node fenced while it shut down, as after a failed stop, or just before."""
     return bool(logged_about(incident, node, begin_us - _TOGETHER, time_us + _RECENT, *_TO_FENCE)) and any(
         fencing.node == node and fencing.done and begin_us - _TOGETHER <= fencing.end_us <= time_us + LONGEST_TOKEN
-        for fencing in fencings(incident)
+        for fencing in fencings_while_away(incident, begin_us - _TOGETHER, time_us + LONGEST_TOKEN)
     )
 
 
@@ -211,18 +208,13 @@ def _left_remotely(incident: Incident, events: list[Event]) -> bool:
 
 def _alive(incident: Incident, node: str, time_us: int, back_us: int | None) -> list[Event]:
     """Return the lines that prove that the node kept running: it lost the others, or came back without a restart."""
-    starts = between(written_by(incident, node, ("stack-started",)), time_us + _ALIVE, END_OF_TIME - 1)
-    end = min([(back_us or time_us) + _TOGETHER, *(start.time_us or 0 for start in starts[:1])])
-    lost = [
-        event
-        for event in between(events_of(incident, "node-state"), time_us - _TOGETHER, end)
-        if event.writer == node and event.node != node and event.value in _GONE
-    ]
-    lost += [
-        event
-        for event in between(events_of(incident, "membership", "node-left-unclean"), time_us - _TOGETHER, end)
-        if event.writer == node and (event.kind == "node-left-unclean" or " left: " in (event.reason or ""))
-    ]
+    end = (back_us or time_us) + _TOGETHER
+    starts = logged_by(incident, node, time_us + _ALIVE, end, "stack-started")
+    end = min([end, *(start.time_us or 0 for start in starts)])
+    states = logged_by(incident, node, time_us - _TOGETHER, end, "node-state")
+    members = logged_by(incident, node, time_us - _TOGETHER, end, "membership", "node-left-unclean")
+    lost = [event for event in states if event.node != node and event.value in _GONE]
+    lost += [event for event in members if event.kind == "node-left-unclean" or " left: " in (event.reason or "")]
     returned = [
         event
         for event in between(events_of(incident, "node-returned", "second-dc", "late-heartbeat"), time_us, end)

@@ -68,10 +68,7 @@ def node_names(incident: Incident) -> dict[str, str]:
         if len(members) == 1 and "Members[" in event.text and event.writer:
             names[members[0]] = event.writer
         names |= _lost_at_once(event, states)
-    for event in states:
-        match = _ID.search(event.text)
-        if match and event.node:
-            names[match[1] or match[2]] = event.node
+    names |= dict(_ids_and_names(incident))
     for file in incident.facts:
         if isinstance(file.facts, StackFacts):
             names |= {str(member.id): member.name for member in file.facts.nodes if member.id and member.name}
@@ -110,15 +107,14 @@ def joint_memberships(incident: Incident, node: str, other: str) -> list[Event]:
 
 def other_names(incident: Incident, node: str) -> frozenset[str]:
     """Return the other names of the node's id: the machine was renamed, or two nodes have the same id."""
-    of_ids = _names_by_id(incident).values()
-    return frozenset(name for same in of_ids if node in same for name in same if name != node)
+    pairs = _ids_and_names(incident)
+    ids = {node_id for node_id, name in pairs if name == node}
+    return frozenset(name for node_id, name in pairs if node_id in ids and name != node)
 
 
 @per_incident
-def _names_by_id(incident: Incident) -> dict[str, set[str]]:
-    names: dict[str, set[str]] = {}
-    for event in events_of(incident, "node-state"):
-        match = _ID.search(event.text)
-        if match and event.node:
-            names.setdefault(match[1] or match[2], set()).add(event.node)
-    return names
+def _ids_and_names(incident: Incident) -> list[tuple[str, str]]:
+    """Return each id and name that Pacemaker logged together, in order of the last time that it did."""
+    states = reversed(events_of(incident, "node-state"))
+    pairs = ((match[1] or match[2], event.node) for event in states if event.node and (match := _ID.search(event.text)))
+    return [*dict.fromkeys(pairs)][::-1]

@@ -3,8 +3,6 @@
 `findif` of resource-agents finds them with `ip -o -f inet route list match ADDRESS scope link`.
 """
 
-from __future__ import annotations
-
 import ipaddress
 from collections import defaultdict
 from dataclasses import dataclass, field
@@ -18,7 +16,7 @@ Network = ipaddress.IPv4Network | ipaddress.IPv6Network
 _IPV6 = 6
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class NodeNetwork:
     """A node's network at one time, from the files of one folder."""
 
@@ -33,9 +31,7 @@ class NodeNetwork:
     def names(self) -> list[str]:
         """Return the names of the interfaces, lo left out."""
         named = [interface.name for interface in self.interfaces] + [address.interface for address in self.addresses]
-        return [
-            name for name in dict.fromkeys(name.partition(":")[0].partition("@")[0] for name in named) if name != "lo"
-        ]
+        return [name for name in dict.fromkeys(map(bare_name, named)) if name != "lo"]
 
     def holds(self, address: str) -> Address | None:
         """Return the row for `address`, if the node has it."""
@@ -45,20 +41,14 @@ class NodeNetwork:
     def in_segment(self, address: str) -> list[tuple[str, Source]]:
         """Return the interfaces with a connected route to `address`, or with another address in its network."""
         ip = ip_of(address)
-        if ip is None:
-            return []
         found = {
             route.interface: route.source
             for route in self.routes
-            if route.interface and route.gateway is None and _covers(route.destination, ip)
+            if route.interface and route.gateway is None and covers(route.destination, ip)
         }
-        for node_address in self.addresses:
-            if (
-                ip_of(node_address.address) != ip
-                and node_address.prefix
-                and _covers(f"{node_address.address}/{node_address.prefix}", ip)
-            ):
-                found.setdefault(node_address.interface, node_address.source)
+        for own in self.addresses:
+            if ip_of(own.address) != ip and covers(f"{own.address}/{own.prefix}", ip):
+                found.setdefault(own.interface, own.source)
         return list(found.items())
 
     def down_in_segment(self, address: str) -> list[tuple[str, Source]]:
@@ -102,27 +92,26 @@ def canonical_form(address: str | None) -> str | None:
 
 def network_of(address: str, prefix: int | str | None) -> Network | None:
     """Return the network that `address` is in; `prefix` in bits or, as old configurations have it, dotted."""
+    return _network(f"{address}/{prefix}")
+
+
+def _network(text: str) -> Network | None:
     try:
-        return ipaddress.ip_network(f"{address}/{prefix}", strict=False) if prefix not in (None, "") else None
+        return ipaddress.ip_network(text, strict=False)
     except ValueError:
         return None
 
 
-def _covers(destination: str, ip: Ip) -> bool:
-    try:
-        network = ipaddress.ip_network(destination, strict=False)
-    except ValueError:
-        return False
-    return network.prefixlen > 0 and network.version == ip.version and ip in network
+def covers(destination: str, ip: Ip | None) -> bool:
+    """Say whether an address is in a network, which is not that of all addresses."""
+    network = _network(destination)
+    return network is not None and network.prefixlen > 0 and ip is not None and ip in network
 
 
 def _is_network(destination: str) -> bool:
     """Say whether other machines can be in it: not for a single address, "multicast ff00::/8" or fe80::/64."""
-    try:
-        network = ipaddress.ip_network(destination, strict=False)
-    except ValueError:
-        return False
-    return network.num_addresses > 1 and not (network.is_link_local or network.is_multicast)
+    network = _network(destination)
+    return network is not None and network.num_addresses > 1 and not (network.is_link_local or network.is_multicast)
 
 
 @per_incident
@@ -181,7 +170,7 @@ def route_to(network: NodeNetwork, ip: Ip) -> Route | None:
     def prefix(route: Route) -> int:
         if route.destination == "default":
             return 0 if (":" in (route.gateway or "")) == (ip.version == _IPV6) else -1
-        return ipaddress.ip_network(route.destination, strict=False).prefixlen if _covers(route.destination, ip) else -1
+        return ipaddress.ip_network(route.destination, strict=False).prefixlen if covers(route.destination, ip) else -1
 
     best = max(network.routes, key=prefix, default=None)
     return best if best is not None and prefix(best) >= 0 else None

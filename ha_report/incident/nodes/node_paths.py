@@ -3,7 +3,7 @@
 from pathlib import PurePosixPath
 
 from ha_report.incident.configuration import ConfiguredResource
-from ha_report.incident.configuration_lookups import agent_type, configurations, resource_of
+from ha_report.incident.configuration_lookups import agent_type, configurations, configured_resources, resource_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.system_facts import PathStatus
@@ -44,8 +44,7 @@ def cluster_links(incident: Incident) -> frozenset[str]:
 def _made_by(incident: Incident, agent: str, parameter: str) -> frozenset[str]:
     return frozenset(
         path.rstrip("/")
-        for configuration in configurations(incident)
-        for resource in configuration.resources
+        for resource in configured_resources(incident)
         if agent_type(resource.agent) == agent and (path := resource.parameters.get(parameter))
     )
 

@@ -53,18 +53,13 @@ def _key_of(row: PathStatus) -> str:
 
 def _changes_once(changes: Sequence[PackageChange]) -> list[PackageChange]:
     """Return the changes by time.  dpkg repeats what apt logged, with the exact time but without the user."""
-    kept: list[PackageChange | None] = []
+    kept: dict[int, PackageChange] = {}
     latest: dict[str, int] = {}
-    for change in sorted(changes, key=lambda row: (row.time_us or 0, row.user is None)):
-        place = latest.get(change.package)
-        earlier = None if place is None else kept[place]
-        latest[change.package] = len(kept)
-        if place is not None and earlier and _is_repeat(earlier, change):
-            kept[place] = None
-            kept.append(change._replace(user=change.user or earlier.user))
-        else:
-            kept.append(change)
-    return [change for change in kept if change]
+    for place, change in enumerate(sorted(changes, key=lambda row: (row.time_us or 0, row.user is None))):
+        before, latest[change.package] = latest.get(change.package), place
+        earlier = kept.pop(before) if before is not None and _is_repeat(kept[before], change) else change
+        kept[place] = change._replace(user=change.user or earlier.user)
+    return list(kept.values())
 
 
 def _is_repeat(earlier: PackageChange, later: PackageChange) -> bool:

@@ -3,8 +3,6 @@
 During a partition each view is that of one side.  A node's view of itself counts more than the views of others.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from itertools import combinations
 from typing import NamedTuple
@@ -44,7 +42,7 @@ class View(NamedTuple):
         """Return whether it is known to have been made after a time."""
         return time_us is not None and (self.snapshot.time_us or 0) > time_us
 
-    def contradicts(self, other: View) -> bool:
+    def contradicts(self, other: "View") -> bool:
         """Return whether this view shows the node of `other` offline, while that node sees itself as a member.
 
         A node that has never met the other one does not list it, and lacks quorum.
@@ -65,16 +63,8 @@ def last_views(incident: Incident) -> tuple[View, ...]:
     end = max((snapshot.time_us or 0 for snapshot in shown), default=0)
     last = [snapshot for snapshot in shown if end - (snapshot.time_us or 0) <= _TOGETHER]
     files = Counter(snapshot.file for snapshot in last)
-    views = {
-        node: View(node, snapshot)
-        for snapshot in last
-        if (
-            node := _viewpoint(snapshot)
-            if files[snapshot.file] > 1
-            else nodes.get(snapshot.file) or _viewpoint(snapshot)
-        )
-    }
-    return tuple(views.values())
+    owners = ((nodes.get(each.file) if files[each.file] == 1 else None) or _viewpoint(each) for each in last)
+    return tuple({node: View(node, snapshot) for node, snapshot in zip(owners, last, strict=True) if node}.values())
 
 
 def _viewpoint(snapshot: Snapshot) -> str | None:
@@ -89,7 +79,7 @@ class MembershipView(NamedTuple):
     node: str
     seen: MembersSeen
 
-    def is_separate_from(self, other: MembershipView) -> bool:
+    def is_separate_from(self, other: "MembershipView") -> bool:
         """Say whether two nodes are in different memberships: each is alone, or no member of one is in the other."""
         mine, others = self.seen.members, other.seen.members
         if len(mine) == len(others) == 1:

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from ha_report.incident.configuration import StackFacts
 from ha_report.incident.configuration_lookups import properties_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of, logged_by
+from ha_report.incident.grouping import in_runs
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event
 from ha_report.incident.nodes.fencing import fencings_while_away
@@ -68,14 +69,8 @@ def _fenced_side(incident: Incident, partition: Partition) -> tuple[str, ...]:
 @per_incident
 def partitions(incident: Incident) -> tuple[Partition, ...]:
     """Return the partitions in order of time."""
-    groups: list[list[Departure]] = []
-    for departure in departures(incident):
-        if departure.kind != "cut off":
-            continue
-        if groups and departure.time_us - groups[-1][0].time_us <= _TOGETHER:
-            groups[-1].append(departure)
-        else:
-            groups.append([departure])
+    cut_off = (departure for departure in departures(incident) if departure.kind == "cut off")
+    groups = in_runs(cut_off, lambda group, departure: departure.time_us - group[0].time_us <= _TOGETHER)
     return tuple(_partition(incident, tuple(group)) for group in groups)
 
 
@@ -142,21 +137,18 @@ def links_lost(incident: Incident, time_us: int) -> list[Event]:
 
 def needs_quorum(incident: Incident) -> bool:
     """Say whether the last state is a partition that starts nothing, because it has no quorum."""
-    return _lacks_quorum(incident) and not _ignores_quorum(incident) and not _is_together_again(incident)
+    return _has_quorum(incident) is False and not _ignores_quorum(incident) and not _is_together_again(incident)
 
 
 def is_quorum_known(incident: Incident) -> bool:
     """Say whether a status output of the cluster or of corosync shows whether there is quorum."""
-    known = [file.facts.quorate for file in incident.facts if isinstance(file.facts, StackFacts)]
-    return incident.cluster.quorum is not None or any(quorate is not None for quorate in known)
+    return _has_quorum(incident) is not None
 
 
-def _lacks_quorum(incident: Incident) -> bool:
-    """Say whether the last status output shows no quorum; without one, corosync's own status counts."""
-    if incident.cluster.quorum is not None:
-        return not incident.cluster.quorum
-    known = [file.facts.quorate for file in incident.facts if isinstance(file.facts, StackFacts)]
-    return False in known and True not in known
+def _has_quorum(incident: Incident) -> bool | None:
+    """Say whether the last status output shows quorum; without one, corosync's own status counts."""
+    known = {file.facts.quorate for file in incident.facts if isinstance(file.facts, StackFacts)} - {None}
+    return True in known if incident.cluster.quorum is None and known else incident.cluster.quorum
 
 
 def _ignores_quorum(incident: Incident) -> bool:

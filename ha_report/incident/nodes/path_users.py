@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.configuration import MachineFacts, OpenFile
-from ha_report.incident.configuration_lookups import configurations
+from ha_report.incident.configuration import OpenFile
+from ha_report.incident.configuration_lookups import configured_resources, machine_facts
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.node_views import is_of_node
@@ -28,9 +28,9 @@ def path_users(incident: Incident, resource: str | None, node: str | None, path:
         return []
     paths = [_plain(path), *_mounted_from(incident, _plain(path))]
     found: dict[tuple[str, int | None], OpenFile] = {}
-    for file in incident.facts:
-        for used in file.facts.open_files if isinstance(file.facts, MachineFacts) else ():
-            if is_of_node(incident, used.host or file.node, node) and any(_is_in(used.path, each) for each in paths):
+    for owner, facts in machine_facts(incident):
+        for used in facts.open_files:
+            if is_of_node(incident, used.host or owner, node) and any(_is_in(used.path, each) for each in paths):
                 found.setdefault((used.process, used.pid), used)
     return list(found.values())
 
@@ -60,8 +60,7 @@ def _plain(path: str) -> str:
 
 def _mounted_from(incident: Incident, device: str) -> Iterator[str]:
     """Yield where the cluster mounts a device, or the volumes of a volume group."""
-    for configuration in configurations(incident) if device.startswith("/dev/") else ():
-        for resource in configuration.resources:
-            source, directory = resource.parameters.get("device"), resource.parameters.get("directory")
-            if source and directory and _is_in(source, device):
-                yield directory.rstrip("/")
+    for resource in configured_resources(incident) if device.startswith("/dev/") else ():
+        source, directory = resource.parameters.get("device"), resource.parameters.get("directory")
+        if source and directory and _is_in(source, device):
+            yield directory.rstrip("/")

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.incident.configuration_lookups import agent_type, configurations
+from ha_report.incident.configuration_lookups import agent_type, configured_resources
 from ha_report.incident.incident import Incident
 
 _AGENTS = ("ping", "pingd")
@@ -11,10 +11,9 @@ _AGENTS = ("ping", "pingd")
 def ping_attributes(incident: Incident) -> dict[str, str | None]:
     """Return the attributes that ping resources set, with the hosts that they ping, if known."""
     found: dict[str, str | None] = {}
-    for configuration in configurations(incident):
-        for resource in configuration.resources:
-            if agent_type(resource.agent) in _AGENTS:
-                found.setdefault(resource.parameters.get("name", "pingd"), resource.parameters.get("host_list"))
+    for resource in configured_resources(incident):
+        if agent_type(resource.agent) in _AGENTS:
+            found.setdefault(resource.parameters.get("name", "pingd"), resource.parameters.get("host_list"))
     named = {name for attributes in incident.attributes.values() for name in attributes if "ping" in name.lower()}
     return {**dict.fromkeys(sorted(named)), **found}
 

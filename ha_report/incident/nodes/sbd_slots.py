@@ -6,6 +6,7 @@ Sources: sbd(8), SBD_STARTMODE; servant_md() in src/sbd-md.c.
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration import SbdSlot
 from ha_report.incident.configuration_lookups import machine_facts, sbd_settings
+from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident
 
 _HARMLESS = ("clear", "test", "exit")
@@ -14,12 +15,8 @@ _START_MODE = when_used(r"(?:^|\s)-S\s*(\d)")  # in SBD_OPTS
 
 def held_slots(incident: Incident) -> dict[str, list[SbdSlot]]:
     """Return by node the slots that still hold the message that fenced it."""
-    slots: dict[str, list[SbdSlot]] = {}
-    for _, facts in machine_facts(incident):
-        for slot in facts.sbd_slots:
-            if slot.message not in _HARMLESS:
-                slots.setdefault(slot.node, []).append(slot)
-    return slots
+    slots = (slot for _, facts in machine_facts(incident) for slot in facts.sbd_slots)
+    return grouped((slot for slot in slots if slot.message not in _HARMLESS), lambda slot: slot.node)
 
 
 def sbd_refuses(incident: Incident, node: str) -> bool | None:

@@ -8,6 +8,7 @@ from itertools import permutations
 from typing import NamedTuple
 
 from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.grouping import grouped
 from ha_report.incident.history.stays import doubles_during
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, Evidence, Source, has_name
@@ -24,32 +25,32 @@ class SeparatedNodes(NamedTuple):
     """Two nodes that are up but do not see each other, by their own outputs."""
 
     nodes: tuple[str, str]
-    mutual: bool  # each shows the other offline, in outputs with a time
     quorate: bool  # neither is known to lack quorum
-    time_us: int | None
-    by_members: tuple[Source, ...]  # the lists of members that prove it; none: outputs of crm_mon do
     lines: tuple[Evidence, ...]
-    refused: tuple[Event, ...]  # packets that a node could not decrypt, one for each node
-    loopbacks: tuple[Event, ...]  # loopback addresses that corosync uses, one for each node
+    mutual: bool = False  # each shows the other offline, in outputs with a time
+    time_us: int | None = None
+    by_members: tuple[Source, ...] = ()  # the lists of members that prove it; none: outputs of crm_mon do
+    refused: tuple[Event, ...] = ()  # packets that a node could not decrypt, one for each node
+    loopbacks: tuple[Event, ...] = ()  # loopback addresses that corosync uses, one for each node
 
 
 @per_incident
 def separated_nodes(incident: Incident) -> SeparatedNodes | None:
     """Return two nodes that do not see each other in their last outputs; None if the outputs agree."""
+    found = _by_statuses(incident) or _by_members(incident)
+    return found and found._replace(refused=_refused(incident), loopbacks=tuple(_loopbacks(incident)))
+
+
+def _by_statuses(incident: Incident) -> SeparatedNodes | None:
+    """Return two nodes of which one shows the other offline; an earlier output may be from before it went offline."""
     for view, other in permutations(last_views(incident), 2):
         mutual = view.contradicts(other) and other.contradicts(view)
-        if mutual or (view.contradicts(other) and 0 <= _time_between(view, other) <= _AT_ONCE):
-            return SeparatedNodes(
-                nodes=(view.node, other.node),
-                mutual=mutual,
-                quorate=all(shown.snapshot.cluster.quorum is not False for shown in (view, other)),
-                time_us=view.snapshot.time_us,
-                by_members=(),
-                lines=tuple(_lines(incident, (view, other))),
-                refused=tuple(_refused(incident)),
-                loopbacks=tuple(_loopbacks(incident)),
-            )
-    return _by_members(incident)
+        later_us = (other.snapshot.time_us or 0) - (view.snapshot.time_us or 0)
+        if mutual or (view.contradicts(other) and 0 <= later_us <= _AT_ONCE):
+            quorate = all(shown.snapshot.cluster.quorum is not False for shown in (view, other))
+            lines = tuple(_lines(incident, (view, other)))
+            return SeparatedNodes((view.node, other.node), quorate, lines, mutual, view.snapshot.time_us)
+    return None
 
 
 def _by_members(incident: Incident) -> SeparatedNodes | None:
@@ -58,30 +59,13 @@ def _by_members(incident: Incident) -> SeparatedNodes | None:
     if views is None:
         return None
     places = tuple(view.seen.source for view in views)
-    return SeparatedNodes(
-        nodes=(views[0].node, views[1].node),
-        mutual=False,
-        quorate=all(view.seen.quorate for view in views),
-        time_us=None,
-        by_members=places,
-        lines=quotes(incident, places),
-        refused=tuple(_refused(incident)),
-        loopbacks=tuple(_loopbacks(incident)),
-    )
+    quorate = all(view.seen.quorate for view in views)
+    return SeparatedNodes((views[0].node, views[1].node), quorate, quotes(incident, places), by_members=places)
 
 
-def _time_between(view: View, other: View) -> int:
-    """Return how much later `other` was made; an earlier one may be from before its node went offline."""
-    return (other.snapshot.time_us or 0) - (view.snapshot.time_us or 0)
-
-
-def _refused(incident: Incident) -> Iterator[Event]:
-    """Yield the first packet that each node could not decrypt."""
-    writers: set[str | None] = set()
-    for event in events_of(incident, "packets-refused"):
-        if event.writer not in writers:
-            writers.add(event.writer)
-            yield event
+def _refused(incident: Incident) -> tuple[Event, ...]:
+    """Return the first packet that each node could not decrypt."""
+    return tuple(own[0] for own in grouped(events_of(incident, "packets-refused"), lambda event: event.writer).values())
 
 
 def _loopbacks(incident: Incident) -> Iterator[Event]:

@@ -1,15 +1,16 @@
 """What a service uses on a node: files, accounts, ports, other hosts and certificates."""
 
 import re
-from collections import defaultdict
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.config_differences import config_files, differing_lines
 from ha_report.incident.configuration import ListeningPort
-from ha_report.incident.configuration_lookups import agent_type, machine_facts, resource_of
+from ha_report.incident.configuration_lookups import agent_type, resource_of
+from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Source
+from ha_report.incident.nodes.node_lookups import listeners_on
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.system_facts import Need
 from ha_report.incident.trouble import Trouble
@@ -29,10 +30,7 @@ def needs_of(incident: Incident, node: str, resource: str, *kinds: str) -> list[
 
 @per_incident
 def _by_resource(incident: Incident, node: str) -> dict[str, list[Need]]:
-    found = defaultdict(list)
-    for need in system_of(incident, node).needs:
-        found[need.resource].append(need)
-    return dict(found)
+    return grouped(system_of(incident, node).needs, lambda need: need.resource)
 
 
 def account_names(incident: Incident, trouble: Trouble, node: str, defaults: dict[str, str]) -> list[str]:
@@ -45,17 +43,11 @@ def account_names(incident: Incident, trouble: Trouble, node: str, defaults: dic
     return [name for name in dict.fromkeys(names) if name not in ("", "-", "root")]
 
 
-@per_incident
-def listeners(incident: Incident, node: str) -> list[ListeningPort]:
-    """Return all ports on which a node listens."""
-    return [port for owner, facts in machine_facts(incident) if owner == node for port in facts.ports]
-
-
 def ports_of(incident: Incident, node: str, resource: str) -> list[ListeningPort]:
     """Return the ports of a resource on a node where it runs: those of its processes, or else of its program."""
     configured = resource_of(incident, resource)
     processes = dict(need.thing.partition(" ")[::2] for need in needs_of(incident, node, resource, "process"))
-    if own := [row for row in listeners(incident, node) if str(row.pid) in processes]:
+    if own := [row for row in listeners_on(incident, node) if str(row.pid) in processes]:
         return own
     kind = (agent_type(configured.agent if configured else None) or "").removesuffix(".service")
     programs = {
@@ -66,7 +58,7 @@ def ports_of(incident: Incident, node: str, resource: str) -> list[ListeningPort
     numbers = {
         value for name, value in (configured.parameters if configured else {}).items() if name in ("port", "pgport")
     }
-    return [row for row in listeners(incident, node) if row.process in programs or str(row.port) in numbers]
+    return [row for row in listeners_on(incident, node) if row.process in programs or str(row.port) in numbers]
 
 
 def hosts_named(incident: Incident, node: str, resource: str) -> Iterator[tuple[str, int | None, Source]]:

@@ -6,9 +6,10 @@ Sources: systemd.unit(5) on the order of drop-ins; systemd.syntax(7) on assignme
 import posixpath
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
 from ha_report.files.safe_regex import when_used
+from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.system_facts import Setting, UnitSetting
@@ -22,6 +23,7 @@ OWN_FOLDERS = {
     "ConfigurationDirectory": "/etc",
 }
 _TYPES = (".service", ".socket", ".mount", ".timer", ".path")
+_Row = TypeVar("_Row", Setting, UnitSetting)
 _DEFAULTS = ("no", "0", "infinity")
 _COMMAND = when_used(r"\{ path=.*? ; argv\[\]=(.*?) ; ignore_errors=(yes|no)")
 _FILE = when_used(r"(.*) \(ignore_errors=(yes|no)\)")
@@ -97,27 +99,21 @@ def unit_on(incident: Incident, node: str, name: str) -> Unit:
 @per_incident
 def _properties(incident: Incident, node: str) -> dict[str, dict[str, list[Setting]]]:
     found: dict[str, dict[str, list[Setting]]] = defaultdict(dict)
-    for row in system_of(incident, node).unit_properties:
-        unit, _, name = row.name.partition(" ")
-        _add(found[unit], name, row)
+    for key, rows in grouped(system_of(incident, node).unit_properties, lambda row: row.name).items():
+        unit, _, name = key.partition(" ")
+        found[unit][name] = _last_gathered(rows)
     return found
 
 
 @per_incident
 def _files(incident: Incident, node: str) -> dict[str, list[UnitSetting]]:
-    found: dict[str, list[UnitSetting]] = {}
-    for line in system_of(incident, node).unit_lines:
-        earlier = found.get(line.path or "", [])
-        found[line.path or ""] = earlier if earlier and earlier[0].source.file == line.source.file else []
-        found[line.path or ""].append(line)
-    return found
+    by_path = grouped(system_of(incident, node).unit_lines, lambda line: line.path or "")
+    return {path: _last_gathered(lines) for path, lines in by_path.items()}
 
 
-def _add(properties: dict[str, list[Setting]], name: str, row: Setting) -> None:
-    """Add a row; it replaces those of an earlier gathering."""
-    if name not in properties or properties[name][0].source.file != row.source.file:
-        properties[name] = []
-    properties[name].append(row)
+def _last_gathered(rows: list[_Row]) -> list[_Row]:
+    """Return the rows of the last file: they replace those of an earlier gathering."""
+    return [row for row in rows if row.source.file == rows[-1].source.file]
 
 
 def paths_in(setting: UnitSetting, *, also_optional: bool = False) -> list[str]:

@@ -31,7 +31,7 @@ def last_lines(incident: Incident, resource: str, result: Source) -> tuple[Evide
     written_by_agent = re.compile(rf"\({re.escape(resource)}\)\[\d+\]: ")
     found: dict[str, Evidence] = {}
     for line in incident.quotes.around(result, _LINES_BEFORE, 0):
-        if written_by_agent.search(line.text) and (words := words_in(line)):
+        if resource in line.text and written_by_agent.search(line.text) and (words := words_in(line)):
             found.pop(words, None)
             found[words] = line
     return tuple(found.values())

@@ -5,40 +5,32 @@ the execution nearest in time.  Call numbers begin again when the cluster starts
 time are two executions.
 
 An execution can have thousands of records, and a resource can fail thousands of times.  So an execution keeps what its
-records have in common, and `executions_by_time` finds the nearest executions first.
+records have in common, and the nearest executions are tried first.
 The scheduler repeats the last failure at each transition.  If a resource was started after its failure, and is to be
 recovered once more, it failed again.  From Pacemaker 1.1.16 to 2.0.1 that is all that syslog has of a failed monitor.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right, insort
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, field
-from heapq import merge
+from collections.abc import Iterable, Iterator, Mapping
+from operator import attrgetter
+from typing import NamedTuple
 
-from ha_report.incident.event_lookups import any_between
+from ha_report.incident.event_lookups import END_OF_TIME, any_between
 from ha_report.incident.model import COMPLETE, TIMED_OUT, Event, OcfRc, OperationRecord, base_name
 from ha_report.times import SECOND
 
 _ROUNDING = SECOND  # between two times of one moment, if one of them is in whole seconds
-
 LOG_LAG = 5 * SECOND  # between syslog and detail log, or between the lines of two daemons
-
 SNAPSHOT_LAG = 120 * SECOND  # a snapshot has the start of an operation, in whole seconds; the log its end
-
 UNKNOWN_TIMEOUT = 1200 * SECOND  # how long an operation may have run that timed out, if no record has its duration
-
 _QUARTER = 900 * SECOND  # times in different zones are whole quarters of an hour apart
-
 FARTHEST_ZONE = 15 * 3600 * SECOND
-
 # The most reliable reporter of each field comes first: the one that ran the operation.
 RANK = {"controller": 0, "cib": 1, "crm_mon": 2, "transition": 3, "executor": 4, "scheduler": 5, "agent": 6}
-
 SNAPSHOTS = {"cib", "crm_mon"}
 _Place = tuple[str | None, str]  # node, and resource without instance number
+_ORDER = attrgetter("order")
 
 
 def record_rank(record: OperationRecord) -> tuple[int, int, bool, int]:
@@ -55,6 +47,8 @@ class Execution:
         self.records: list[OperationRecord] = []
         self.call: int | None = None
         self.time_us: int | None = None  # when the operation failed, by its most reliable reporter
+        self.order = 0, -number  # by that time; of equal times the first found is last
+        self.has_time = False  # any of its records has one
         self._best_rank = len(RANK), 0, False, 0
         self._names: set[str] = set()
         self._moments: set[str] = set()
@@ -83,9 +77,9 @@ class Execution:
             self._add_time(record, record.time_us)
 
     def _add_time(self, record: OperationRecord, time_us: int) -> None:
-        rank = record_rank(record)
+        rank, self.has_time = record_rank(record), True
         if record.reported_by != "agent" and rank < self._best_rank:
-            self._best_rank, self.time_us = rank, time_us
+            self._best_rank, self.time_us, self.order = rank, time_us, (time_us, -self.number)
         reporter = _reporter_key(record)
         if reporter is not None:
             first, last = self._spans.get(reporter, (time_us, time_us))
@@ -140,80 +134,88 @@ def _reporter_key(record: OperationRecord) -> tuple[str, ...] | None:
     return record.reported_by, record.moment, record.source.file if record.moment == "end" else ""
 
 
+class RecoveryTimes(NamedTuple):
+    """The times of successful starts and of planned recoveries, in order."""
+
+    starts: Mapping[_Place, list[int]] = {}
+    recoveries: Mapping[_Place, list[int]] = {}
+
+    def failed_again(self, record: OperationRecord, failed_us: int | None) -> bool:
+        """Say whether a scheduler's `record` means a new failure, and not the known one at `failed_us`."""
+        if record.time_us is None or failed_us is None:
+            return False
+        place = record.node, base_name(record.resource)
+        # A log without fractions of a second can be one second off.
+        started = any_between(self.starts.get(place, []), failed_us, record.time_us - SECOND - 1)
+        return started and any_between(self.recoveries.get(place, []), record.time_us - SECOND, record.time_us + SECOND)
+
+
+def recovery_times(events: Iterable[Event]) -> RecoveryTimes:
+    """Collect the successful starts and the planned recoveries from `events`, which are in order of time."""
+    starts: dict[_Place, list[int]] = defaultdict(list)
+    recoveries: dict[_Place, list[int]] = defaultdict(list)
+    for event in events:
+        if event.resource is None or event.time_us is None:
+            continue
+        if event.kind == "operation-result" and event.operation == "start" and event.rc == OcfRc.OK:
+            starts[event.node, base_name(event.resource)].append(event.time_us)
+        elif event.kind == "action-planned" and event.operation == "Recover":
+            nodes = (event.value or "").replace("Started", "").split()
+            recoveries[nodes[0] if nodes else None, base_name(event.resource)].append(event.time_us)
+    return RecoveryTimes(starts, recoveries)
+
+
 def executions_of(records: list[OperationRecord], recoveries: RecoveryTimes) -> list[Execution]:
     """Sort the records of one node, resource and operation into executions."""
-    merger = _Merger(records, recoveries)
-    order = sorted(
-        records,
-        key=lambda record: (RANK[record.reported_by], record.time_us is None, record.time_us or 0, record.source),
-    )
-    for record in order:
-        if record.reported_by != "agent" and record.call is not None:
-            merger.add_with_call(record, record.call)
-    for record in order:
-        if record.reported_by != "agent" and record.call is None:
-            (merger.add_repeat if record.moment == "reported" else merger.add_without_call)(record)
-    for record in order:
-        if record.reported_by == "agent":
-            merger.add_exit_reason(record)
-    return merger.executions
-
-
-class _Merger:
-    """Gives each record to the execution that it reports, or begins a new one."""
-
-    def __init__(self, records: list[OperationRecord], recoveries: RecoveryTimes) -> None:
-        self.executions: list[Execution] = []
-        self._recoveries = recoveries
-        reach_us, reach_with_call_us = _reaches(records)
-        self._all = ExecutionsByRecord(reach_us)
-        self._by_call: dict[int, ExecutionsByRecord] = defaultdict(lambda: ExecutionsByRecord(reach_with_call_us))
-        self._by_failure = ExecutionsByFailure()
-
-    def add_with_call(self, record: OperationRecord, call: int) -> None:
-        """Add a record to the nearest execution with the same call, or to a new one."""
-        self._add(record, self._by_call[call].nearest(record) or self._new())
-
-    def add_without_call(self, record: OperationRecord) -> None:
-        """Add a record to the nearest execution, or to a new one."""
-        self._add(record, self._all.nearest(record) or self._new())
-
-    def add_repeat(self, record: OperationRecord) -> None:
-        """Add a scheduler's line to the last failure, which it repeats at each transition."""
-        latest = self._by_failure.latest(record, LOG_LAG)
-        if latest is None or self._recoveries.failed_again(record, latest.time_us):
-            latest = self._new()
-        self._add(record, latest)
-
-    def add_exit_reason(self, record: OperationRecord) -> None:
-        """Add what an agent printed to the nearest execution, if there is one; alone it proves no failure."""
-        nearest = self._all.nearest(record)
-        if nearest is not None:
-            self._add(record, nearest)
-
-    def _new(self) -> Execution:
-        self.executions.append(Execution(len(self.executions)))
-        return self.executions[-1]
-
-    def _add(self, record: OperationRecord, execution: Execution) -> None:
+    reach_us, reach_with_call_us = _reaches(records)
+    executions: list[Execution] = []  # in their `order`
+    by_time = _ByTime(reach_us)
+    by_call: dict[int, _ByTime] = defaultdict(lambda: _ByTime(reach_with_call_us))
+    for record in sorted(records, key=_turn):
+        if record.reported_by == "agent" or (record.call is None and record.moment != "reported"):
+            execution = by_time.nearest(record)
+        elif record.call is not None:
+            execution = by_call[record.call].nearest(record)
+        else:
+            execution = _repeated(executions, record, recoveries)
+        if execution is not None:
+            del executions[bisect_left(executions, execution.order, key=_ORDER)]
+        elif record.reported_by == "agent":
+            continue  # what an agent printed proves no failure by itself
+        execution = execution or Execution(len(executions))
         execution.add(record)
-        self._all.add(execution, record)
+        insort(executions, execution, key=_ORDER)
+        by_time.add(execution, record)
         if execution.call is not None:
-            self._by_call[execution.call].add(execution, record)
-        self._by_failure.place(execution)
+            by_call[execution.call].add(execution, record)
+    return sorted(executions, key=attrgetter("number"))
+
+
+def _turn(record: OperationRecord) -> tuple[object, ...]:
+    """Return a sort key: records with a call first, each kind by its reporter, and the agents' last."""
+    is_later = record.call is None or record.reported_by == "agent"
+    return is_later, RANK[record.reported_by], record.time_us is None, record.time_us or 0, record.source
+
+
+def _repeated(executions: list[Execution], record: OperationRecord, recoveries: RecoveryTimes) -> Execution | None:
+    """Return the failure that a scheduler's line repeats, as it does with the last one at each transition."""
+    end = bisect_right(executions, ((record.time_us or END_OF_TIME) + LOG_LAG, 0), key=_ORDER)
+    latest = _first_that_takes(record, map(executions.__getitem__, reversed(range(end))))
+    return None if latest is None or recoveries.failed_again(record, latest.time_us) else latest
 
 
 def _reaches(records: list[OperationRecord]) -> tuple[int, int]:
     """Return the longest time between two records of one execution: for any records, and for those with a call."""
     duration_ms = max((record.exec_ms or 0 for record in records), default=0)
-    reach_us = max(SNAPSHOT_LAG + duration_ms * 1000, UNKNOWN_TIMEOUT)
+    timed_out = any(record.status == TIMED_OUT for record in records)
+    reach_us = max(SNAPSHOT_LAG + duration_ms * 1000, UNKNOWN_TIMEOUT if timed_out else 0)
     if len({record.moment for record in records}) == 1:
         reach_us = LOG_LAG
     kinds = {record.reported_by in SNAPSHOTS for record in records if record.call is not None}
     return reach_us, max(reach_us, FARTHEST_ZONE) if len(kinds) > 1 else reach_us
 
 
-class ExecutionsByRecord:
+class _ByTime:
     """Executions, found by the times of all their records."""
 
     def __init__(self, reach_us: int) -> None:
@@ -231,18 +233,18 @@ class ExecutionsByRecord:
                 insort(self._times, record.time_us)
             insort(self._numbers.setdefault(record.time_us, []), execution.number)
             self._untimed.pop(execution.number, None)
-        elif all(known.time_us is None for known in execution.records):
+        elif not execution.has_time:
             self._untimed[execution.number] = execution
 
     def nearest(self, record: OperationRecord) -> Execution | None:
         """Return the nearest execution that `record` can belong to; one without times if no other fits."""
         if record.time_us is None:
-            return _first_that_takes(record, self._executions)
+            return _first_that_takes(record, self._executions.values())
         for distance, number in self._outwards(record.time_us):
             execution = self._executions[number]
             if execution.reaches(record, distance) and execution.takes(record):
                 return execution
-        return _first_that_takes(record, self._untimed)
+        return _first_that_takes(record, self._untimed.values())
 
     def _outwards(self, time_us: int) -> Iterator[tuple[int, int]]:
         """Yield distance and number of the executions within reach, each once: the nearest first, then the first found."""
@@ -255,83 +257,13 @@ class ExecutionsByRecord:
             if distance > self._reach_us:
                 return
             before, after = before - (to_before == distance), after + (to_after == distance)
-            for number in merge(*(self._numbers.get(at, ()) for at in {time_us - distance, time_us + distance})):
+            for number in sorted(
+                {*self._numbers.get(time_us - distance, ()), *self._numbers.get(time_us + distance, ())}
+            ):
                 if number not in seen:
                     seen.add(number)
                     yield distance, number
 
 
-def _first_that_takes(record: OperationRecord, executions: dict[int, Execution]) -> Execution | None:
-    return next((execution for execution in executions.values() if execution.takes(record)), None)
-
-
-class ExecutionsByFailure:
-    """Executions in the order of the times at which they failed."""
-
-    def __init__(self) -> None:
-        self._times: list[tuple[int, int]] = []  # time, and the negative number: of equal times the first found is last
-        self._keys: dict[int, tuple[int, int]] = {}  # number -> its entry in `_times`
-        self._executions: dict[int, Execution] = {}
-
-    def place(self, execution: Execution) -> None:
-        """Put an execution where its time belongs, which may have changed."""
-        key = execution.time_us or 0, -execution.number
-        old = self._keys.get(execution.number)
-        if old == key:
-            return
-        if old is not None:
-            del self._times[bisect_left(self._times, old)]
-        insort(self._times, key)
-        self._keys[execution.number], self._executions[execution.number] = key, execution
-
-    def latest(self, record: OperationRecord, tolerance_us: int) -> Execution | None:
-        """Return the latest execution that `record`, logged up to `tolerance_us` before it or later, can repeat."""
-        end = len(self._times)
-        if record.time_us is not None:
-            end = bisect_right(self._times, (record.time_us + tolerance_us, 0))
-        for place in range(end - 1, -1, -1):
-            execution = self._executions[-self._times[place][1]]
-            if execution.takes(record):
-                return execution
-        return None
-
-
-@dataclass
-class RecoveryTimes:
-    """The times of successful starts and of planned recoveries, in microseconds."""
-
-    starts: dict[_Place, list[int]] = field(default_factory=lambda: defaultdict(list))
-    recoveries: dict[_Place, list[int]] = field(default_factory=lambda: defaultdict(list))
-
-    def failed_again(self, record: OperationRecord, failed_us: int | None) -> bool:
-        """Say whether a scheduler's `record` means a new failure, and not the known one at `failed_us`."""
-        if record.time_us is None or failed_us is None:
-            return False
-        place = record.node, base_name(record.resource)
-        # A log without fractions of a second can be one second off.
-        started = any_between(self.starts.get(place, []), failed_us, record.time_us - SECOND - 1)
-        recoveries = self.recoveries.get(place, [])
-        return started and any_between(recoveries, record.time_us - SECOND, record.time_us + SECOND)
-
-    def in_order(self) -> RecoveryTimes:
-        """Return the same with all times in order."""
-        return RecoveryTimes(_sorted(self.starts), _sorted(self.recoveries))
-
-
-def _sorted(times: dict[_Place, list[int]]) -> dict[_Place, list[int]]:
-    return {place: sorted(place_times) for place, place_times in times.items()}
-
-
-def recovery_times(events: Iterable[Event]) -> RecoveryTimes:
-    """Collect the successful starts and the planned recoveries from `events`."""
-    times = RecoveryTimes()
-    for event in events:
-        if event.resource is None or event.time_us is None:
-            continue
-        name = base_name(event.resource)
-        if event.kind == "operation-result" and event.operation == "start" and event.rc == OcfRc.OK:
-            times.starts[event.node, name].append(event.time_us)
-        elif event.kind == "action-planned" and event.operation == "Recover":
-            nodes = (event.value or "").replace("Started", "").split()
-            times.recoveries[nodes[0] if nodes else None, name].append(event.time_us)
-    return times
+def _first_that_takes(record: OperationRecord, executions: Iterable[Execution]) -> Execution | None:
+    return next((execution for execution in executions if execution.takes(record)), None)

@@ -5,11 +5,12 @@ or three logs each, and by every later crm_mon and CIB.
 """
 
 from bisect import bisect_left, insort
-from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from typing import TypeVar
 
-from ha_report.incident.model import COMPLETE, FailedOperation, OperationRecord, Source, base_name
+from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.grouping import grouped
+from ha_report.incident.model import COMPLETE, FailedOperation, OperationRecord, base_name
 from ha_report.incident.operations.execution import RANK, Execution, RecoveryTimes, executions_of, record_rank
 from ha_report.incident.operations.return_codes import NO_RESULT_YET
 from ha_report.times import utc
@@ -26,12 +27,10 @@ def failed_operations(
     """
     # crm_mon of Pacemaker 2.0 also lists operations that have not ended yet.
     records = [record for record in records if record.rc not in NO_RESULT_YET]
-    recoveries = (recoveries or RecoveryTimes()).in_order()
     found = [
         _failed_operation(execution, agents)
         for group in _groups(records)
-        for execution in executions_of(group, recoveries)
-        if any(record.reported_by != "agent" for record in execution.records)
+        for execution in executions_of(group, recoveries or RecoveryTimes())
     ]
     return sorted(found, key=lambda operation: (operation.time is None, operation.time, operation.resource))
 
@@ -41,17 +40,10 @@ def _groups(records: Iterable[OperationRecord]) -> Iterator[list[OperationRecord
 
     A record that names no node goes to the only node of the others, or to the node with the record nearest in time.
     """
-    groups: dict[tuple[str, str], dict[str | None, list[OperationRecord]]] = defaultdict(lambda: defaultdict(list))
-    for record in records:
-        groups[base_name(record.resource), record.operation][record.node].append(record)
-    for by_node in groups.values():
-        without_node = by_node.pop(None, [])
-        if len(by_node) == 1:
-            by_node[next(iter(by_node))].extend(without_node)
-        elif not by_node:
-            by_node[None] = without_node
-        else:
-            _add_to_nearest(without_node, by_node)
+    for group in grouped(records, lambda record: (base_name(record.resource), record.operation)).values():
+        by_node = grouped(group, lambda record: record.node)
+        if None in by_node and len(by_node) > 1:
+            _add_to_nearest(by_node.pop(None), by_node)
         yield from by_node.values()
 
 
@@ -63,17 +55,16 @@ def _add_to_nearest(without_node: list[OperationRecord], by_node: dict[str | Non
     }
     for record in without_node:
         distances = {node: _distance(record.time_us, node_times) for node, node_times in times.items()}
-        known = {node: distance for node, distance in distances.items() if distance is not None}
-        nearest = min(known, key=lambda node: known[node]) if known else next(iter(by_node))
+        nearest = min(distances, key=distances.__getitem__)
         by_node[nearest].append(record)
         if record.time_us is not None:
             insort(times[nearest], record.time_us)
 
 
-def _distance(time_us: int | None, times: list[int]) -> int | None:
-    """Return how far a time is from the nearest of `times`, which are in order; None if that is not known."""
+def _distance(time_us: int | None, times: list[int]) -> int:
+    """Return how far a time is from the nearest of `times`, which are in order; endless if that is not known."""
     if time_us is None or not times:
-        return None
+        return END_OF_TIME
     after = bisect_left(times, time_us)
     return min(abs(time_us - near) for near in times[max(after - 1, 0) : after + 1])
 
@@ -94,7 +85,7 @@ def _failed_operation(execution: Execution, agents: Mapping[str, str]) -> Failed
         status=_status(records),
         exit_reason=_exit_reason(records),
         time=utc(execution.time_us),
-        sources=tuple(dict.fromkeys(Source(*record.source) for record in proofs)),
+        sources=tuple(dict.fromkeys(record.source for record in proofs)),
     )
 
 

@@ -93,7 +93,7 @@ class Failure:
     @cached_property
     def sources(self) -> frozenset[Source]:
         """Return the places of all lines that report it."""
-        return frozenset(Source(*source) for operation in self.operations for source in operation.sources)
+        return frozenset(source for operation in self.operations for source in operation.sources)
 
     @cached_property
     def reason(self) -> str | None:

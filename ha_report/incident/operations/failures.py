@@ -5,13 +5,13 @@ A promote that failed 334 times in a row is one failure with its count.
 
 import re
 from bisect import bisect_left, bisect_right
-from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from itertools import filterfalse
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.configuration_lookups import agent_of, known_nodes, states_of
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, file_rank, quotes, results_of
+from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import without_chatter
 from ha_report.incident.model import (
@@ -69,17 +69,7 @@ _SAME_MOMENT = 10_000  # microseconds: the controller logs the output right afte
 @per_incident
 def failures(incident: Incident) -> tuple[Failure, ...]:
     """Return the failures, repeats folded, in order of the first time, those without a time last."""
-    groups: dict[tuple[object, ...], list[FailedOperation]] = defaultdict(list)
-    for operation in (*filterfalse(_has_no_result, incident.failed_operations), *reported_operations(incident)):
-        rc = None if operation.status == TIMED_OUT else operation.rc
-        groups[
-            base_name(operation.resource),
-            operation.node,
-            operation.operation,
-            operation.interval_ms,
-            rc,
-            operation.status == TIMED_OUT,
-        ].append(operation)
+    operations = (*filterfalse(_has_no_result, incident.failed_operations), *reported_operations(incident))
     nodes = {event.node for event in events_of(incident, "node-state", "remote-node-lost")} | set(known_nodes(incident))
     nodes |= {state.node for state in incident.resources}  # a status does not list a guest node that is down
     found = [
@@ -89,8 +79,8 @@ def failures(incident: Incident) -> tuple[Failure, ...]:
             run[0].resource in nodes,
             has_result(incident, run[0]),
         )
-        for runs in groups.values()
-        for run in _runs(runs)
+        for equal in grouped(operations, _outcome).values()
+        for run in in_runs(equal, _is_repeat)
     ]
     return tuple(sorted(found, key=lambda failure: (_begin(failure), failure.resource)))
 
@@ -112,10 +102,7 @@ def failures_at(incident: Incident, resource: str, node: str | None) -> list[Fai
 
 @per_incident
 def _at_places(incident: Incident) -> dict[tuple[str, str | None], list[Failure]]:
-    found: dict[tuple[str, str | None], list[Failure]] = defaultdict(list)
-    for failure in failures(incident):
-        found[failure.resource, failure.node].append(failure)
-    return dict(found)
+    return grouped(failures(incident), lambda failure: (failure.resource, failure.node))
 
 
 def _has_no_result(operation: FailedOperation) -> bool:
@@ -128,21 +115,15 @@ def _has_no_result(operation: FailedOperation) -> bool:
     return operation.status == "Internal communication failure" and operation.exit_reason in (None, "No such device")
 
 
-def _runs(operations: list[FailedOperation]) -> Iterator[list[FailedOperation]]:
-    """Split equal failures where there is a long pause between two of them."""
-    run: list[FailedOperation] = []
-    for operation in operations:
-        before = run[-1].time if run else None
-        if (
-            before is not None
-            and operation.time is not None
-            and microseconds(operation.time) - microseconds(before) > _LONGEST_PAUSE
-        ):
-            yield run
-            run = []
-        run.append(operation)
-    if run:
-        yield run
+def _outcome(operation: FailedOperation) -> tuple[object, ...]:
+    """Return what equal failures have in common; the return code of a timeout means nothing."""
+    result = TIMED_OUT if operation.status == TIMED_OUT else operation.rc
+    return base_name(operation.resource), operation.node, operation.operation, operation.interval_ms, result
+
+
+def _is_repeat(run: list[FailedOperation], operation: FailedOperation) -> bool:
+    before, time = run[-1].time, operation.time
+    return before is None or time is None or microseconds(time) - microseconds(before) <= _LONGEST_PAUSE
 
 
 @per_incident
@@ -178,16 +159,13 @@ def _lines_anywhere(incident: Incident, failure: Failure) -> tuple[Event, ...]:
     if at is not None and is_logged(incident, failure):
         events = [*between(events, at - _LONGEST_RUN, at + _AFTER), *between(events, END_OF_TIME, END_OF_TIME)]
     found = tuple(event for event in events if _is_of(event, failure))
-    after = () if found or at is None else between(events_of(incident, "agent-output"), at, at + _AFTER)
-    return found or _lines_of_renamed(incident, failure, _pasted(incident, after))
+    return found or _lines_of_renamed(incident, failure)
 
 
 @per_incident
 def _pasted_by_resource(incident: Incident) -> dict[str, list[Event]]:
-    found = defaultdict(list)
-    for event in _pasted(incident, (event for event in events_of(incident, *_AGENT_LINES) if event.resource)):
-        found[base_name(event.resource or "")].append(event)
-    return found
+    named = (event for event in events_of(incident, *_AGENT_LINES) if event.resource)
+    return grouped(_pasted(incident, named), lambda event: base_name(event.resource or ""))
 
 
 def _pasted(incident: Incident, lines: Iterable[Event]) -> list[Event]:
@@ -205,7 +183,7 @@ def is_logged(incident: Incident, failure: Failure) -> bool:
 def _lines_at(incident: Incident, failure: Failure) -> tuple[Event, ...]:
     """Return the agent's lines among those that report the failure, or just before them: no time tells which ones belong to it."""
     places = failure.sources
-    last = {source.file: max(place.line for place in places if place.file == source.file) for source in places}
+    last = dict(sorted(places))  # the last line in each file
     before = tuple(
         event
         for event in map(_with_own_level, events_of(incident, *_AGENT_LINES))
@@ -347,24 +325,18 @@ def _lines_on_same_path(near: list[Event], run_lines: list[Event], failure: Fail
     ]  # fmt: skip
 
 
-def _lines_of_renamed(incident: Incident, failure: Failure, lines: Iterable[Event]) -> tuple[Event, ...]:
+def _lines_of_renamed(incident: Incident, failure: Failure) -> tuple[Event, ...]:
     """Return the output that was logged at the moment of the result, of a resource of which no result is known.
 
     People rename resources in what they paste, and miss a line.
     """
     at = failure.time_us
-    with_results = _with_results(incident)
+    output = () if at is None else between(events_of(incident, "agent-output"), at, at + _SAME_MOMENT)
     near = [
         event
-        for event in lines
+        for event in _pasted(incident, output)
         if event.kind == "agent-output" and event.resource and event.operation == failure.operation
-        and at is not None and event.time_us is not None and 0 <= event.time_us - at <= _SAME_MOMENT
-        and failure.node in (event.node, event.writer) and base_name(event.resource) not in with_results
-        and base_name(event.resource) != base_name(failure.resource)
+        and failure.node in (event.node, event.writer) and base_name(event.resource) != failure.resource
+        and not results_of(incident, base_name(event.resource))
     ]  # fmt: skip
     return tuple(near) if len({event.resource for event in near}) == 1 else ()
-
-
-@per_incident
-def _with_results(incident: Incident) -> frozenset[str]:
-    return frozenset(base_name(event.resource) for event in events_of(incident, "operation-result") if event.resource)

@@ -4,14 +4,14 @@ Source: lib/pengine/unpack.c of Pacemaker, which gives pe_fence_node() the reaso
 """
 
 from bisect import bisect_right
-from operator import attrgetter
-from typing import NamedTuple
+from operator import itemgetter
 
 from ha_report.incident.event_lookups import events_of
+from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import Event, base_name
 from ha_report.incident.operations.failure import Failure
-from ha_report.incident.operations.failures import failures, later
+from ha_report.incident.operations.failures import failures, failures_at, later
 from ha_report.times import SECOND, microseconds
 
 _FAILED_THERE = " failed there"
@@ -22,52 +22,33 @@ def decision_to_fence(incident: Incident, failure: Failure) -> Event | None:
     """Return the scheduler's line that the node will be fenced because of this failure."""
     if failure.node is None or failure.time_us is None:
         return None
-    return next(iter(later(_decisions(incident).get(id(failure), []), failure.time_us)), None)
+    return next(iter(later(_decisions(incident).get(failure, []), failure.time_us)), None)
 
 
 @per_incident
-def _decisions(incident: Incident) -> dict[int, list[Event]]:
-    """Return the decisions to fence by the id of the failure that each names, in order of time."""
-    runs = _failed_runs(incident)
-    found: dict[int, list[Event]] = {}
-    for decision in events_of(incident, "fencing-scheduled", "fencing-planned"):
-        if (failure := _blamed(decision, runs)) is not None:
-            found.setdefault(id(failure), []).append(decision)
-    return found
+def _decisions(incident: Incident) -> dict[Failure | None, list[Event]]:
+    """Return the decisions to fence by the failure that each names, in order of time."""
+    return grouped(events_of(incident, "fencing-scheduled", "fencing-planned"), lambda each: _blamed(incident, each))
 
 
-class _FailedRun(NamedTuple):
-    """One of the times at which an operation failed; of those at one time, the one to blame sorts last."""
+@per_incident
+def _failed_runs(incident: Incident, node: str | None, resource: str | None) -> list[tuple[int, Failure]]:
+    """Return each time at which a resource, or with None any, failed on a node.
 
-    time_us: int
-    is_stop: bool
-    rank: int  # the higher, the earlier the failure began
-    failure: Failure
-
-
-_FailedRuns = dict[tuple[str | None, str | None], list[_FailedRun]]  # by node and resource; None: of any resource
-
-
-def _failed_runs(incident: Incident) -> _FailedRuns:
-    runs = [
-        _FailedRun(microseconds(run.time), failure.operation == "stop", -number, failure)
-        for number, failure in enumerate(failures(incident))
-        for run in failure.operations
-        if run.time is not None and failure.time_us is not None
-    ]
-    found: _FailedRuns = {}
-    for run in sorted(runs, key=attrgetter("time_us", "is_stop", "rank")):
-        for resource in (run.failure.resource, None):
-            found.setdefault((run.failure.node, resource), []).append(run)
-    return found
+    Of those at one time, the one to blame is last: a stop, else the failure that began first.
+    """
+    named = failures(incident) if resource is None else failures_at(incident, resource, node)
+    timed = (failure for failure in reversed(named) if failure.node == node and failure.time_us is not None)
+    runs = ((microseconds(run.time), failure) for failure in timed for run in failure.operations if run.time)
+    return sorted(runs, key=lambda run: (run[0], run[1].operation == "stop"))
 
 
-def _blamed(decision: Event, runs: _FailedRuns) -> Failure | None:
+def _blamed(incident: Incident, decision: Event) -> Failure | None:
     """Return the failure that a decision to fence names: the last one before it, as a failed monitor is followed by a stop."""
     reason, time_us = decision.reason or "", decision.time_us
     if time_us is None or not (reason.endswith(_FAILED_THERE) or reason.startswith(_ANY_RESOURCE)):
         return None
     name = base_name(reason.removesuffix(_FAILED_THERE)) if reason.endswith(_FAILED_THERE) else None
-    named = runs.get((decision.node, name), [])
-    before = bisect_right(named, time_us + SECOND, key=attrgetter("time_us"))
-    return named[before - 1].failure if before else None
+    named = _failed_runs(incident, decision.node, name)
+    before = bisect_right(named, time_us + SECOND, key=itemgetter(0))
+    return named[before - 1][1] if before else None

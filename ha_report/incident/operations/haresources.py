@@ -4,12 +4,12 @@ The scripts in /etc/ha.d/resource.d name the resource after the script and its a
 "IPaddr_172.30.105.201" (heartbeat/resource.d of resource-agents).  ResourceManager logs which script failed (heartbeat/lib).
 """
 
-from collections import defaultdict
 from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.event_lookups import events_of
+from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
 from ha_report.times import SECOND
@@ -48,37 +48,25 @@ def failed_scripts(incident: Incident) -> list[FailedScript]:
     results = events_of(
         incident, "resource-script-failed", "resource-script-not-compliant", "resources-given-up", "stop-failed"
     )
-    lines += _without_header(incident, results)
-    runs: dict[tuple[str, str | None], list[list[Event]]] = defaultdict(list)
-    for event in sorted([*lines, *results], key=lambda event: (event.time_us or 0, event.file, event.line)):
-        name = _script_of(event, results)
-        if name is None:
-            continue
-        known = runs[name, event.writer]
-        if known and (event.time_us or 0) - (known[-1][-1].time_us or 0) <= _TOGETHER:
-            known[-1].append(event)
-        else:
-            known.append([event])
-    return [_failed(incident, name, node, run) for (name, node), node_runs in runs.items() for run in node_runs]
+    by_line = {(result.file, result.line): result for result in results}
+    # Errors just before the result of a script may have been copied without their program.
+    lines += (event for event in events_of(incident, "daemon-warning") if results and event.program is None)
+    ordered = sorted([*lines, *results], key=lambda event: (event.time_us or 0, event.file, event.line))
+    scripts = grouped(ordered, lambda event: (_script_of(event, by_line), event.writer))
+    return [
+        _failed(incident, name, node, run)
+        for (name, node), events in scripts.items()
+        if name is not None
+        for run in in_runs(events, lambda run, event: (event.time_us or 0) - (run[-1].time_us or 0) <= _TOGETHER)
+    ]
 
 
-def _without_header(incident: Incident, results: list[Event]) -> Iterator[Event]:
-    """Yield the errors just before the result of a script that were copied without their program."""
-    for event in events_of(incident, "daemon-warning"):
-        if event.program is None and _next_result(event, results) is not None:
-            yield event
-
-
-def _next_result(event: Event, results: list[Event]) -> Event | None:
-    near = (result for result in results if result.file == event.file and 0 < result.line - event.line <= _NEAR_LINES)
-    return min(near, key=lambda result: result.line, default=None)
-
-
-def _script_of(event: Event, results: list[Event]) -> str | None:
+def _script_of(event: Event, results: dict[tuple[str, int], Event]) -> str | None:
     if event.kind == "agent-error":
         return event.program
     if event.kind == "daemon-warning":
-        following = _next_result(event, results)
+        below = (results.get((event.file, event.line + step + 1)) for step in range(_NEAR_LINES))
+        following = next(filter(None, below), None)
         return following and _script_of(following, results)
     if found := _GIVEN_UP.search(event.value or ""):
         return found["script"]

@@ -4,10 +4,8 @@ Sources: `unpack_rsc_op_failure()` of Pacemaker's scheduler; "Resource Operation
 monitor fails is restarted.
 """
 
-from collections import defaultdict
-
 from ha_report.files.safe_regex import when_used
-from ha_report.incident.event_lookups import between, events_about, events_of
+from ha_report.incident.event_lookups import between, events_about, events_of, failed_by_resource
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model import FailedOperation, OcfRc, Source, base_name
 from ha_report.times import SECOND, microseconds
@@ -34,16 +32,8 @@ def may_be_recovered(incident: Incident, failed: FailedOperation) -> bool:
 
 def may_all_be_recovered(incident: Incident, resource: str) -> bool:
     """Say the same of a resource, if nothing else of it failed."""
-    failures = _by_resource(incident).get(base_name(resource), ())
+    failures = failed_by_resource(incident).get(base_name(resource), ())
     return bool(failures) and all(may_be_recovered(incident, failed) for failed in failures)
-
-
-@per_incident
-def _by_resource(incident: Incident) -> dict[str, list[FailedOperation]]:
-    found: dict[str, list[FailedOperation]] = defaultdict(list)
-    for failed in incident.failed_operations:
-        found[base_name(failed.resource)].append(failed)
-    return found
 
 
 def _is_only_repeated(incident: Incident, failed: FailedOperation) -> bool:
@@ -52,12 +42,10 @@ def _is_only_repeated(incident: Incident, failed: FailedOperation) -> bool:
     begin = microseconds(failed.time)
     times, undated = _times_of_records(incident), _undated_records(incident)
     for source in failed.sources:
-        time_us = times.get(Source(*source), times.get(Source(source[0], 0)))
+        time_us = times.get(source, times.get(Source(source.file, 0)))
         if time_us is None:
             return False
-        if time_us - begin < _RECOVERED and (
-            Source(*source) not in undated or _is_reacted_to(incident, failed, time_us)
-        ):
+        if time_us - begin < _RECOVERED and (source not in undated or _is_reacted_to(incident, failed, time_us)):
             return False
     return True
 
@@ -85,12 +73,6 @@ def _undated_records(incident: Incident) -> frozenset[Source]:
 @per_incident
 def _times_of_records(incident: Incident) -> dict[Source, int]:
     """Return when each line was written that repeats a failure; line 0 stands for all lines of a status output."""
-    found = {
-        Source(event.file, event.line): event.time_us
-        for event in events_of(incident, *_REPEATED)
-        if event.time_us is not None
-    }
-    shown = {
-        Source(snapshot.file, 0): snapshot.time_us for snapshot in incident.snapshots if snapshot.time_us is not None
-    }
-    return found | shown
+    found = {Source(event.file, event.line): event.time_us for event in events_of(incident, *_REPEATED)}
+    found |= {Source(snapshot.file, 0): snapshot.time_us for snapshot in incident.snapshots if snapshot.time_us}
+    return {source: time_us for source, time_us in found.items() if time_us is not None}

@@ -4,10 +4,10 @@ That is common in excerpts that people paste.  If the node's log has any results
 agents also print errors in probes and in runs that succeed.
 """
 
-from collections import defaultdict
 from collections.abc import Iterable, Iterator
 
-from ha_report.incident.event_lookups import events_about
+from ha_report.incident.event_lookups import any_between, events_about, events_of, failed_by_resource
+from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import TIMED_OUT, Event, FailedOperation, Source, base_name
 from ha_report.incident.operations.haresources import is_of_script
@@ -16,17 +16,18 @@ from ha_report.times import utc
 UNKNOWN_OPERATION = ""  # the agent's line does not name its operation
 _TOGETHER = 60_000_000  # microseconds between two lines of one run
 _ENDED = ("operation-result", "operation-ended", "operation-failed", "action-failed")
+_COMPLAINTS = ("agent-error", "agent-output", "agent-exited", "agent-timeout", "fail-count")
 _CONTROLLED = (*_ENDED, "action-requested", "action-planned")
 
 
 def reported_operations(incident: Incident) -> Iterator[FailedOperation]:
     """Yield a failed operation for each run that is known only from the agent's errors."""
-    results = list(events_with_results(incident))
+    results = events_with_results(incident)
     controlled = {event.node or event.writer for event in results}
     with_ends = {event.node or event.writer for event in results if event.kind in _ENDED}
     unfinished = _unfinished(results)
-    recorded = {base_name(operation.resource) for operation in incident.failed_operations}
-    lines = (event for event in incident.event_rows if event.resource and _is_complaint(event))
+    recorded = failed_by_resource(incident)
+    lines = (event for event in events_of(incident, *_COMPLAINTS) if event.resource and _is_complaint(event))
     for run in _runs(event for event in lines if base_name(event.resource or "") not in recorded):
         name, node = _place(run)
         timed_out = node not in with_ends and any(event.kind == "agent-timeout" for event in run)
@@ -39,9 +40,7 @@ def has_result(incident: Incident, operation: FailedOperation) -> bool:
     if operation.rc is not None or operation.status is not None or operation.rc_text is not None:
         return True
     name = base_name(operation.resource)
-    return (
-        any(map(_is_counted, events_about(incident, [name], "fail-count"))) or operation in incident.failed_operations
-    )
+    return name in failed_by_resource(incident) or any(map(_is_counted, events_about(incident, [name], "fail-count")))
 
 
 def _is_of(run: list[Event], begun: Event | None) -> bool:
@@ -62,9 +61,9 @@ def _unfinished(results: list[Event]) -> dict[str, Event]:
     return begun
 
 
-def events_with_results(incident: Incident) -> Iterator[Event]:
-    """Yield the controller's reports on operations; a log with these would also have the failure."""
-    return (event for event in incident.event_rows if event.kind in _CONTROLLED)
+def events_with_results(incident: Incident) -> list[Event]:
+    """Return the controller's reports on operations; a log with these would also have the failure."""
+    return events_of(incident, *_CONTROLLED)
 
 
 def _is_complaint(event: Event) -> bool:
@@ -104,22 +103,16 @@ def _runs(events: Iterable[Event]) -> Iterator[list[Event]]:
 
 def _without_duplicates(runs: list[list[Event]]) -> Iterator[list[Event]]:
     """Yield the runs, without those of no known operation that are near a run with a known one."""
-    known: dict[tuple[str, str | None], list[list[Event]]] = defaultdict(list)
+    known = grouped((run for run in runs if run[0].operation is not None), _place)
+    begins = {place: sorted(run[0].time_us or 0 for run in of_place) for place, of_place in known.items()}
     for run in runs:
-        if run[0].operation is not None:
-            known[_place(run)].append(run)
-    for run in runs:
-        if run[0].operation is None and any(_is_near(run, other) for other in known[_place(run)]):
-            continue
-        yield run
+        at = run[0].time_us or 0
+        if run[0].operation is not None or not any_between(begins.get(_place(run), []), at - _TOGETHER, at + _TOGETHER):
+            yield run
 
 
 def _place(run: list[Event]) -> tuple[str, str | None]:
     return base_name(run[0].resource or ""), run[0].node or run[0].writer
-
-
-def _is_near(run: list[Event], other: list[Event]) -> bool:
-    return abs((run[0].time_us or 0) - (other[0].time_us or 0)) <= _TOGETHER
 
 
 def _operation(run: list[Event]) -> FailedOperation:

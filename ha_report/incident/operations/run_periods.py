@@ -34,7 +34,7 @@ def period_of(incident: Incident, failure: Failure) -> Period | None:
     if failure.operation != "monitor" or failure.is_probe:
         return Period(begin_of_run(incident, failure.first, end_us) or end_us - usual, end_us)
     begin_us = end_us - usual - min((failure.first.interval_ms or 0) * 1000, _LONGEST_INTERVAL)
-    starts = _starts(incident, failure.resource).get(failure.node, [])
+    starts = _starts(incident, failure.resource, failure.node)
     if place := bisect_right(starts, end_us):
         begin_us = max(begin_us, _start(incident, failure, failure.node, starts[place - 1]).begin_us)
     return Period(begin_us, end_us)
@@ -70,7 +70,7 @@ def good_periods(incident: Incident, failure: Failure) -> list[tuple[str | None,
 
 def last_good_stay(incident: Incident, resource: str, node: str | None, before_us: int | None) -> Stay | None:
     """Return the last stay that began before a time and did not soon end in a failure: on a node, or with None on any."""
-    stays = _good_stays(incident, resource).get(node, [])
+    stays = _good_stays(incident, resource, node)
     place = bisect_left(stays, before_us or END_OF_TIME, key=lambda stay: stay.begin_us)
     return stays[place - 1] if place else None
 
@@ -82,14 +82,13 @@ def last_good_start(incident: Incident, resource: str, node: str | None, before_
 
 
 @per_incident
-def _good_stays(incident: Incident, resource: str) -> dict[str | None, list[Stay]]:
-    found: dict[str | None, list[Stay]] = defaultdict(list)
-    for stay in stays_of(incident, resource):
-        is_short = stay.first.is_exact and stay.end_us is not None and stay.end_us - stay.begin_us < _SETTLED
-        if not (is_short and stay.after and stay.after.cause is Cause.FAILURE):
-            found[None].append(stay)
-            found[stay.node].append(stay)
-    return dict(found)
+def _good_stays(incident: Incident, resource: str, node: str | None) -> list[Stay]:
+    return [stay for stay in stays_of(incident, resource) if node in (None, stay.node) and not _failed_soon(stay)]
+
+
+def _failed_soon(stay: Stay) -> bool:
+    is_short = stay.first.is_exact and stay.end_us is not None and stay.end_us - stay.begin_us < _SETTLED
+    return is_short and stay.after is not None and stay.after.cause is Cause.FAILURE
 
 
 def before(trouble_us: int) -> Period:
@@ -103,19 +102,16 @@ def _start(incident: Incident, failure: Failure, node: str | None, end_us: int) 
 
 
 @per_incident
-def _starts(incident: Incident, resource: str) -> dict[str | None, list[int]]:
-    """Return the times of the successful starts on each node, in order."""
-    found: dict[str | None, list[int]] = {}
-    for event in results_of(incident, resource):
-        if event.operation == "start" and event.rc == OcfRc.OK and event.time_us is not None:
-            found.setdefault(event.node, []).append(event.time_us)
-    return {node: sorted(times) for node, times in found.items()}
+def _starts(incident: Incident, resource: str, node: str | None) -> list[int]:
+    """Return the times of the successful starts on a node, in order."""
+    starts = (event for event in results_of(incident, resource) if event.operation == "start" and event.node == node)
+    return [event.time_us for event in starts if event.rc == OcfRc.OK and event.time_us is not None]
 
 
 @per_incident
 def _good_starts(incident: Incident, resource: str) -> list[tuple[str | None, int]]:
     """Return for each node the first start after which the resource ran well."""
-    stays = reversed(_good_stays(incident, resource).get(None, []))
+    stays = reversed(_good_stays(incident, resource, None))
     return [*{stay.node: stay.begin_us for stay in stays if stay.first.is_exact}.items()]
 
 

@@ -41,22 +41,13 @@ def stale_failures(incident: Incident) -> Iterator[StaleFailure]:
             continue
         since = next_start(incident, failure.resource, failure.node, shown[place].time_us or 0)
         if since is not None or _is_over(incident, failure):
-            yield StaleFailure(
-                failure,
-                place,
-                shown[place].time_us,
-                since,
-                only_shown=all(source.file in files for source in failure.sources),
-            )
+            only_shown = all(source.file in files for source in failure.sources)
+            yield StaleFailure(failure, place, shown[place].time_us, since, only_shown)
 
 
 def _last(incident: Incident) -> list[Snapshot]:
     """Return the last outputs of crm_mon, of all nodes."""
-    timed = [
-        snapshot
-        for snapshot in incident.snapshots
-        if snapshot.format.startswith("crm_mon") and snapshot.time_us is not None
-    ]
+    timed = [each for each in incident.snapshots if each.format.startswith("crm_mon") and each.time_us is not None]
     end = max((snapshot.time_us or 0 for snapshot in timed), default=0)
     return [snapshot for snapshot in timed if end - (snapshot.time_us or 0) <= _TOGETHER]
 

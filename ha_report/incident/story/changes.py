@@ -1,7 +1,5 @@
 """Puts the changes into the story; many that one command made are one step."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from heapq import merge
 from typing import NamedTuple

@@ -33,7 +33,8 @@ def chapters(incident: Incident, findings: Iterable[Finding]) -> tuple[Chapter, 
     for begin, end, number in sorted(spans):
         if groups and begin - groups[-1][1] <= QUIET:
             first, last, numbers = groups[-1]
-            groups[-1] = first, max(last, end), [*numbers, number]
+            numbers.append(number)
+            groups[-1] = first, max(last, end), numbers
         else:
             groups.append((begin, end, [number]))
     return tuple(
@@ -73,14 +74,8 @@ def is_older_than_logs(incident: Incident, time_us: int) -> bool:
 @per_incident
 def _begin_of_logs(incident: Incident) -> int | None:
     shown = {snapshot.file for snapshot in incident.snapshots}
-    return min(
-        (
-            entry.first_time_us
-            for entry in incident.inputs
-            if entry.first_time_us is not None and entry.path not in shown
-        ),
-        default=None,
-    )
+    logs = (entry for entry in incident.inputs if entry.path not in shown)
+    return min((entry.first_time_us for entry in logs if entry.first_time_us is not None), default=None)
 
 
 def is_outdated(incident: Incident, finding: Finding) -> bool:

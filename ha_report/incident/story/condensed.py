@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
+from ha_report.incident.event_lookups import any_between
 from ha_report.incident.phrases import listed
 from ha_report.incident.story.step import FAILURES, PLANS, Step, planned_nodes
 from ha_report.times import SECOND
@@ -31,7 +32,7 @@ class _Moves:
         self._stops: dict[str, list[int]] = defaultdict(list)  # since the resource started
         self._starts: dict[str, int] = {}  # the latest start
         self._places: dict[str, tuple[str | None, str | None]] = {}  # where it ran before that start, and since
-        self._failed: set[tuple[str, str | None]] = set()  # where a resource did not start since it last ran
+        self._failed: dict[str, set[str | None]] = defaultdict(set)  # where a resource did not start since it last ran
         self._nowhere: set[str] = set()  # resources of which the story says that they run nowhere
 
     def joined(self) -> list[Step]:
@@ -52,7 +53,7 @@ class _Moves:
         elif key == "started":
             self._start(number, step, name)
         elif key in FAILURES and step.values["operation"] == "start":
-            self._failed.add((name, step.node))
+            self._failed[name].add(step.node)
             self._plans.pop(name, None)
             self._stops.pop(name, None)
         elif key in ("down", "double"):
@@ -87,14 +88,14 @@ class _Moves:
         source = planned_nodes(plan)[0] if plan else None
         stop = self._taken(self._stop_before(step, name, source))
         source = (stop.node if stop else None) or source
-        if source and (name, source) not in self._failed:
+        if source and source not in self._failed[name]:
             key = "restarted" if source == step.node else "moved"
             self._steps[number] = step._replace(sentence_key=key, values=step.values | {"source": source})
         self._starts[name] = number
         self._places[name] = self._places.get(name, (None, None))[1], step.node
         self._stops.pop(name, None)
         self._nowhere.discard(name)
-        self._failed = {place for place in self._failed if place[0] != name}
+        self._failed.pop(name, None)
 
     def _taken(self, number: int | None) -> Step | None:
         """Remove a step from the story, and return it."""
@@ -152,12 +153,15 @@ class _Moves:
 
 def _each_once(steps: Sequence[Step]) -> Iterator[Step]:
     """Yield the steps without what is repeated within a second, and without fencings that another step names with their source."""
-    fenced = {(step.node, step.time_us) for step in steps if step.sentence_key == "fenced"}
+    fenced: dict[str | None, list[int]] = defaultdict(list)
+    for step in steps:
+        if step.sentence_key == "fenced":
+            fenced[step.node].append(step.time_us or 0)
     latest: dict[str, int | None] = {}
     for step in steps:
         time_us, sentence = step.time_us or 0, step.sentence
-        is_known = step.sentence_key == "fenced-alive" and any(
-            node == step.node and abs((fenced_us or 0) - time_us) <= _SOON_US for node, fenced_us in fenced
+        is_known = step.sentence_key == "fenced-alive" and any_between(
+            fenced[step.node], time_us - _SOON_US, time_us + _SOON_US
         )
         if not is_known and not (sentence in latest and time_us - (latest[sentence] or 0) < SECOND):
             yield step

@@ -4,20 +4,15 @@ Clocks of nodes differ by milliseconds, and a syslog has no fractions of a secon
 the failure that it answers.
 """
 
-from __future__ import annotations
-
+from collections.abc import Iterable, Sequence
 from itertools import pairwise
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.incident.model import Source
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    Subject = tuple[str | None, str | None]  # resource and node
-
+Subject = tuple[str | None, str | None]  # resource and node
 GRAVE = frozenset({
     "failed", "failed-often", "agent-error", "timed-out", "lost", "cut-off", "not-fenced", "not-fenced-often", "split", "double",
     "down-for-good", "stopped-for-good", "not-seen", "panic", "watchdog", "abrupt",
@@ -78,7 +73,7 @@ _NODE_CAUSES = frozenset({"lost", "cut-off", "shutdown", "left", "standby"})
 # Order of steps with the same time.
 _FIRST = ("lost", "cut-off", "split", "failed", "failed-often", "timed-out", "dc", "barred", "barred-for-a-time", "planned-move", "planned-recovery",
                "demoted", "stopped", "down-for-good", "not-seen", "fenced", "not-fenced", "not-fenced-often")  # fmt: skip
-_LAST = ("down",)
+_TURNS = {key: place - len(_FIRST) for place, key in enumerate(_FIRST)} | {"down": 1}  # any other has 0
 _MOST_BETWEEN = 50  # steps between an effect and a cause that is logged later; a crafted log has thousands in a second
 
 
@@ -104,9 +99,8 @@ class Step(NamedTuple):
     @property
     def sentence(self) -> Phrase:
         """The step as a sentence."""
-        variants = (f"{self.sentence_key}-by", "by"), (f"{self.sentence_key}-after", "seconds")
-        key = next((key for key, value in variants if key in SENTENCES and self.values.get(value)), self.sentence_key)
-        return Phrase(SENTENCES[key], **self.values)
+        suffix = "-by" if self.values.get("by") else "-after" if self.values.get("seconds") else ""
+        return Phrase(SENTENCES.get(self.sentence_key + suffix) or SENTENCES[self.sentence_key], **self.values)
 
 
 def in_order(steps: Sequence[Step]) -> list[Step]:
@@ -120,19 +114,12 @@ def _by_time(steps: Sequence[Step]) -> list[Step]:
     A step takes the earliest turn of the steps after it in its file, so that steps of other files do not come between.
     """
     places = [(step.time_us is None, step.time_us or 0, *(step.source or ("", 0))) for step in steps]
-    turns = [_turn(step.sentence_key) for step in steps]
+    turns = [_TURNS.get(step.sentence_key, 0) for step in steps]
     order = sorted(range(len(steps)), key=places.__getitem__)
     for later, earlier in pairwise(reversed(order)):
         if places[later][:3] == places[earlier][:3] and places[later][2]:
             turns[earlier] = min(turns[earlier], turns[later])
     return [steps[number] for number in sorted(order, key=lambda number: (*places[number][:2], turns[number]))]
-
-
-def _turn(key: str) -> int:
-    """Return the rank of a step among those of the same instant."""
-    if key in _FIRST:
-        return _FIRST.index(key) - len(_FIRST)
-    return _LAST.index(key) + 1 if key in _LAST else 0
 
 
 def _causes_first(steps: Iterable[Step]) -> list[Step]:

@@ -16,10 +16,10 @@ from ha_report.incident.configuration import Interface, ListeningPort
 from ha_report.incident.configuration_lookups import agent_type, configurations, machine_facts
 from ha_report.incident.lines.named_things import Message
 from ha_report.incident.model import OcfRc
-from ha_report.incident.nodes.node_lookups import host_entry
+from ha_report.incident.nodes.node_lookups import host_entry, listeners_on
 from ha_report.incident.nodes.node_network import bare_name, ip_of, network_at, network_of
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.nodes.service_needs import hosts_named, listeners, needs_of, ports_of
+from ha_report.incident.nodes.service_needs import hosts_named, needs_of, ports_of
 from ha_report.incident.system_facts import Setting
 from ha_report.translation import Phrase
 
@@ -114,7 +114,7 @@ def _taken(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
     """Return the process that has a port on the node on which the service listens elsewhere."""
     holders = (
         row
-        for row in listeners(inquiry.incident, inquiry.node)
+        for row in listeners_on(inquiry.incident, inquiry.node)
         if (row.port, row.protocol) == (wanted.port, wanted.protocol)
         and (row.address == wanted.address or is_on_all_addresses(row) or is_on_all_addresses(wanted))
     )
