@@ -12,6 +12,7 @@ from ha_report.incident.history.service_state import service_state
 from ha_report.incident.history.stays import doubles
 from ha_report.incident.nodes.lost_nodes import departures
 from ha_report.incident.operations.failures import failures as failures_of
+from ha_report.incident.story.steps import steps
 from ha_report.placement.moves import moves
 from reports import json_report
 from reports.build_report import build_report
@@ -148,6 +149,16 @@ def test_a_clock_that_is_wrong_after_a_boot_makes_nothing_run_twice(read, blue, 
     red = start(0), lost(20, "blue"), back(100, "blue"), stop(110), start(201)
     incident = read(files={"red/messages": "".join(red), "blue/messages": "".join(blue), "crm.txt": GROUP})
     assert (doubles(incident), whereabouts(incident, "web").running) == ((), (last,))
+
+
+@pytest.mark.parametrize(("ring", "twice"), [("1.2c", 0), ("2.28", 1)])
+def test_the_same_membership_shows_that_a_clock_is_seconds_behind_after_a_boot(read, ring, twice):
+    formed = "[TOTEM ] A new membership ({}) was formed. Members joined: 2"
+    red = start(0), lost(20, "blue"), corosync(100, "red", formed.format("1.2c")), back(100, "blue"), stop(103)
+    blue = stack_started(80, "blue"), corosync(83, "blue", formed.format(ring)), start(86, node="blue")
+    incident = read(files={"red/messages": "".join(red), "blue/messages": "".join(blue), "crm.txt": GROUP})
+    assert (len(doubles(incident)), whereabouts(incident, "web").running) == (twice, ("blue",))
+    assert sum(" moved " in step.sentence for step in steps(incident)) == 1 - twice
 
 
 def test_what_target_role_stopped_was_not_down(read):

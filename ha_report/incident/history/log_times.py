@@ -9,11 +9,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from operator import attrgetter
 
-from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of
+from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of, logged_by
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event
-from ha_report.incident.nodes.lost_nodes import departures
+from ha_report.incident.nodes.lost_nodes import Departure, departures
 from ha_report.times import SECOND
 
 OF_CONTROLLER = (
@@ -24,6 +24,7 @@ OF_CONTROLLER = (
 )  # logged only by a node that is up
 _BOOT = "stack-started"
 _STEP = 60 * SECOND  # daemons write their lines out of order by less than this
+_SKEW = 3 * SECOND  # the nodes log a new membership within this time of each other
 
 
 class LogTimes:
@@ -84,6 +85,8 @@ def _corrections(incident: Incident) -> Iterator[tuple[tuple[str, int], int]]:
     """Yield file and line of each event that was logged with a wrong clock, and an estimate of its time."""
     if not events_of(incident, _BOOT):
         return
+    for departure in departures(incident):
+        yield from (((event.file, event.line), time_us) for event, time_us in _before_return(incident, departure))
     kinds = (*OF_CONTROLLER, _BOOT, "stack-stopped", "action-confirmed")
     for events in grouped(
         between(events_of(incident, *kinds), 0, END_OF_TIME - 1), attrgetter("file", "writer")
@@ -91,6 +94,23 @@ def _corrections(incident: Incident) -> Iterator[tuple[tuple[str, int], int]]:
         if any(earlier.line > later.line for earlier, later in pairwise(events)):
             in_order = sorted(distinct_events(events), key=lambda event: event.line)
             yield from (((event.file, event.line), time_us) for event, time_us in _of_log(incident, in_order))
+
+
+def _before_return(incident: Incident, departure: Departure) -> Iterator[tuple[Event, int]]:
+    """Yield what a node logged before the others saw it again, if its clock was some seconds behind theirs.
+
+    That shows in the time at which both logged the same membership.
+    """
+    node, back_us = departure.node, departure.back_us or 0
+    seen = logged_by(incident, departure.reports[0].writer, back_us - SECOND, back_us + SECOND, "membership")
+    rings = {event.value: _time(event) for event in seen if event.value and "Members[" not in event.text}
+    own = logged_by(incident, node, max(departure.time_us, back_us - _STEP), back_us - _SKEW, "membership")
+    if join := next((event for event in own if event.value in rings), None):
+        offset_us = rings[join.value or ""] - _time(join)
+        offset_us += 0 if _time(join) % SECOND else SECOND  # rounded up: no result is to precede its cause
+        later = logged_by(incident, node, back_us, back_us + offset_us, *OF_CONTROLLER)
+        for event in logged_by(incident, node, _time(join), back_us - 1, *OF_CONTROLLER):
+            yield event, min([_time(event) + offset_us, *map(_time, later[:1])])
 
 
 def _of_log(incident: Incident, events: Sequence[Event]) -> Iterator[tuple[Event, int]]:

@@ -98,11 +98,13 @@ def _unlogged_moves(incident: Incident) -> Iterator[Step]:
     for name in history_of(incident).periods:
         for before, after in moves(incident, name):
             words = {"resource": name, "source": before.node, "node": after.node}
-            if not after.first.is_exact:
+            if after.source in logged:
+                continue
+            if after.first.is_exact:
+                yield Step(after.begin_us, after.node, "moved", words, after.source)
+            else:
                 times = {"begin": clock(before.end_us or before.begin_us), "end": clock(after.begin_us)}
                 yield Step(after.begin_us, after.node, "seen-elsewhere", words | times, after.source)
-            elif after.source not in logged:
-                yield Step(after.begin_us, after.node, "moved", words, after.source)
 
 
 def _downtime_steps(incident: Incident) -> Iterator[Step]:
