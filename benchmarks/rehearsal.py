@@ -22,8 +22,8 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from ha_report.audit.parts import Parts
 from ha_report.audit.play import is_tie
 from ha_report.audit.stage import Stage, instances_of
+from ha_report.incident.model import base_name
 from ha_report.placement import what_if
-from ha_report.placement.cib.fail_counts import base_name
 from ha_report.placement.model import Kind
 from parsers.configuration import cib_tree
 

@@ -8,11 +8,11 @@ from collections.abc import Iterator
 
 from ha_report.audit.stage import Stage
 from ha_report.incident.cib_tree import Element
+from ha_report.incident.model import base_name
 from ha_report.placement import what_if
 from ha_report.placement.assignment.assign import fills_all_nodes
 from ha_report.placement.assignment.capacity import strategy
 from ha_report.placement.cib.elements import children
-from ha_report.placement.cib.fail_counts import base_name
 from ha_report.placement.cib.resources import KINDS
 from ha_report.placement.model import Kind, Node, Resource
 from ha_report.placement.reasons.reason import Situation

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import replace
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.placement_remedies import is_after_failure
@@ -22,11 +21,11 @@ def with_failure_causes(incident: Incident, answers: Iterable[Answer], until_us:
 
     def explained(reason: Reason) -> Reason:
         if reason.because:
-            return replace(reason, because=tuple(map(explained, reason.because)))
+            return reason._replace(because=tuple(map(explained, reason.because)))
         cause = _cause(incident, reason, until_us) if is_after_failure(reason) else None
-        return replace(reason, because=(Reason("failure", cause),)) if cause else reason
+        return reason._replace(because=(Reason("failure", cause),)) if cause else reason
 
-    return [replace(answer, reasons=tuple(map(explained, answer.reasons))) for answer in answers]
+    return [answer._replace(reasons=tuple(map(explained, answer.reasons))) for answer in answers]
 
 
 def _cause(incident: Incident, reason: Reason, until_us: int | None) -> str | None:

@@ -1,7 +1,6 @@
 """Answers for each resource and node whether it runs there, and why: what `ha-report why` says, as rows for the reports."""
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 
 from ha_report.diagnosis.investigation.faults.start import start_faults
 from ha_report.diagnosis.placement_remedies import remedies
@@ -50,7 +49,7 @@ def answers_of(incident: Incident) -> ClusterAnswers | None:
 def present_answers(incident: Incident, answers: Iterable[Answer]) -> list[Answer]:
     """Return the answers for the newest CIB; where a resource may run, with what the node's facts show to be in its way."""
     return [
-        replace(answer, reasons=(*_start_reasons(incident, answer), *answer.reasons))
+        answer._replace(reasons=(*_start_reasons(incident, answer), *answer.reasons))
         if answer.verdict == NodeVerdict.MAY_RUN
         else answer
         for answer in up_to_date(incident, answers)

@@ -9,7 +9,7 @@ from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.model import Location, Node, Order, Resource
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class Moment:
     """The whole cluster at one time."""
 

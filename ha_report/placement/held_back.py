@@ -2,11 +2,11 @@
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.placement.assignment.assign import reaches_threshold
+from ha_report.placement.assignment.assign import is_worn_out
 from ha_report.placement.cib.values import INFINITY, is_true
 from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Kind, Resource
-from ha_report.placement.reasons.reason import holders, shown_name
+from ha_report.placement.model import Kind, Resource, holders
+from ha_report.placement.reasons.reason import shown_name
 from ha_report.placement.reasons.settings import setting_reasons
 
 _FOR_ALL_RESOURCES = ("stop-all", "maintenance-mode", "no-fence-device")
@@ -55,4 +55,4 @@ def _bans_nodes(resource: Resource) -> bool:
 
 def _failed_too_often(moment: Moment, resource: Resource) -> bool:
     failed = (node for node in moment.nodes if any(name.startswith("fail-count") for name in node.attributes))
-    return any(node.id not in resource.cleared_on and reaches_threshold(moment, resource, node) for node in failed)
+    return any(is_worn_out(moment, resource, node) for node in failed)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from enum import IntEnum
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.placement.cib.values import INFINITY, added
 
@@ -78,9 +78,19 @@ class Node:
         self.key = self.name.lower()
 
     @property
+    def launcher(self) -> Resource | None:
+        """The resource of the cluster inside which it runs."""
+        return self.connection.launcher if self.is_remote and self.connection is not None else None
+
+    @property
     def is_guest(self) -> bool:
         """Whether it runs inside a resource of the cluster."""
-        return self.is_remote and self.connection is not None and self.connection.launcher is not None
+        return self.launcher is not None
+
+    @property
+    def host(self) -> Node | None:
+        """The node to which a bundle's container goes, if this is its inside; else the node itself."""
+        return self.launcher.assigned_to if self.launcher is not None and self.is_in_bundle else self
 
     @property
     def is_in_bundle(self) -> bool:
@@ -128,7 +138,7 @@ def any_open(places: Places) -> bool:
     return any(place.is_open for place in places.values())
 
 
-@dataclass(slots=True)
+@dataclass(eq=False, repr=False, slots=True)
 class Replica:
     """A container of a bundle, with what belongs to it."""
 
@@ -143,37 +153,14 @@ class Replica:
 class Resource:
     """A resource; an instance of a clone is one, too."""
 
-    __slots__ = (
-        *("id", "element", "kind", "parent", "children", "meta", "parameters", "operations", "standard"),
-        *("unassigned", "assigning", "sharing_scores", "managed", "blocked", "maintenance", "failed", "removed"),
-        *("unique", "promotable", "critical", "is_fence_device", "is_connection", "requires", "exclusive_probes"),
-        *("is_container", "nesting_allowed", "removed_launched", "ignores_failure"),
-        *("priority", "promotion_priority", "stickiness", "migration_threshold", "failure_timeout_ms"),
-        *(
-            "reconnect_ms",
-            "multiple_active",
-            "utilization",
-            "role",
-            "next_role",
-            "active_on",
-            "assigned_to",
-            "assigned_score",
-        ),
-        *("places", "probed_on", "history_id", "pending_action", "pending_on", "migration_source"),
-        *("migration_target", "launcher", "launched", "this_with", "with_this", "locations", "tickets"),
-        *("cleared_on", "lock_node", "ordered", "colocated", "instance_max", "node_max", "promoted_max"),
-        *("promoted_node_max", "created", "template", "promotion_sorted", "replicas"),
-        *("child", "bans"),
-    )
-
     def __init__(self, name: str, element: Element, kind: Kind, parent: Resource | None) -> None:
         """Start as a resource of which only the id is known."""
         self.id, self.element, self.kind, self.parent = name, element, kind, parent
         self.children: list[Resource] = []
         self.meta: dict[str, str] = {}
-        self.parameters: dict[str, str] = {}
         self.operations: list[Element] = []
         self.standard = element.attrib.get("class")
+        self.agent = self.standard, element.attrib.get("provider"), element.attrib.get("type")
         self.unassigned, self.assigning, self.sharing_scores = True, False, False
         self.managed, self.blocked, self.maintenance = True, False, False
         self.failed = self.removed = self.removed_launched = self.ignores_failure = False
@@ -247,6 +234,12 @@ class Resource:
         return self if self.parent is None else self.parent.outermost
 
     @property
+    def inside(self) -> Resource:
+        """What runs inside a bundle's container; of another resource, itself."""
+        replicas = self.outermost.replicas if self.is_container else ()
+        return next((replica.child for replica in replicas if replica.container is self and replica.child), self)
+
+    @property
     def is_bundled(self) -> bool:
         """Whether it belongs to a bundle."""
         return self.outermost.kind == Kind.BUNDLE
@@ -302,8 +295,15 @@ class Resource:
         place.score = added(place.score, score)
 
 
-@dataclass(frozen=True, slots=True)
-class Ban:
+def holders(resource: Resource) -> list[Resource]:
+    """Return a resource and what holds it: group, clone, bundle."""
+    found = [resource]
+    while found[-1].parent is not None:
+        found.append(found[-1].parent)
+    return found
+
+
+class Ban(NamedTuple):
     """Why the history of a resource keeps it away from a node, or from all nodes."""
 
     node: Node | None
@@ -313,7 +313,7 @@ class Ban:
     rc: int | None = None
 
 
-@dataclass(eq=False, slots=True)
+@dataclass(eq=False, repr=False, slots=True)
 class Colocation:
     """A dependent resource that goes where a primary one is, or never there."""
 
@@ -329,7 +329,7 @@ class Colocation:
     line: int | None
 
 
-@dataclass(eq=False, slots=True)
+@dataclass(eq=False, repr=False, slots=True)
 class Location:
     """The scores that a location constraint gives a resource on nodes."""
 
@@ -337,12 +337,12 @@ class Location:
     resource: Resource
     scores: dict[str, int]  # by the node's id
     nodes: dict[str, Node]
-    role: Role
-    probes: Probes
-    line: int | None
+    role: Role = Role.UNKNOWN
+    probes: Probes = Probes.ALWAYS
+    line: int | None = None
 
 
-@dataclass(eq=False, slots=True)
+@dataclass(eq=False, repr=False, slots=True)
 class Order:
     """Resources that have to be in a state before another one starts or is promoted."""
 
@@ -356,8 +356,7 @@ class Order:
     line: int | None
 
 
-@dataclass(slots=True)
-class TicketConstraint:
+class TicketConstraint(NamedTuple):
     """A resource that needs a ticket."""
 
     id: str

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 from datetime import datetime
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -48,6 +47,7 @@ class Evaluated(NamedTuple):
         return Explainer(self.situation)
 
 
+@per_incident
 def scheduler_inputs(incident: Incident) -> list[tuple[int, str]]:
     """Return the times and files of the scheduler's inputs, in order; of copies on several nodes the first."""
     found: dict[int, str] = {}
@@ -114,10 +114,7 @@ def evaluated(incident: Incident, state: StateFile) -> Evaluated:
 
 def time_of(incident: Incident, state: StateFile) -> datetime | None:
     """Return the time of a CIB, or the last time in the files."""
-    gathered = [snapshot.time_us for snapshot in incident.snapshots if snapshot.time_us is not None] + [
-        incident.window_us[1] or 0
-    ]
-    time_us = state.time_us or max(gathered)
+    time_us = state.time_us or max([incident.window_us[1] or 0, *(each.time_us or 0 for each in incident.snapshots)])
     return instant(time_us) if time_us else None
 
 
@@ -167,6 +164,6 @@ def _has_stopped(incident: Incident, answer: Answer) -> bool:
 
 def _stopped(answer: Answer) -> Answer:
     if not answer.stays:  # the reasons for which the cluster took it away
-        return replace(answer, verdict=NodeVerdict.MAY_NOT_RUN, role=None)
+        return answer._replace(verdict=NodeVerdict.MAY_NOT_RUN, role=None)
     reason = Reason("stopped-since", Phrase("It has stopped there since the last CIB in these files was saved"))
-    return replace(answer, verdict=NodeVerdict.UNKNOWN, role=None, stays=False, reasons=(reason,))
+    return answer._replace(verdict=NodeVerdict.UNKNOWN, role=None, stays=False, reasons=(reason,))

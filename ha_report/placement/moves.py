@@ -9,7 +9,7 @@ from ha_report.incident.event_lookups import distinct_events, events_of
 from ha_report.incident.history.stays import moves as moves_of_history
 from ha_report.incident.incident import Incident
 from ha_report.incident.model import Event, Source, base_name
-from ha_report.incident.story.step import Step
+from ha_report.incident.story.step import FAILURES, Step
 from ha_report.incident.story.steps import steps
 from ha_report.placement.model import Node, Resource, Role
 from ha_report.placement.moments import evaluated, scheduler_inputs, state_at
@@ -21,7 +21,6 @@ from ha_report.translation import Phrase
 _NEAR = 5 * SECOND  # between the scheduler's input and the log lines about its decision
 _SOON = 120 * SECOND  # between a cause and the decision that follows, with a fencing between them
 _ENDS = ("lost", "cut-off", "shutdown", "left", "fenced", "fenced-alive", "standby")  # steps of the story, of nodes
-_FAILURES = ("failed", "failed-often", "timed-out")
 _MOST = 200  # inputs that are evaluated where no log tells in which of them something changed
 _CHANGES = ("Start", "Stop", "Move", "Migrate", "Recover")
 _NO_DECISION = Phrase("The DC's log and the scheduler's input for this time are missing")
@@ -161,6 +160,6 @@ def _cause(story: Sequence[Step], names: set[str], node: str | None, time_us: in
         if step.node == node is not None
         and step.time_us is not None
         and 0 <= time_us - step.time_us <= _SOON
-        and (step.sentence_key in _ENDS or (step.sentence_key in _FAILURES and step.values.get("resource") in names))
+        and (step.sentence_key in _ENDS or (step.sentence_key in FAILURES and step.values.get("resource") in names))
     ]
     return found[-1] if found else None

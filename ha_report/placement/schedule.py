@@ -4,12 +4,10 @@ Source of the order of steps: Pacemaker's lib/pacemaker/pcmk_scheduler.c (pcmk__
 lib/pengine/status.c (cluster_status); of the order of resources: lib/pacemaker/pcmk_sched_resource.c (pcmk__sort_resources).
 """
 
-from __future__ import annotations
-
 from datetime import datetime, timezone
 
 from ha_report.incident.cib_tree import Element
-from ha_report.placement.assignment.assign import Assigner, reaches_threshold
+from ha_report.placement.assignment.assign import Assigner, is_worn_out
 from ha_report.placement.assignment.blocked import find_blocks
 from ha_report.placement.assignment.capacity import strategy
 from ha_report.placement.assignment.colocated_scores import Selection, add_scores
@@ -17,7 +15,7 @@ from ha_report.placement.assignment.settle import sorted_places
 from ha_report.placement.cib.bundles import read_bundle
 from ha_report.placement.cib.colocations import add_implied_colocations, read_colocation
 from ha_report.placement.cib.constraints import add_location, read_location, read_tags, read_ticket
-from ha_report.placement.cib.elements import Document, Implied, add_settings, children
+from ha_report.placement.cib.elements import Document, Implied, add_settings, children, implied_settings
 from ha_report.placement.cib.history import read_status
 from ha_report.placement.cib.nodes import add_node, connect, read_nodes
 from ha_report.placement.cib.options import health_scores, is_on, option, quorum_policy
@@ -110,13 +108,9 @@ def _guests(element: Element) -> list[Element]:
             continue
         meta = {"container": candidate.attrib["id"], "internal_rsc": "true"}
         meta |= {new: values[old] for old, new in _GUEST.items() if old in values}
-        entries: list[Element] = [
-            Implied("nvpair", {"name": key, "value": value}, candidate.line) for key, value in meta.items()
-        ]
         attributes = {"id": name, "class": "ocf", "provider": "pacemaker", "type": "remote"}
-        found.append(
-            Implied("primitive", attributes, candidate.line, [Implied("meta_attributes", {}, candidate.line, entries)])
-        )
+        settings = implied_settings("meta_attributes", meta, candidate.line)
+        found.append(Implied("primitive", attributes, candidate.line, [settings]))
     return found
 
 
@@ -170,12 +164,7 @@ def _read_health(moment: Moment) -> None:
                 health = added(health, colours.get(value.lower(), score_of(value)))
         for resource in moment.resources if health else ():
             if health > 0 or not is_true(resource.meta.get("allow-unhealthy-nodes")):
-                add_location(
-                    moment,
-                    Location(
-                        "node-health", resource, {node.id: health}, {node.id: node}, Role.UNKNOWN, Probes.ALWAYS, None
-                    ),
-                )
+                add_location(moment, Location("node-health", resource, {node.id: health}, {node.id: node}))
 
 
 def _lock(moment: Moment, resource: Resource) -> None:
@@ -234,7 +223,7 @@ def _apply_threshold(moment: Moment, resource: Resource, node: Node) -> None:
     if resource.children:
         for inner in resource.children:
             _apply_threshold(moment, inner, node)
-    elif node.id not in resource.cleared_on and reaches_threshold(moment, resource, node):
+    elif is_worn_out(moment, resource, node):
         (resource if resource.unique else resource.top).add_score(node, -INFINITY)
 
 
@@ -259,7 +248,7 @@ def _sort_resources(moment: Moment) -> None:
     def key(resource: Resource) -> tuple[int, ...]:
         places = add_scores(resource, None, None, None, 1, Selection(upwards=True))
         scores = {name: place.score for name, place in places.items()}
-        current = resource.current_node if resource.active_on else None
+        current = resource.current_node
         first = scores.get(current.id, -INFINITY) if current is not None else -INFINITY
         return tuple(-score for score in (resource.priority, first, *(scores.get(name, -INFINITY) for name in nodes)))
 

@@ -3,13 +3,11 @@
 Source: Pacemaker's lib/pacemaker/pcmk_injections.c, with which crm_simulate does the same.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
 from ha_report.incident.cib_tree import Element
-from ha_report.placement.cib.elements import Implied, child, children
+from ha_report.placement.cib.elements import Implied, child, children, implied_settings
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.cluster_model import Moment
 from ha_report.placement.model import Kind, Node, Resource, Role
@@ -104,7 +102,7 @@ def _result(name: str, call: int, task: str, interval_ms: int, rc: int) -> Eleme
 
 
 def _with_attributes(state: Element, values: dict[str, str]) -> Element:
-    pairs = [Implied("nvpair", {"name": name, "value": value}, NO_LINE) for name, value in values.items()]
+    pairs = implied_settings("instance_attributes", values, NO_LINE).children
     path = ("transient_attributes", "instance_attributes")
     return changed_at(state, path, lambda holder: changed(holder, [*pairs, *holder.children])) if pairs else state
 

@@ -5,7 +5,7 @@ import hashlib
 import pytest
 
 from ha_report.placement.cib.elements import Implied
-from ha_report.placement.cib.operations import OnFail, is_newer, newer_across_nodes, on_fail_of
+from ha_report.placement.cib.operations import OnFail, is_newer, on_fail_of
 from tests.placement.cibs import (
     APP,
     FENCE_DEVICE,
@@ -212,8 +212,8 @@ def result(name, call, transition=1, controller="a", time=NOON):
 )
 def test_results_are_ordered_by_number_time_and_transition(first, second, on_a_node, across_nodes):
     pair = result("first", **first), result("second", **second)
-    assert (is_newer(*pair), newer_across_nodes(*pair)) == (on_a_node, across_nodes)
-    assert (is_newer(*pair[::-1]), newer_across_nodes(*pair[::-1])) == (-on_a_node, -across_nodes)
+    assert (is_newer(*pair), is_newer(*pair, same_node=False)) == (on_a_node, across_nodes)
+    assert (is_newer(*pair[::-1]), is_newer(*pair[::-1], same_node=False)) == (-on_a_node, -across_nodes)
 
 
 def monitor(interval="10s", **more):

@@ -9,8 +9,8 @@ from pathlib import PurePath
 
 import pytest
 
+from ha_report.incident.model import base_name
 from ha_report.placement.assignment.blocked import find_blocks
-from ha_report.placement.cib.fail_counts import base_name
 from ha_report.placement.cib.nodes import can_fence
 from ha_report.placement.cib.values import score_of
 from ha_report.placement.model import Kind, Role

@@ -24,9 +24,8 @@ from ha_report.incident.phrases import listed
 from ha_report.incident.system_facts import Setting
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY, added, milliseconds, whole_number
-from ha_report.placement.model import Kind, Resource, Role
+from ha_report.placement.model import Kind, Resource, Role, holders
 from ha_report.placement.moments import scheduled
-from ha_report.placement.reasons.reason import holders
 from ha_report.translation import Phrase
 
 TWO = 2

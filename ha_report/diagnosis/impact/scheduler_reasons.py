@@ -5,7 +5,6 @@ The scheduler needs a whole CIB.  These are the same reasons for pastes; placeme
 """
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 from typing import NamedTuple
 
 from ha_report.diagnosis.placement_remedies import is_after_failure, remedies
@@ -194,7 +193,7 @@ def _reasons(incident: Incident, name: str, node: str) -> Iterator[Reason]:
 
 
 def _at(reason: Reason, place: Source | Evidence | None) -> Reason:
-    return replace(reason, file=place.file, line=place.line) if place else reason
+    return reason._replace(file=place.file, line=place.line) if place else reason
 
 
 def bans_on(incident: Incident, name: str, node: str) -> Iterator[Reason]:

@@ -3,13 +3,12 @@
 Source: Pacemaker's lib/pacemaker/pcmk_sched_colocation.c, and the functions pcmk__*_apply_coloc_score.
 """
 
-from collections.abc import Iterable
 from enum import Enum
 
 from ha_report.placement.assignment.colocated_scores import value_of
 from ha_report.placement.assignment.settle import settle, sorted_places
-from ha_report.placement.cib.values import INFINITY, added, is_true
-from ha_report.placement.model import Colocation, Kind, Node, Places, Resource, Role, any_open, copied
+from ha_report.placement.cib.values import INFINITY, added, is_true, total
+from ha_report.placement.model import Colocation, Kind, Node, Resource, Role, any_open, copied
 
 
 class Effect(Enum):
@@ -24,33 +23,21 @@ def effect_of(dependent: Resource, primary: Resource, colocation: Colocation, *,
     """Return what a colocation affects: for an instance that has its node, whether it is promoted there."""
     if not preview and primary.unassigned:
         return Effect.NOTHING
-    inner = _with_role(dependent)
+    inner = dependent.inside
     is_promotable = inner.parent is not None and inner.parent.promotable
     if colocation.dependent_role >= Role.UNPROMOTED and is_promotable and not inner.unassigned:
         return Effect.ROLE
     if not preview and not dependent.unassigned:
         return Effect.NOTHING
-    wanted = (colocation.dependent_role, inner), (colocation.primary_role, _with_role(primary))
+    wanted = (colocation.dependent_role, inner), (colocation.primary_role, primary.inside)
     matches = all(role in (Role.UNKNOWN, resource.next_role) for role, resource in wanted)
     return Effect.LOCATION if matches else Effect.NOTHING
 
 
-def _with_role(resource: Resource) -> Resource:
-    """Return the resource whose role counts: for a container, what runs inside."""
-    if resource.is_container:
-        replicas = resource.outermost.replicas
-        return next(
-            (replica.child for replica in replicas if replica.container is resource and replica.child), resource
-        )
-    return resource
-
-
 def apply(dependent: Resource, primary: Resource, colocation: Colocation, *, for_dependent: bool) -> int:
     """Apply a colocation; return by how much it changed the promotion priority of the dependent resource."""
-    if for_dependent:
-        if dependent.kind == Kind.GROUP:
-            return _apply_to_group(dependent, primary, colocation)
-        return apply(dependent, primary, colocation, for_dependent=False)
+    if for_dependent and dependent.kind == Kind.GROUP:
+        return _apply_to_group(dependent, primary, colocation)
     if primary.kind == Kind.PRIMITIVE:
         return _apply_to_primitive(dependent, primary, colocation)
     if primary.unassigned:
@@ -92,7 +79,7 @@ def _apply_to_priority(dependent: Resource, primary: Resource, colocation: Coloc
     if node is None:
         return 0
     role = colocation.primary_role
-    if target is not None and role not in (Role.UNKNOWN, _with_role(primary).next_role):
+    if target is not None and role not in (Role.UNKNOWN, primary.inside.next_role):
         return 0
     sign = -1 if colocation.dependent_role == Role.UNPROMOTED else 1
     if value_of(node, colocation, dependent) != value_of(target, colocation, primary):
@@ -110,16 +97,9 @@ def _apply_to_group(group: Resource, primary: Resource, colocation: Colocation) 
     elif colocation.score >= INFINITY:
         return 0
     else:
-        delta = _sum(apply(member, primary, colocation, for_dependent=False) for member in group.children)
+        delta = total(apply(member, primary, colocation, for_dependent=False) for member in group.children)
     group.priority = added(delta, group.priority) if delta else group.priority
     return delta
-
-
-def _sum(deltas: Iterable[int]) -> int:
-    total = 0
-    for delta in deltas:
-        total = added(total, delta)
-    return total
 
 
 def _apply_with_group(dependent: Resource, group: Resource, colocation: Colocation) -> int:
@@ -130,7 +110,7 @@ def _apply_with_group(dependent: Resource, group: Resource, colocation: Colocati
         return apply(dependent, member, colocation, for_dependent=False)
     if colocation.score >= INFINITY:
         return 0
-    return _sum(apply(dependent, member, colocation, for_dependent=False) for member in group.children)
+    return total(apply(dependent, member, colocation, for_dependent=False) for member in group.children)
 
 
 def _apply_with_clone(dependent: Resource, clone: Resource, colocation: Colocation) -> int:
@@ -151,7 +131,7 @@ def _apply_with_clone(dependent: Resource, clone: Resource, colocation: Colocati
         hosts = [instance.only_node() for instance in clone.children if not instance.any("blocked")]
         keep_only(dependent, {node.id: 0 for node in hosts if node is not None})
         return 0
-    return _sum(apply(dependent, instance, colocation, for_dependent=False) for instance in clone.children)
+    return total(apply(dependent, instance, colocation, for_dependent=False) for instance in clone.children)
 
 
 def keep_only(dependent: Resource, scores: dict[str, int]) -> None:
@@ -182,11 +162,7 @@ def compatible_instance(
     """Return the instance of a clone on the node of a resource, or on the best node that this may still get."""
     node = dependent.only_node()
     nodes = [node] if node is not None else [place.node for place in sorted_places(dependent.places, None)]
-    for candidate in nodes:
-        found = next((instance for instance in clone.children if _matches(instance, candidate, role, colocation)), None)
-        if found is not None:
-            return found
-    return None
+    return next((each for node in nodes for each in clone.children if _matches(each, node, role, colocation)), None)
 
 
 def _go_where_in_role(dependent: Resource, clone: Resource, colocation: Colocation) -> None:
@@ -196,22 +172,18 @@ def _go_where_in_role(dependent: Resource, clone: Resource, colocation: Colocati
         node = instance.only_node()
         if node is None or instance.role_of_all() != colocation.primary_role:
             continue
-        _prefer(dependent.places, dependent, clone, node, colocation)
-        hosts.setdefault(node.id, _score_when_assigned(instance))
+        _prefer(dependent, clone, node, colocation)
+        hosts.setdefault(node.id, next(part for part in instance.walk() if not part.children).assigned_score)
     both_promoted = colocation.dependent_role == colocation.primary_role == Role.PROMOTED
     if colocation.score >= INFINITY and not both_promoted:
         keep_only(dependent, hosts)
 
 
-def _score_when_assigned(instance: Resource) -> int:
-    return instance.assigned_score if not instance.children else _score_when_assigned(instance.children[0])
-
-
-def _prefer(places: Places, dependent: Resource, clone: Resource, node: Node, colocation: Colocation) -> None:
+def _prefer(dependent: Resource, clone: Resource, node: Node, colocation: Colocation) -> None:
     if colocation.score >= INFINITY:
         return
     value = value_of(node, colocation, clone)
-    for place in places.values():
+    for place in dependent.places.values():
         if value_of(place.node, colocation, dependent) == value:
             place.score = added(place.score, colocation.score)
 
@@ -237,7 +209,7 @@ def _apply_with_bundle(dependent: Resource, bundle: Resource, colocation: Coloca
         return 0
     containers = [replica.container for replica in bundle.replicas]
     if colocation.score < INFINITY:
-        return _sum(apply(dependent, container, colocation, for_dependent=False) for container in containers)
+        return total(apply(dependent, container, colocation, for_dependent=False) for container in containers)
     hosts: dict[str, int] = {}
     for replica in bundle.replicas:
         node = replica.container.assigned_to
@@ -249,24 +221,11 @@ def _apply_with_bundle(dependent: Resource, bundle: Resource, colocation: Coloca
     return 0
 
 
-def _host(node: Node | None) -> Node | None:
-    """Return the node on which a container runs, for the node inside it."""
-    if node is None or not node.is_in_bundle or node.connection is None or node.connection.launcher is None:
-        return node
-    return node.connection.launcher.assigned_to
-
-
 def _compatible_container(dependent: Resource, bundle: Resource) -> Resource | None:
-    node = _host(dependent.only_node())
-    nodes = [node] if node is not None else [_host(place.node) for place in sorted_places(dependent.places, None)]
+    node = dependent.only_node()
+    nodes = [node] if node and node.host else [place.node for place in sorted_places(dependent.places, None)]
     containers = [replica.container for replica in bundle.replicas]
-    for candidate in nodes:
-        found = next(
-            (box for box in containers if candidate is not None and _matches(box, candidate, Role.UNKNOWN, None)), None
-        )
-        if found is not None:
-            return found
-    return None
+    return next((box for node in nodes for box in containers if _matches(box, node.host, Role.UNKNOWN, None)), None)
 
 
 _APPLY = {Kind.GROUP: _apply_with_group, Kind.CLONE: _apply_with_clone, Kind.BUNDLE: _apply_with_bundle}

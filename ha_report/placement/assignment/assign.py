@@ -92,9 +92,7 @@ class Assigner:
         if not resource.managed:
             resource.next_role = resource.role
             node = resource.current_node
-            settle(
-                resource, Place(node, node.score) if node is not None else None, force=True, stop_if_fail=stop_if_fail
-            )
+            settle(resource, Place(node, node.score) if node else None, force=True, stop_if_fail=stop_if_fail)
         elif is_on(moment.options, "stop-all-resources"):
             settle(resource, None, force=True, stop_if_fail=stop_if_fail)
         else:
@@ -114,9 +112,8 @@ class Assigner:
         preferred = resource.places.get(prefer.id) if prefer is not None else None
         if preferred is not None and preferred.score >= best.score and preferred.is_open:
             return preferred
-        is_unique_instance = (
-            resource.parent is not None and resource.parent.kind == Kind.CLONE and resource.parent.unique
-        )
+        parent = resource.parent
+        is_unique_instance = parent is not None and parent.kind == Kind.CLONE and parent.unique
         if is_unique_instance or best.score <= 0 or not best.node.is_available or current is None:
             return best
         if not current.is_available or current.score < 0:
@@ -216,3 +213,8 @@ def reaches_threshold(moment: Moment, resource: Resource, node: Node) -> bool:
     if resource.migration_threshold == 0 or resource.ignores_failure:
         return False
     return fail_count(moment, resource, node, launched=True).failures >= resource.migration_threshold
+
+
+def is_worn_out(moment: Moment, resource: Resource, node: Node) -> bool:
+    """Return the same, unless the cluster is about to clear these failures."""
+    return node.id not in resource.cleared_on and reaches_threshold(moment, resource, node)

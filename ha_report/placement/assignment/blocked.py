@@ -19,7 +19,7 @@ from ha_report.placement.cib.nodes import can_fence
 from ha_report.placement.cib.options import option
 from ha_report.placement.cib.values import INFINITY, is_true, line_of
 from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Colocation, Kind, Node, Order, Resource, Role
+from ha_report.placement.model import Colocation, Kind, Node, Order, Resource, Role, holders
 
 _Step = tuple[Resource, str]  # the "begin" or the "end" of its start
 
@@ -35,7 +35,7 @@ class Block(NamedTuple):
     loop: OrderLoop | None = None
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class Blocks:
     """The resources that cannot start, and the instances that cannot be promoted."""
 
@@ -99,14 +99,12 @@ def _start_blocks(
     yield from _by_orders(blocks, orders, resource, "start")
     yield from _by_nesting(blocks, resource)
     yield from _by_fencing(moment, resource)
-    holder: Resource | None = resource
-    while holder is not None:
+    for holder in holders(resource):
         for colocation in holder.this_with:
             is_mandatory = colocation.score >= INFINITY and colocation.dependent_role != Role.PROMOTED
             is_possible = colocation.primary_role != Role.PROMOTED or colocation.primary.top.promotable
             if is_mandatory and is_possible and _is_blocked(blocks, colocation.primary):
                 yield Block("colocation", colocation.primary, colocation, colocation.line)
-        holder = holder.parent
 
 
 def _promotion_blocks(
@@ -140,15 +138,12 @@ def _lacks_quorum(moment: Moment, resource: Resource) -> bool:
 
 
 def _by_orders(blocks: Blocks, orders: dict[Resource, list[Order]], resource: Resource, action: str) -> Iterator[Block]:
-    holder: Resource | None = resource
-    while holder is not None:
+    for holder in holders(resource):
         for order in orders.get(holder, ()):
             if order.then_action == action and not _is_satisfied(blocks, order, resource):
                 runs_elsewhere = order.first_action == "start" and blocks.is_up(order.first[0])
-                yield Block(
-                    "order", order.first[0], order, order.line, resource.assigned_to if runs_elsewhere else None
-                )
-        holder = holder.parent
+                node = resource.assigned_to if runs_elsewhere else None
+                yield Block("order", order.first[0], order, order.line, node)
 
 
 def _is_satisfied(blocks: Blocks, order: Order, resource: Resource) -> bool:
@@ -166,8 +161,8 @@ def _is_satisfied(blocks: Blocks, order: Order, resource: Resource) -> bool:
 
 def _reached_for(reaches: Callable[[Resource], bool], order: Order, first: Resource, resource: Resource) -> bool:
     """Return whether a resource is ready; an interleaved instance only asks the one on its node."""
-    both_many = first.kind in (Kind.CLONE, Kind.BUNDLE) and order.then.kind in (Kind.CLONE, Kind.BUNDLE)
-    if both_many and is_true(order.then.meta.get("interleave")) and first.kind == Kind.CLONE:
+    both_many = first.kind == Kind.CLONE and order.then.kind in (Kind.CLONE, Kind.BUNDLE)
+    if both_many and is_true(order.then.meta.get("interleave")):
         near = [instance for instance in first.children if resource.assigned_to in instance.nodes()]
         return any(map(reaches, near))
     return reaches(first)

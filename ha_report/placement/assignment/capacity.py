@@ -4,6 +4,7 @@ Source: Pacemaker's lib/pacemaker/pcmk_sched_utilization.c and pcmk_sched_resour
 """
 
 from collections import Counter
+from functools import cmp_to_key
 
 from ha_report.placement.assignment.apply_colocation import Effect, effect_of
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
@@ -38,13 +39,7 @@ def ban_small_nodes(moment: Moment, resource: Resource) -> Node | None:
     for node in nodes:
         if not has_capacity(node, need if is_any_capable else resource.utilization):
             resource.add_score(node, -INFINITY)
-    if is_any_capable:
-        return None
-    largest: Node | None = None
-    for node in nodes:
-        if largest is None or compare_capacities(node, largest) < 0:
-            largest = node
-    return largest
+    return None if is_any_capable else min(nodes, key=cmp_to_key(compare_capacities), default=None)
 
 
 def colocated(resource: Resource) -> list[Resource]:
@@ -57,18 +52,14 @@ def colocated(resource: Resource) -> list[Resource]:
 def _add_colocated(found: list[Resource], resource: Resource, origin: Resource) -> None:
     if resource in found:
         return
+    found.append(resource)
     if resource.kind == Kind.GROUP and (resource.colocated or _is_instance(resource)):
-        found.append(resource)
         for member in resource.children:
             _add_colocated(found, member, origin)
         return
-    found.append(resource)
     for colocation in this_with(resource):
-        if (
-            colocation.primary is not origin
-            and colocation.score >= INFINITY
-            and _moves(colocation, resource, colocation.primary)
-        ):
+        is_tied = colocation.primary is not origin and colocation.score >= INFINITY
+        if is_tied and _moves(colocation, resource, colocation.primary):
             _add_colocated(found, colocation.primary, origin)
     for colocation in with_this(resource):
         is_unsure = resource.kind == Kind.CLONE and colocation.dependent.kind != Kind.CLONE

@@ -20,24 +20,15 @@ class Selection(NamedTuple):
     only_positive: bool = False  # a positive score does not become negative
 
 
-def attribute_of(node: Node | None, name: str, resource: Resource | None) -> str | None:
-    """Return the node attribute by which a colocation compares places; for containers, that of their host."""
-    if node is None:
-        return None
-    target = (resource.meta.get("container-attribute-target") or "").lower() if resource is not None else ""
-    is_inside = node.is_in_bundle and resource is not None and resource.outermost.child is resource.top
-    if node.is_guest and (is_inside or target == "host") and node.connection is not None:
-        launcher = node.connection.launcher
-        host = launcher.assigned_to if launcher is not None else None
-        return host.attributes.get(name) if host is not None else None
-    return node.attributes.get(name)
-
-
 def value_of(node: Node | None, colocation: Colocation, resource: Resource | None) -> str | None:
-    """Return the same without the case of letters."""
+    """Return in lower case the node attribute by which a colocation compares places; for containers, that of their host."""
     if node is not None and not node.is_remote and colocation.attribute == "#uname":
         return node.key  # by far the most frequent case
-    value = attribute_of(node, colocation.attribute, resource)
+    if node is not None and node.launcher is not None and resource is not None:
+        is_inside = node.is_in_bundle and resource.outermost.child is resource.top
+        if is_inside or (resource.meta.get("container-attribute-target") or "").lower() == "host":
+            node = node.launcher.assigned_to
+    value = node.attributes.get(colocation.attribute) if node is not None else None
     return value.lower() if value is not None else None
 
 
@@ -117,11 +108,9 @@ def _add_matching(
     best = _best_scores(colocation, source)
     for place in places.values():
         score = best.get(value_of(place.node, colocation, target), -INFINITY)
-        if score == 0:
+        if score == 0 or place.score == _SET_ASIDE:
             continue
         if factor < 0 and score < 0 and _is_no_reason_to_leave(colocation, score):
-            continue
-        if place.score == _SET_ASIDE:
             continue
         total = added(_times(score, factor), place.score)
         if only_positive and total < 0 and place.score >= 0:

@@ -33,11 +33,6 @@ def _number(resource: Resource) -> int:
     return int(text) if text.isdigit() else 0
 
 
-def _is_bad(flag: bool, other: bool) -> int:
-    """Return -1 if only the other resource has a fault, 1 if only this one has it."""
-    return flag - other
-
-
 def sort_instances(instances: list[Resource]) -> None:
     """Sort instances in the order in which they are assigned."""
     instances.sort(key=cmp_to_key(partial(compare_instances, colocated_score=cache(_colocated_score))))
@@ -51,19 +46,19 @@ def compare_instances(
     if min(counts) > 0 and counts[0] != counts[1]:
         return counts[0] - counts[1]
     nodes = [_allowed_current_node(instance) for instance in (first, second)]
-    by_place = _is_bad(nodes[0][1], nodes[1][1]) or second.priority - first.priority
+    by_place = nodes[0][1] - nodes[1][1] or second.priority - first.priority
     node, other = nodes[0][0], nodes[1][0]
     if by_place or node is None or other is None:
         return by_place or (node is None) - (other is None)
     if node.is_available != other.is_available:
-        return _is_bad(not node.is_available, not other.is_available)
+        return other.is_available - node.is_available
     shared = _shared_places(first).get(node.id), _shared_places(second).get(other.id)
     if shared[0] is None or shared[1] is None:
         return (shared[0] is None) - (shared[1] is None)
     score = colocated_score or _colocated_score
     return (
         shared[0].count - shared[1].count
-        or _is_bad(first.any("failed"), second.any("failed"))
+        or first.any("failed") - second.any("failed")
         or score(second, other) - score(first, node)
         or _number(first) - _number(second)
     )
@@ -85,10 +80,8 @@ def _colocated_score(instance: Resource, node: Node) -> int:
         places = add_scores(colocation.primary, instance, places, colocation, colocation.score / INFINITY, Selection())
     for colocation in with_this(instance):
         if has_influence(colocation, instance):
-            selection = Selection(only_positive=True)
-            places = add_scores(
-                colocation.dependent, instance, places, colocation, colocation.score / INFINITY, selection
-            )
+            factor, selection = colocation.score / INFINITY, Selection(only_positive=True)
+            places = add_scores(colocation.dependent, instance, places, colocation, factor, selection)
     return places[node.id].score
 
 
@@ -116,7 +109,7 @@ def assign_instances(moment: Moment, assign: Assign, holder: Resource, instances
 
 def _preferred_node(instance: Resource, optimal: int) -> Node | None:
     """Return the node on which an instance runs, if it can stay and not too many are there."""
-    node = instance.current_node if instance.active_on else None
+    node = instance.current_node
     if node is None or instance.failed or not node.is_available or node.score < 0:
         return None
     place = _shared_places(instance).get(node.id)

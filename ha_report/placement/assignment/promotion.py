@@ -5,15 +5,15 @@ Source: Pacemaker's lib/pacemaker/pcmk_sched_promotable.c.
 
 from functools import cmp_to_key
 
+from ha_report.incident.model import base_name
 from ha_report.placement.assignment.apply_colocation import apply
 from ha_report.placement.assignment.colocated_scores import Selection, add_scores, has_influence
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.assignment.instances import compare_instances
 from ha_report.placement.cib.constraints import has_ticket
-from ha_report.placement.cib.fail_counts import base_name
 from ha_report.placement.cib.values import INFINITY, added, score_of
 from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Location, Node, Place, Resource, Role
+from ha_report.placement.model import Node, Place, Resource, Role
 
 
 def add_promotion_scores(clone: Resource) -> None:
@@ -43,7 +43,7 @@ def promotion_score(resource: Resource, node: Node) -> int | None:
 
 
 def _attribute(resource: Resource, node: Node, name: str) -> str | None:
-    launcher = node.connection.launcher if node.connection is not None else None
+    launcher = node.launcher
     if launcher is not None and (resource.meta.get("container-attribute-target") or "").lower() == "host":
         host = next(iter(launcher.active_on), None) if resource.unassigned else launcher.assigned_to
         return host.attributes.get(f"master-{name}") if host is not None else None
@@ -90,17 +90,12 @@ def _set_priority(clone: Resource, instance: Resource) -> None:
         instance.priority = -1 if score is None else score
     elif wanted in (Role.UNPROMOTED, Role.STOPPED):
         instance.priority = -INFINITY
-    _add_locations(instance, instance.locations, node)
-    _add_locations(instance, clone.locations, node)
+    for location in (*instance.locations, *clone.locations):
+        if location.role == Role.PROMOTED and node.id in location.scores:
+            instance.priority = added(instance.priority, location.scores[node.id])
     for colocation in this_with(instance):
         apply(instance, colocation.primary, colocation, for_dependent=True)
     instance.promotion_priority = INFINITY if wanted == Role.PROMOTED else instance.priority
-
-
-def _add_locations(instance: Resource, locations: list[Location], node: Node) -> None:
-    for location in locations:
-        if location.role == Role.PROMOTED and node.id in location.scores:
-            instance.priority = added(instance.priority, location.scores[node.id])
 
 
 def _sort(moment: Moment, clone: Resource) -> None:
@@ -114,9 +109,8 @@ def _sort(moment: Moment, clone: Resource) -> None:
     selection = Selection(only_active=True, only_positive=True)
     for colocation in with_this(clone):
         if colocation.primary_role == Role.PROMOTED and has_influence(colocation):
-            clone.places = add_scores(
-                colocation.dependent, clone, clone.places, colocation, colocation.score / INFINITY, selection
-            )
+            factor = colocation.score / INFINITY
+            clone.places = add_scores(colocation.dependent, clone, clone.places, colocation, factor, selection)
     for ticket in clone.tickets:
         if ticket.role == Role.PROMOTED and not has_ticket(moment, ticket.ticket):
             moment.set_place_of_all(clone, -INFINITY)
@@ -169,13 +163,8 @@ def _place_of_promotion(clone: Resource, instance: Resource) -> Place | None:
     if not instance.managed:
         if instance.role_of_all(current=True) != Role.PROMOTED:
             return None
-    elif instance.priority < 0 or not node.is_available or not _host_is_assigned(node):
+    elif instance.priority < 0 or not node.is_available or (node.launcher and not node.launcher.assigned_to):
         return None
     place = clone.places.get(node.id)
     is_full = place is not None and place.count >= clone.promoted_node_max and instance.managed
     return None if is_full else place
-
-
-def _host_is_assigned(node: Node) -> bool:
-    launcher = node.connection.launcher if node.connection is not None else None
-    return launcher is None or launcher.assigned_to is not None

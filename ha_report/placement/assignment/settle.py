@@ -3,19 +3,16 @@
 Source: Pacemaker's lib/pacemaker/pcmk_sched_nodes.c (compare_nodes) and pcmk_sched_resource.c (pcmk__assign_resource).
 """
 
-from __future__ import annotations
-
 from functools import cmp_to_key
 
-from ha_report.placement.cib.values import INFINITY
+from ha_report.placement.cib.values import INFINITY, compared
 from ha_report.placement.model import Node, Place, Places, Resource, Role
 
 
 def compare_capacities(first: Node, second: Node) -> int:
     """Return a negative number if the first node has more free capacity, a positive one if the second has."""
     names = first.capacity.keys() | second.capacity.keys()
-    differences = (second.capacity.get(name, 0) - first.capacity.get(name, 0) for name in names)
-    return sum((difference > 0) - (difference < 0) for difference in differences)
+    return sum(compared(second.capacity.get(name, 0), first.capacity.get(name, 0)) for name in names)
 
 
 def take_capacity(node: Node, resource: Resource, *, sign: int = 1) -> None:
@@ -37,13 +34,8 @@ def sorted_places(places: Places, active: Node | None, strategy: str = "default"
         return sorted(places.values(), key=key)
 
     def compare(first: Place, second: Place) -> int:
-        first_key, second_key = key(first), key(second)
-        by_score = (first_key[0] > second_key[0]) - (first_key[0] < second_key[0])
-        return (
-            by_score
-            or compare_capacities(first.node, second.node)
-            or (first_key > second_key) - (first_key < second_key)
-        )
+        ours, theirs = key(first), key(second)
+        return compared(ours[0], theirs[0]) or compare_capacities(first.node, second.node) or compared(ours, theirs)
 
     return sorted(places.values(), key=cmp_to_key(compare))
 
@@ -54,14 +46,10 @@ def settle(resource: Resource, place: Place | None, *, force: bool = False, stop
         for inner in resource.children:
             settle(inner, place, force=force, stop_if_fail=stop_if_fail)
         return
-    if place is not None and not force:
-        is_allowed = place.score >= 0 and (place.node.is_available or place.node.is_guest)
-        if not is_allowed:
-            resource.next_role = Role.STOPPED if stop_if_fail else resource.next_role
-            place = None
+    is_allowed = place is not None and place.score >= 0 and (place.node.is_available or place.node.is_guest)
     release(resource)
     resource.unassigned = False
-    if place is None:
+    if place is None or not (force or is_allowed):
         resource.next_role = Role.STOPPED if stop_if_fail else resource.next_role
         return
     resource.assigned_to, resource.assigned_score = place.node, place.score

@@ -5,7 +5,7 @@ Source: Pacemaker's lib/pengine/native.c (native_add_running).
 
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Ban, Kind, Node, Place, Resource
+from ha_report.placement.model import Ban, Kind, Node, Place, Resource, holders
 
 
 def add_active(moment: Moment, resource: Resource, node: Node) -> None:
@@ -17,10 +17,8 @@ def add_active(moment: Moment, resource: Resource, node: Node) -> None:
         resource.managed, resource.maintenance = False, True
     if not resource.managed:
         resource.add_score(node, INFINITY)
-        holder = resource.parent
-        while holder is not None:
+        for holder in holders(resource)[1:]:
             holder.active_on.append(node)
-            holder = holder.parent
         return
     if resource.kind == Kind.PRIMITIVE and _is_multiply_active(resource):
         _apply_multiple_active(moment, resource)

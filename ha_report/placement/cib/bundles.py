@@ -5,7 +5,7 @@ Source: Pacemaker's lib/pengine/bundle.c (pe__unpack_bundle).
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cib_tree import Element
-from ha_report.placement.cib.elements import Implied, child
+from ha_report.placement.cib.elements import Implied, child, implied_settings
 from ha_report.placement.cib.nodes import add_node
 from ha_report.placement.cib.resources import allow_by_default, read_resource, read_settings
 from ha_report.placement.cib.values import INFINITY, count_of
@@ -52,12 +52,7 @@ def _clone(bundle: Resource, inner: Element, promoted: int) -> Implied:
     if promoted:
         meta |= {"promotable": "true", "promoted-max": str(promoted)}
     name = f"{bundle.id}-{'master' if promoted else 'clone'}"
-    return Implied("clone", {"id": name}, inner.line, [_settings("meta_attributes", meta, inner.line), inner])
-
-
-def _settings(tag: str, values: dict[str, str], line: int) -> Implied:
-    pairs = [Implied("nvpair", {"name": name, "value": value}, line) for name, value in values.items()]
-    return Implied(tag, {}, line, list(pairs))
+    return Implied("clone", {"id": name}, inner.line, [implied_settings("meta_attributes", meta, inner.line), inner])
 
 
 def _add_replicas(moment: Moment, bundle: Resource, agent: str, network: Element | None) -> None:
@@ -83,7 +78,7 @@ def _implied(
     """Add a primitive that belongs to a replica."""
     attributes = {"id": _NOT_IN_AN_ID.sub(".", name), "class": "ocf", "provider": provider, "type": agent}
     line = bundle.element.line
-    element = Implied("primitive", attributes, line, [_settings("meta_attributes", meta or {}, line)])
+    element = Implied("primitive", attributes, line, [implied_settings("meta_attributes", meta or {}, line)])
     resource = read_resource(moment, element, bundle)
     bundle.children.append(resource)
     return resource

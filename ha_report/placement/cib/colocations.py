@@ -7,8 +7,7 @@ from bisect import bisect_left
 from itertools import pairwise
 
 from ha_report.incident.cib_tree import Element
-from ha_report.placement.cib.constraints import constrained, members, resource_sets, resources_in
-from ha_report.placement.cib.elements import Implied
+from ha_report.placement.cib.constraints import constrained, implied_set, members, resource_sets, resources_in
 from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.values import INFINITY, boolean, score_of
 from ha_report.placement.cluster_model import Moment
@@ -74,12 +73,10 @@ def read_colocation(moment: Moment, element: Element) -> None:
     """Read a colocation constraint, with two resources or with sets of them."""
     score = score_of(element.attrib.get("score"))
     sets = resource_sets(moment, element) or _sets_of_tags(moment, element)
-    last: Element | None = None
-    for resource_set in sets:
+    for last, resource_set in zip([None, *sets], sets, strict=False):
         _join_members(moment, element, resource_set, score)
-        if last is not None and score:
+        if last is not None:
             _join_sets(moment, element, last, resource_set, score)
-        last = resource_set
     if not sets:
         dependent = constrained(moment, element.attrib.get("rsc"))
         primary = constrained(moment, element.attrib.get("with-rsc"))
@@ -96,10 +93,7 @@ def _sets_of_tags(moment: Moment, element: Element) -> list[Element]:
         attributes = {"role": element.attrib[role]} if role in element.attrib else {}
         if constrained(moment, name) is None:
             attributes["sequential"] = "false"
-        entries: list[Element] = [
-            Implied("resource_ref", {"id": member}, element.line) for member in members(moment, name)
-        ]
-        sets.append(Implied("resource_set", attributes, element.line, entries))
+        sets.append(implied_set(attributes, members(moment, name), element.line))
     return sets
 
 

@@ -4,17 +4,17 @@ Source: Pacemaker's lib/pacemaker/pcmk_sched_location.c, pcmk_sched_tickets.c an
 """
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from ha_report.incident.cib_tree import Element
-from ha_report.placement.cib.elements import Implied, add_settings, children
+from ha_report.placement.cib.elements import Implied, children
 from ha_report.placement.cib.nodes import fence
 from ha_report.placement.cib.options import is_on
-from ha_report.placement.cib.resources import role_of
+from ha_report.placement.cib.resources import parameters_on, role_of
 from ha_report.placement.cib.rules import Circumstances, expanded, is_met
 from ha_report.placement.cib.values import INFINITY, is_true, score_of
 from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Location, Node, Probes, Resource, Role, TicketConstraint
+from ha_report.placement.model import Location, Probes, Resource, Role, TicketConstraint
 
 _PROBES = {"never": Probes.NEVER, "exclusive": Probes.EXCLUSIVE}
 
@@ -32,13 +32,19 @@ def members(moment: Moment, name: str | None) -> list[str]:
     return moment.templates.get(name) or moment.tags.get(name) or []
 
 
-def with_tags(moment: Moment, resource_set: Element) -> Element:
+def implied_set(attributes: Mapping[str, str], names: Iterable[str], line: int) -> Element:
+    """Return a resource set with the resources `names`."""
+    return Implied(
+        "resource_set", dict(attributes), line, [Implied("resource_ref", {"id": name}, line) for name in names]
+    )
+
+
+def _with_tags(moment: Moment, resource_set: Element) -> Element:
     """Return a resource set with the resources of its tags."""
-    names = [
-        name for entry in children(resource_set, "resource_ref") for name in members(moment, entry.attrib.get("id"))
-    ]
-    entries: list[Element] = [Implied("resource_ref", {"id": name}, resource_set.line) for name in names]
-    return Implied("resource_set", dict(resource_set.attrib), resource_set.line, entries)
+    named = (entry.attrib.get("id") for entry in children(resource_set, "resource_ref"))
+    return implied_set(
+        resource_set.attrib, (each for name in named for each in members(moment, name)), resource_set.line
+    )
 
 
 def resources_in(moment: Moment, resource_set: Element) -> list[Resource]:
@@ -50,7 +56,7 @@ def resources_in(moment: Moment, resource_set: Element) -> list[Resource]:
 def resource_sets(moment: Moment, element: Element) -> list[Element]:
     """Return the resource sets of a constraint."""
     found = (moment.document.resolved(entry) for entry in children(element, "resource_set"))
-    return [with_tags(moment, resource_set) for resource_set in found if resource_set is not None]
+    return [_with_tags(moment, resource_set) for resource_set in found if resource_set is not None]
 
 
 def read_location(moment: Moment, element: Element) -> None:
@@ -113,22 +119,13 @@ def _locate_by_rule(
     attribute = rule.attrib.get("score-attribute")
     scores: dict[str, int] = {}
     for node in moment.nodes:
-        if not is_met(rule, _circumstances(moment, resource, node, groups)):
+        parameters = parameters_on(moment, resource, node)
+        if not is_met(rule, Circumstances(moment.now, node.attributes, parameters, resource.meta, groups=groups)):
             continue
         text = node.attributes.get(expanded(attribute, groups)) if attribute else rule.attrib.get("score")
         if text:
             scores[node.id] = score_of(text)
     _add_location(moment, element, rule, resource, scores, rule.attrib.get("role"))
-
-
-def _circumstances(moment: Moment, resource: Resource, node: Node, groups: Sequence[str]) -> Circumstances:
-    parameters: dict[str, str] = {}
-    circumstances = Circumstances(moment.now, node.attributes)
-    holder: Resource | None = resource
-    while holder is not None:
-        add_settings(parameters, holder.element, "instance_attributes", moment.document, circumstances)
-        holder = holder.parent
-    return Circumstances(moment.now, node.attributes, parameters, resource.meta, groups=groups)
 
 
 def _add_location(

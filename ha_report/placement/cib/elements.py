@@ -73,6 +73,13 @@ def child(element: Element | None, *tags: str) -> Element | None:
     return next(children(element, *tags), None)
 
 
+def implied_settings(tag: str, values: dict[str, str], line: int) -> Implied:
+    """Return a set of attributes that the cluster derives."""
+    return Implied(
+        tag, {}, line, [Implied("nvpair", {"name": name, "value": value}, line) for name, value in values.items()]
+    )
+
+
 def add_settings(
     values: dict[str, str],
     holder: Element | None,

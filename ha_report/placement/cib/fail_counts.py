@@ -7,12 +7,12 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
 from ha_report.incident.cib_tree import Element
-from ha_report.placement.cib.elements import children
+from ha_report.incident.model import base_name
+from ha_report.placement.cib.operations import histories_of, interval_of
 from ha_report.placement.cib.values import added, line_of, milliseconds, score_of, whole_number
 from ha_report.placement.cluster_model import Moment
 from ha_report.placement.model import Node, Resource
 
-_INSTANCE = when_used(r":\d+$")
 _TRANSITION_KEY = when_used(r"-?\d+:-?\d+:(\d+):")
 _ATTRIBUTE = when_used(r"(fail-count|last-failure)-(.+?)(?:#(.+)_(\d+))?$")
 
@@ -23,11 +23,6 @@ class FailCount(NamedTuple):
     failures: int
     last_failure: int  # seconds since 1970; 0 where it is not known
     line: int | None
-
-
-def base_name(name: str) -> str:
-    """Return the id of a resource without the number of an instance."""
-    return _INSTANCE.sub("", name)
 
 
 def fail_count(
@@ -65,21 +60,14 @@ def _recorded(resource: Resource, node: Node) -> FailCount:
 
 def blocks_on_failure(moment: Moment, resource: Resource, node: Node) -> bool:
     """Return whether an operation failed on the node for which the configuration has on-fail=block."""
-    blocking = [
-        operation for operation in resource.operations if (operation.attrib.get("on-fail") or "").lower() == "block"
-    ]
+    blocking = (each for each in resource.operations if (each.attrib.get("on-fail") or "").lower() == "block")
     name = base_name(resource.id)
-    history = moment.histories.get((node.name, name))
-    return any(
-        _has_failed(entry, configured, name) for configured in blocking for entry in children(history, "lrm_rsc_op")
-    )
+    return any(_has_failed(entry, each, name) for each in blocking for entry in histories_of(moment, node.name, name))
 
 
 def _has_failed(entry: Element, configured: Element, name: str) -> bool:
     interval = milliseconds(configured.attrib.get("interval"))
-    if entry.attrib.get("operation") != configured.attrib.get("name") or interval != (
-        whole_number(entry.attrib.get("interval")) or 0
-    ):
+    if entry.attrib.get("operation") != configured.attrib.get("name") or interval != interval_of(entry):
         return False
     identifier = entry.attrib.get("id")
     if identifier == f"{name}_last_failure_0":

@@ -6,9 +6,9 @@ Source: Pacemaker's lib/pengine/unpack.c (unpack_status, unpack_lrm_resource, pr
 from functools import cmp_to_key
 
 from ha_report.incident.cib_tree import Element
+from ha_report.incident.model import base_name
 from ha_report.placement.cib.activity import add_active
 from ha_report.placement.cib.elements import Implied, child, children
-from ha_report.placement.cib.fail_counts import base_name
 from ha_report.placement.cib.nodes import (
     add_node,
     add_transient_attributes,
@@ -79,8 +79,8 @@ def _read_node_history(moment: Moment, state: Element, *, everything: bool = Fal
 def _counts(moment: Moment, node: Node) -> bool:
     connection = node.connection
     locks = is_on(moment.options, "shutdown-lock")
-    if node.is_guest and connection is not None and connection.launcher is not None:
-        return connection.role == Role.STARTED and connection.launcher.role == Role.STARTED
+    if connection is not None and node.launcher is not None:
+        return connection.role == Role.STARTED and node.launcher.role == Role.STARTED
     if node.is_remote:
         return connection is not None and (locks or connection.role == Role.STARTED)
     return locks or is_on(moment.options, "fencing-enabled") or node.online
@@ -216,7 +216,7 @@ def _set_state(moment: Moment, resource: Resource, node: Node, on_fail: OnFail, 
     if is_active and not node.online and not node.maintenance and resource.managed:
         _fence_for_active(moment, resource, node)
     effect = OnFail.IGNORE if node.unclean else on_fail
-    _apply_failure(moment, resource, node, effect, is_active=is_active, last_failure=last_failure)
+    _apply_failure(moment, resource, node, effect, last_failure.line if last_failure else None)
     remote = moment.node(resource.id) if resource.is_connection and resource.failed else None
     if remote is not None and remote.unclean:
         remote.seen = True  # a new connection alone does not make it clean
@@ -241,16 +241,8 @@ def _fence_for_active(moment: Moment, resource: Resource, node: Node) -> None:
         fence(node, "active-there")
 
 
-def _apply_failure(
-    moment: Moment,
-    resource: Resource,
-    node: Node,
-    effect: OnFail,
-    *,
-    is_active: bool,
-    last_failure: Element | None,
-) -> None:
-    line = last_failure.line if last_failure is not None else None
+def _apply_failure(moment: Moment, resource: Resource, node: Node, effect: OnFail, line: int | None) -> None:
+    is_active = resource.role > Role.STOPPED
     if effect == OnFail.FENCE_NODE:
         fence(node, "failed-there")
     elif effect == OnFail.STANDBY_NODE:

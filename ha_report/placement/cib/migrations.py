@@ -4,14 +4,12 @@ Source: Pacemaker's lib/pengine/unpack.c (unpack_migrate_to_success and the func
 """
 
 from ha_report.incident.cib_tree import Element
+from ha_report.incident.model import OcfRc
 from ha_report.placement.cib.activity import add_active
-from ha_report.placement.cib.operations import histories_of, is_newer, newer_across_nodes
+from ha_report.placement.cib.operations import histories_of, is_newer
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.cluster_model import Moment
 from ha_report.placement.model import Node, Resource, Role
-
-_NOT_RUNNING = 7
-_UNKNOWN = 193  # the operation has not ended (include/crm/common/results.h)
 
 
 def migrated(moment: Moment, resource: Resource, node: Node, entry: Element) -> None:
@@ -59,11 +57,10 @@ def migration_failed(moment: Moment, resource: Resource, node: Node, entry: Elem
     resource.role = Role.STARTED
     counterpart = _find(moment, resource, other, "migrate_from" if task == "migrate_to" else "migrate_to", here, rc=0)
     departure, arrival = (entry, counterpart) if task == "migrate_to" else (counterpart, entry)
-    is_there = not _is_unknown_on(moment, resource, other) and not _left_after(
-        moment, resource, other, departure, arrival
-    )
+    if _is_unknown_on(moment, resource, other) or _left_after(moment, resource, other, departure, arrival):
+        return
     other_node = moment.node(other)
-    if is_there and other_node is not None and other_node.online:
+    if other_node is not None and other_node.online:
         add_active(moment, resource, other_node)
 
 
@@ -78,22 +75,19 @@ def _find(
     """Return a node's record of an operation, of a migration only that from or to the other node."""
     names = {"migrate_to": "migrate_target", "migrate_from": "migrate_source"}
     for entry in histories_of(moment, node, resource.id):
-        is_same = entry.attrib.get("operation") == task and (
-            other is None or task not in names or entry.attrib.get(names[task]) == other
-        )
-        if is_same:
+        if entry.attrib.get("operation") == task and (other is None or entry.attrib.get(names[task]) == other):
             has_ended_so = rc is None or (_code(entry, "rc-code"), _code(entry, "op-status")) == (rc, 0)
             return entry if has_ended_so else None
     return None
 
 
 def _is_unknown_on(moment: Moment, resource: Resource, node: str) -> bool:
-    return all(_code(entry, "rc-code") == _UNKNOWN for entry in histories_of(moment, node, resource.id))
+    return all(_code(entry, "rc-code") == OcfRc.UNKNOWN for entry in histories_of(moment, node, resource.id))
 
 
 def _newer(first: Element, second: Element) -> bool:
     same = first.attrib.get("on_node") == second.attrib.get("on_node")
-    return (is_newer(first, second) if same else newer_across_nodes(first, second)) > 0
+    return is_newer(first, second, same_node=same) > 0
 
 
 def _changed_after(moment: Moment, resource: Resource, node: str, entry: Element) -> bool:
@@ -114,6 +108,6 @@ def _left_after(
         return False
     if entry is not departure and departure is not None and entry.attrib.get("migrate_source") == node:
         entry = departure
-    probe = _find(moment, resource, node, "monitor", None, rc=_NOT_RUNNING)
+    probe = _find(moment, resource, node, "monitor", None, rc=OcfRc.NOT_RUNNING)
     is_gone = probe is not None and _newer(probe, entry)
     return _changed_after(moment, resource, node, entry) or is_gone

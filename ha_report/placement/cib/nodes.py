@@ -171,9 +171,8 @@ def _set_pending(moment: Moment, node: Node, member: int, peer: int) -> None:
 
 def fence(node: Node, reason: str) -> None:
     """Mark a node that has to be fenced; a guest node is recovered with the resource that it runs in."""
-    connection = node.connection
-    if node.is_guest and connection is not None and connection.launcher is not None:
-        launcher = connection.launcher
+    connection, launcher = node.connection, node.launcher
+    if launcher is not None:
         if not launcher.failed and launcher.managed:
             node.needs_reset, launcher.failed = True, True
         return
@@ -189,8 +188,8 @@ def fence(node: Node, reason: str) -> None:
 def can_fence(moment: Moment, node: Node) -> bool:
     """Return whether the cluster is able to fence a node now."""
     connection = node.connection
-    if node.is_guest and connection is not None and connection.launcher is not None:
-        return all(host.online or can_fence(moment, host) for host in connection.launcher.active_on)
+    if node.launcher is not None:
+        return all(host.online or can_fence(moment, host) for host in node.launcher.active_on)
     if not is_on(moment.options, "fencing-enabled") or not moment.has_fencing:
         return False
     if moment.quorate or moment.no_quorum_policy == "ignore":

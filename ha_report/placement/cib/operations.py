@@ -10,7 +10,7 @@ from ha_report.incident.cib_tree import Element
 from ha_report.placement.cib.elements import add_settings, children
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.rules import Circumstances
-from ha_report.placement.cib.values import milliseconds, whole_number
+from ha_report.placement.cib.values import compared, milliseconds, whole_number
 from ha_report.placement.cluster_model import Moment
 from ha_report.placement.model import Resource
 
@@ -45,24 +45,17 @@ _CONFIGURED = {
 }
 
 
-def is_newer(first: Element, second: Element) -> int:
-    """Return 1 if the first operation of a node is newer than the second, -1 if it is older, 0 if unknown."""
+def is_newer(first: Element, second: Element, *, same_node: bool = True) -> int:
+    """Return 1 if the first operation is newer than the second, -1 if it is older, 0 if unknown.
+
+    The numbers of operations on different nodes cannot be compared.
+    """
     first_call, second_call = _call(first), _call(second)
-    if first.attrib.get("id") == second.attrib.get("id") or (first_call == -1 and second_call == -1):
+    if (same_node and first.attrib.get("id") == second.attrib.get("id")) or first_call == second_call == -1:
         return 0
     if first_call >= 0 and second_call >= 0:
-        if first_call != second_call:
-            return 1 if first_call > second_call else -1
-        return _by_time(first, second)
+        return (compared(first_call, second_call) if same_node else 0) or _by_time(first, second)
     return _by_transition(first, second, first_call, second_call)
-
-
-def newer_across_nodes(first: Element, second: Element) -> int:
-    """Return the same for operations of different nodes, whose numbers cannot be compared."""
-    first_call, second_call = _call(first), _call(second)
-    if first_call >= 0 and second_call >= 0:
-        return _by_time(first, second)
-    return 0 if first_call == -1 and second_call == -1 else _by_transition(first, second, first_call, second_call)
 
 
 def _by_transition(first: Element, second: Element, first_call: int, second_call: int) -> int:
@@ -72,7 +65,7 @@ def _by_transition(first: Element, second: Element, first_call: int, second_call
         return 0
     if magic[0][3] != magic[1][3] or magic[0][2] == magic[1][2]:
         return -1 if second_call == -1 else 1 if first_call == -1 else 0
-    return _sign(int(magic[0][2]) - int(magic[1][2]))
+    return compared(int(magic[0][2]), int(magic[1][2]))
 
 
 def _call(element: Element) -> int:
@@ -82,11 +75,7 @@ def _call(element: Element) -> int:
 
 def _by_time(first: Element, second: Element) -> int:
     times = [whole_number(element.attrib.get("last-rc-change")) for element in (first, second)]
-    return 0 if times[0] is None or times[1] is None else _sign(times[0] - times[1])
-
-
-def _sign(number: int) -> int:
-    return (number > 0) - (number < 0)
+    return 0 if times[0] is None or times[1] is None else compared(times[0], times[1])
 
 
 def interval_of(entry: Element) -> int:
@@ -128,20 +117,13 @@ def configured_operation(resource: Resource, task: str, interval_ms: int) -> Ele
 
 def _configured_on_fail(moment: Moment, resource: Resource, task: str, interval_ms: int) -> str | None:
     element = configured_operation(resource, task, interval_ms)
-    attributes = resource.element.attrib
-    circumstances = Circumstances(
-        moment.now,
-        agent=(attributes.get("class"), attributes.get("provider"), attributes.get("type")),
-        operation=task,
-        interval_ms=interval_ms,
-    )
+    circumstances = Circumstances(moment.now, agent=resource.agent, operation=task, interval_ms=interval_ms)
     meta: dict[str, str] = {}
     add_settings(meta, element, "meta_attributes", moment.document, circumstances)
     if element is not None:
         meta |= element.attrib
-    add_settings(
-        meta, moment.document.section("configuration", "op_defaults"), "meta_attributes", moment.document, circumstances
-    )
+    defaults = moment.document.section("configuration", "op_defaults")
+    add_settings(meta, defaults, "meta_attributes", moment.document, circumstances)
     value = (meta.get("on-fail") or meta.get("on_fail") or "").lower() or None
     if task == "stop" and value in ("demote", "standby", "stop"):
         return None  # they need a stop that works

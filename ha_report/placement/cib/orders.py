@@ -34,10 +34,6 @@ def _is_mandatory(attributes: Mapping[str, str]) -> bool:
     return kind.lower() == "mandatory"
 
 
-def _is_symmetrical(element: Element) -> bool:
-    return boolean(element.attrib.get("symmetrical")) is not False
-
-
 def _read_pair(moment: Moment, element: Element) -> None:
     first_action = element.attrib.get("first-action") or "start"
     then_action = element.attrib.get("then-action") or first_action
@@ -69,20 +65,9 @@ def _add(
     then_action: str,
     needed: int = 0,
 ) -> None:
-    if not first:
-        return  # a set whose resources do not exist
-    moment.orders.append(
-        Order(
-            element.attrib["id"],
-            first,
-            first_action,
-            then,
-            then_action,
-            needed,
-            _is_symmetrical(element),
-            element.line,
-        )
-    )
+    if first:  # the resources of a set need not exist
+        name, is_symmetrical = element.attrib["id"], boolean(element.attrib.get("symmetrical")) is not False
+        moment.orders.append(Order(name, first, first_action, then, then_action, needed, is_symmetrical, element.line))
 
 
 def _order_members(moment: Moment, element: Element, resource_set: Element) -> None:

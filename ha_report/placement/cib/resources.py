@@ -9,7 +9,7 @@ from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.rules import Circumstances
 from ha_report.placement.cib.values import INFINITY, Setting, count_of, is_true, milliseconds, score_of, whole_number
 from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Kind, Node, Place, Probes, Resource, Role
+from ha_report.placement.model import Kind, Node, Place, Probes, Resource, Role, holders
 
 KINDS = {
     "primitive": Kind.PRIMITIVE,
@@ -59,7 +59,7 @@ def read_settings(moment: Moment, element: Element, parent: Resource | None, ins
     _set_operations(moment, resource)
     _set_behaviour(moment, resource)
     _set_failure_handling(moment, resource)
-    _set_target_role(resource)
+    resource.next_role = target_role(resource)
     capacity: dict[str, str] = {}
     add_settings(capacity, merged, "utilization", moment.document, Circumstances(moment.now))
     resource.utilization = {key: whole_number(value) or 0 for key, value in capacity.items()}
@@ -70,39 +70,27 @@ def read_settings(moment: Moment, element: Element, parent: Resource | None, ins
 def _with_template(moment: Moment, element: Element) -> Element:
     """Return a primitive with what its template sets; where both set something, the primitive counts."""
     reference = element.attrib.get("template")
-    templates = children(moment.document.section("configuration", "resources"), "template")
-    template = next(
-        (candidate for candidate in templates if reference and candidate.attrib.get("id") == reference), None
-    )
+    templates = children(moment.document.section("configuration", "resources"), "template") if reference else ()
+    template = next((candidate for candidate in templates if candidate.attrib.get("id") == reference), None)
     if template is None:
         return element
     users = moment.templates.setdefault(reference or "", [])
     if element.attrib["id"] not in users:
         users.append(element.attrib["id"])
-    return Implied(
-        element.tag, {**template.attrib, **element.attrib}, element.line, [*template.children, *element.children]
-    )
-
-
-def _circumstances(moment: Moment, resource: Resource) -> Circumstances:
-    attributes = resource.element.attrib
-    return Circumstances(
-        moment.now, agent=(attributes.get("class"), attributes.get("provider"), attributes.get("type"))
-    )
+    attributes = {**template.attrib, **element.attrib}
+    return Implied(element.tag, attributes, element.line, [*template.children, *element.children])
 
 
 def _set_meta(moment: Moment, resource: Resource) -> None:
     """Set the meta attributes: its own, those of what holds it, the defaults, and what a clone implies."""
-    meta, circumstances = resource.meta, _circumstances(moment, resource)
+    meta, circumstances = resource.meta, Circumstances(moment.now, agent=resource.agent)
     meta |= {name: value for name, value in resource.element.attrib.items() if name != "description"}
     if resource.element.tag in ("master", "master_slave"):
         meta["promotable"] = _TRUE
     add_settings(meta, resource.element, "meta_attributes", moment.document, circumstances)
     inherited: dict[str, str] = {}
-    holder = resource.parent
-    while holder is not None:
+    for holder in holders(resource)[1:]:
         add_settings(inherited, holder.element, "meta_attributes", moment.document, circumstances)
-        holder = holder.parent
     resource.meta = inherited | meta
     defaults = moment.document.section("configuration", "rsc_defaults")
     add_settings(resource.meta, defaults, "meta_attributes", moment.document, circumstances)
@@ -126,9 +114,8 @@ def _operation_key(element: Element) -> tuple[str | None, str | None]:
 
 def _set_behaviour(moment: Moment, resource: Resource) -> None:
     meta = resource.meta
-    resource.managed = (
-        meta["is-managed"].lower() == "default" or is_true(meta["is-managed"]) if "is-managed" in meta else True
-    )
+    managed = meta.get("is-managed", "default")
+    resource.managed = managed.lower() == "default" or is_true(managed)
     if is_true(meta.get("maintenance")) or is_on(moment.options, "maintenance-mode"):
         resource.managed, resource.maintenance = False, True
     resource.priority = score_of(meta.get("priority"))
@@ -168,15 +155,10 @@ def _set_failure_handling(moment: Moment, resource: Resource) -> None:
     resource.migration_threshold = INFINITY if threshold < 0 else threshold
     resource.failure_timeout_ms = milliseconds(resource.meta.get("failure-timeout"))
     if resource.is_connection and "container" not in resource.meta:
-        add_settings(
-            resource.parameters,
-            resource.element,
-            "instance_attributes",
-            moment.document,
-            _circumstances(moment, resource),
-        )
-        interval = resource.parameters.get("reconnect_interval")
-        if interval:
+        parameters: dict[str, str] = {}
+        circumstances = Circumstances(moment.now, agent=resource.agent)
+        add_settings(parameters, resource.element, "instance_attributes", moment.document, circumstances)
+        if interval := parameters.get("reconnect_interval"):
             resource.reconnect_ms = resource.failure_timeout_ms = milliseconds(interval)
 
 
@@ -188,15 +170,11 @@ def target_role(resource: Resource) -> Role:
     return Role.UNKNOWN
 
 
-def _set_target_role(resource: Resource) -> None:
-    resource.next_role = target_role(resource)
-
-
 def _add_inner(moment: Moment, resource: Resource, instance: str) -> None:
     """Read what a group or clone holds."""
     if resource.kind == Kind.GROUP:
-        resource.ordered = resource.meta.get("ordered") is None or is_true(resource.meta["ordered"])
-        resource.colocated = resource.meta.get("collocated") is None or is_true(resource.meta["collocated"])
+        resource.ordered = is_true(resource.meta.get("ordered", "true"))
+        resource.colocated = is_true(resource.meta.get("collocated", "true"))
         for element in children(resource.element, "primitive"):
             resource.children.append(read_resource(moment, element, resource, instance))
     elif resource.kind == Kind.CLONE:
@@ -225,11 +203,8 @@ def _add_instances(moment: Moment, clone: Resource) -> None:
     clone.template = child(clone.element, "primitive", "group")
     meta.setdefault("resource-stickiness", Setting("1", 0))
     meta["globally-unique"] = Setting("true" if clone.unique else "false", 0)
-    if clone.template is not None:
-        number = 0
-        while number < max(clone.instance_max, 1):
-            add_instance(moment, clone)
-            number += 1
+    for _ in range(max(clone.instance_max, 1)):
+        add_instance(moment, clone)
 
 
 def add_instance(moment: Moment, clone: Resource) -> Resource | None:
@@ -269,8 +244,6 @@ def parameters_on(moment: Moment, resource: Resource, node: Node) -> dict[str, s
     """Return the parameters of a resource, with those of its group and clone; rules may choose other ones for each node."""
     circumstances = Circumstances(moment.now, node_attributes=node.attributes)
     found: dict[str, str] = {}
-    holder: Resource | None = resource
-    while holder is not None:
+    for holder in holders(resource):
         add_settings(found, holder.element, "instance_attributes", moment.document, circumstances)
-        holder = holder.parent
     return found

@@ -14,7 +14,7 @@ from ha_report.placement.cib.operations import OnFail, interval_of, on_fail_of
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY, whole_number
 from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Ban, Node, Place, Resource, Role
+from ha_report.placement.model import Ban, Kind, Node, Place, Resource, Role
 
 # How an operation ended, as `op-status` has it (include/crm/common/results.h).
 PENDING, DONE, CANCELLED, TIMEOUT, NOT_SUPPORTED, ERROR, HARD, FATAL, NOT_INSTALLED = range(-1, 8)
@@ -25,7 +25,7 @@ _PROMOTED, _FAILED_PROMOTED, _DEGRADED, _DEGRADED_PROMOTED = 8, 9, 190, 191
 _TASKS = ("monitor", "start", "stop", "promote", "demote", "migrate_to", "migrate_from", "asyncmon")
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class Result:
     """A result of an operation, as far as it has been understood."""
 
@@ -66,7 +66,7 @@ def apply_result(
         return on_fail, last_failure
     if result.is_missing_agent:
         on_fail = _update_role(moment, result, result.expected, last_failure, on_fail)
-        _ban(result, node, "probe-failed")
+        _ban(result, "probe-failed")
         return on_fail, last_failure
     if result.status == PENDING:
         _set_pending(result, last_failure)
@@ -104,11 +104,8 @@ def _is_expired(moment: Moment, result: Result) -> bool:
         elif is_last_failure and resource.reconnect_ms:
             resource.cleared_on.add(node.id)
         return not (result.is_probe and result.rc in (_OK, _NOT_RUNNING, _PROMOTED, _DEGRADED, _DEGRADED_PROMOTED))
-    if (
-        is_last_failure
-        and result.task in ("start", "monitor")
-        and has_changed_since(moment, resource, node, result.entry)
-    ):
+    is_retried = is_last_failure and result.task in ("start", "monitor")
+    if is_retried and has_changed_since(moment, resource, node, result.entry):
         resource.cleared_on.add(node.id)
     return False
 
@@ -185,16 +182,15 @@ def _block_if_stuck(moment: Moment, result: Result) -> None:
 
 
 def _note(result: Result, node: Node | None, why: str) -> None:
-    holder = result.resource
-    holder.bans.append(Ban(node, why, result.entry.line, result.task, result.rc))
+    result.resource.bans.append(Ban(node, why, result.entry.line, result.task, result.rc))
 
 
-def _ban(result: Result, node: Node | None, why: str) -> None:
-    """Keep the resource away from a node, and with it all instances that are interchangeable."""
+def _ban(result: Result, why: str) -> None:
+    """Keep the resource away from the node, and with it all instances that are interchangeable."""
     resource = result.resource if result.resource.unique else result.resource.top
     resource.add_score(result.node, -INFINITY)
     recorded = whole_number(result.entry.attrib.get("rc-code"))
-    result.resource.bans.append(Ban(node, why, result.entry.line, result.task, recorded))
+    result.resource.bans.append(Ban(result.node, why, result.entry.line, result.task, recorded))
 
 
 def set_active(resource: Resource) -> None:
@@ -263,7 +259,7 @@ def _apply_failure(
     strategy = on_fail_of(moment, resource, result.task, result.interval_ms)
     if result.status == NOT_INSTALLED:
         on_fail = OnFail.BAN if strategy == OnFail.IGNORE else on_fail
-        _ban(result, result.node, "hard-error")
+        _ban(result, "hard-error")
     elif strategy == OnFail.IGNORE or (strategy == OnFail.RESTART_CONTAINER and result.task == "stop"):
         on_fail = _update_role(moment, result, result.expected, last_failure, on_fail)
         resource.ignores_failure = True
@@ -272,7 +268,7 @@ def _apply_failure(
         return on_fail, last_failure
     _set_role_after_failure(moment, result, strategy)
     if result.status == HARD:
-        _ban(result, result.node, "hard-error")
+        _ban(result, "hard-error")
     elif result.status == FATAL:
         moment.set_place_of_all(resource if resource.unique else resource.top, -INFINITY)
         _note(result, None, "fatal-error")
@@ -312,5 +308,5 @@ def _set_role_after_demote(result: Result, strategy: OnFail) -> None:
 
 
 def _ban_everywhere(moment: Moment, resource: Resource) -> None:
-    target = resource.top if resource.top.kind.name == "CLONE" and not resource.top.unique else resource
+    target = resource.top if resource.top.kind == Kind.CLONE and not resource.top.unique else resource
     target.places = {node.id: Place(node, -INFINITY, node.probes) for node in moment.nodes}

@@ -3,44 +3,29 @@
 Source: Pacemaker's lib/common/rules.c; Pacemaker Explained, "Rules".
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
-from datetime import datetime, timedelta
-from typing import TYPE_CHECKING, Any
-
-from dateutil.relativedelta import relativedelta
+from datetime import datetime
+from operator import eq, ge, gt, le, lt, ne
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import when_used
-from ha_report.placement.cib.values import milliseconds, moment, whole_number
-
-if TYPE_CHECKING:
-    from ha_report.incident.cib_tree import Element
+from ha_report.incident.cib_tree import Element
+from ha_report.placement.cib.values import compared, milliseconds, moment, whole_number
 
 _SUBMATCH = when_used(r"%(\d)")
 _RANGE = when_used(r"(\d*)-?(\d*)")
 _DURATIONS = ("years", "months", "weeks", "days", "hours", "minutes", "seconds")
-_Comparison = Callable[[int], bool]
-_COMPARISONS: dict[str, _Comparison] = {
-    "eq": lambda order: order == 0,
-    "ne": lambda order: order != 0,
-    "lt": lambda order: order < 0,
-    "lte": lambda order: order <= 0,
-    "gt": lambda order: order > 0,
-    "gte": lambda order: order >= 0,
-}
+_COMPARISONS = {"eq": eq, "ne": ne, "lt": lt, "lte": le, "gt": gt, "gte": ge}
 
 
-@dataclass(frozen=True)
-class Circumstances:
+class Circumstances(NamedTuple):
     """What a rule may ask for."""
 
     now: datetime
-    node_attributes: Mapping[str, str] = field(default_factory=dict)
-    parameters: Mapping[str, str] = field(default_factory=dict)
-    meta: Mapping[str, str] = field(default_factory=dict)
+    node_attributes: Mapping[str, str] = {}
+    parameters: Mapping[str, str] = {}
+    meta: Mapping[str, str] = {}
     agent: tuple[str | None, str | None, str | None] = (None, None, None)  # class, provider, type
     operation: str | None = None
     interval_ms: int = 0
@@ -82,7 +67,7 @@ def _attribute(element: Element, circumstances: Circumstances) -> bool:
         return False
     if operation not in ("eq", "ne") and (actual is None or reference is None):
         return False
-    return compare(_order(actual, reference, _type(element, operation, actual, reference)))
+    return bool(compare(_order(actual, reference, _type(element, operation, actual, reference)), 0))
 
 
 def _reference(element: Element, circumstances: Circumstances) -> str | None:
@@ -108,18 +93,14 @@ def _order(first: str | None, second: str | None, kind: str) -> int:
         return (first is not None) - (second is not None)
     try:
         if kind == "integer":
-            return _compared(whole_number(first) or int(first), whole_number(second) or int(second))
+            return compared(whole_number(first) or int(first), whole_number(second) or int(second))
         if kind == "number":
-            return _compared(float(first), float(second))
+            return compared(float(first), float(second))
     except ValueError:
         pass
     if kind == "version":
-        return _compared(_version(first), _version(second))
-    return _compared(first.lower(), second.lower())
-
-
-def _compared(first: Any, second: Any) -> int:
-    return int(first > second) - int(first < second)
+        return compared(_version(first), _version(second))
+    return compared(first.lower(), second.lower())
 
 
 def _version(text: str) -> list[int]:
@@ -150,13 +131,15 @@ def _date(element: Element, circumstances: Circumstances) -> bool:
     if operation != "in_range" or (start is None and end is None):
         return False
     if end is None and start is not None:
-        end = next((start + _duration(inner) for inner in element.children if inner.tag == "duration"), None)
+        end = next((_after(start, inner) for inner in element.children if inner.tag == "duration"), None)
     return (start is None or now >= start) and (end is None or now <= end)
 
 
-def _duration(element: Element) -> relativedelta | timedelta:
-    parts = {name: whole_number(element.attrib.get(name)) or 0 for name in _DURATIONS}
-    return relativedelta(**parts)  # type: ignore[arg-type]
+def _after(start: datetime, duration: Element) -> datetime:
+    from dateutil.relativedelta import relativedelta  # noqa: PLC0415 - few configurations have dates
+
+    parts = {name: whole_number(duration.attrib.get(name)) or 0 for name in _DURATIONS}
+    return start + relativedelta(**parts)  # type: ignore[arg-type]
 
 
 def _is_in_date_spec(element: Element, now: datetime) -> bool:

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta, timezone
-from functools import lru_cache
-from typing import TYPE_CHECKING
+from functools import lru_cache, reduce
+from typing import TYPE_CHECKING, Any
 
 from ha_report.files.safe_regex import when_used
 
@@ -96,10 +96,12 @@ def added(first: int, second: int) -> int:
 
 def total(scores: Iterable[int]) -> int:
     """Return the sum of scores."""
-    result = 0
-    for score in scores:
-        result = added(result, score)
-    return result
+    return reduce(added, scores, 0)
+
+
+def compared(first: Any, second: Any) -> int:
+    """Return -1, 0 or 1, as `first` is below, equal to or above `second`."""
+    return int(first > second) - int(first < second)
 
 
 def milliseconds(text: str | None) -> int:

@@ -7,8 +7,8 @@ from ha_report.placement.assignment.blocked import Block
 from ha_report.placement.assignment.colocated_scores import has_influence
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.model import Colocation, Kind, Node, Order, Resource, Role
-from ha_report.placement.reasons.reason import Reason, Situation, holders, shown_name
+from ha_report.placement.model import Colocation, Kind, Node, Order, Resource, Role, holders
+from ha_report.placement.reasons.reason import Reason, Situation, shown_name
 from ha_report.translation import Phrase
 
 Explain = Callable[[Resource, Node], tuple[Reason, ...]]  # why another resource is not on a node
@@ -45,13 +45,8 @@ def _places(colocation: Colocation) -> list[Node]:
     if colocation.primary_role == Role.PROMOTED:
         primitives = [primitive for primitive in primitives if primitive.next_role == Role.PROMOTED]
     nodes = [primitive.assigned_to for primitive in primitives if primitive.assigned_to is not None]
-    hosts = [_host(node) for node in nodes]
+    hosts = [node.host for node in nodes]
     return list(dict.fromkeys(host for host in hosts if host is not None))
-
-
-def _host(node: Node) -> Node | None:
-    launcher = node.connection.launcher if node.is_in_bundle and node.connection is not None else None
-    return node if launcher is None else launcher.assigned_to
 
 
 def _needs(colocation: Colocation, resource: Resource, node: Node, explain: Explain) -> Iterator[Reason]:
@@ -64,28 +59,17 @@ def _needs(colocation: Colocation, resource: Resource, node: Node, explain: Expl
         return
     name, other = shown_name(colocation.dependent if colocation.explicit else resource), shown_name(colocation.primary)
     because = explain(colocation.primary, node)
-    if colocation.primary_role == Role.PROMOTED:
-        text = (
-            Phrase("{resource} needs {other} promoted on its node, but that is promoted on {nodes}", resource=name, other=other, nodes=listed(place.name for place in places))
-            if places
-            else Phrase("{resource} needs {other} promoted on its node, but that is not promoted anywhere", resource=name, other=other)
-        )  # fmt: skip
-    elif places and all(place in colocation.primary.nodes(current=True) for place in places):
-        text = Phrase(
-            "{resource} has to run with {other}, which is running on {nodes}",
-            resource=name,
-            other=other,
-            nodes=listed(place.name for place in places),
-        )
-    elif places:
-        text = Phrase(
-            "{resource} has to run with {other}, which is assigned to {nodes}",
-            resource=name,
-            other=other,
-            nodes=listed(place.name for place in places),
-        )
+    words = {"resource": name, "other": other, "nodes": listed(place.name for place in places)}
+    if colocation.primary_role == Role.PROMOTED and places:
+        text = Phrase("{resource} needs {other} promoted on its node, but that is promoted on {nodes}", **words)
+    elif colocation.primary_role == Role.PROMOTED:
+        text = Phrase("{resource} needs {other} promoted on its node, but that is not promoted anywhere", **words)
+    elif not places:
+        text = Phrase("{resource} has to run with {other}, which is not running", **words)
+    elif all(place in colocation.primary.nodes(current=True) for place in places):
+        text = Phrase("{resource} has to run with {other}, which is running on {nodes}", **words)
     else:
-        text = Phrase("{resource} has to run with {other}, which is not running", resource=name, other=other)
+        text = Phrase("{resource} has to run with {other}, which is assigned to {nodes}", **words)
     element = colocation.id if colocation.explicit else None
     yield Reason("colocation", text, colocation.line, element, other, node.name, because=because)
 
@@ -114,12 +98,8 @@ def _needed_by(
         return
     because, names = explain(dependent, node), [shown_name(holder) for holder in holders(resource)]
     if because and not all(cause.kind == "colocation" and cause.resource in names for cause in because):
-        text = Phrase(
-            "{other} has to run with {resource}, and may not run on {node}",
-            other=shown_name(dependent),
-            resource=shown_name(resource),
-            node=node.name,
-        )
+        words = {"other": shown_name(dependent), "resource": shown_name(resource), "node": node.name}
+        text = Phrase("{other} has to run with {resource}, and may not run on {node}", **words)
         element = colocation.id if colocation.explicit else None
         yield Reason("needed-by", text, colocation.line, element, shown_name(dependent), node.name, because=because)
 
@@ -131,12 +111,8 @@ def instance_limits(resource: Resource, node: Node) -> Iterator[Reason]:
     )
     if clone is None or resource.assigned_to is node or clone is resource:
         return
-    alike = [
-        instance
-        for instance in _instances(clone, resource)
-        if instance.assigned_to is not None and not instance.removed
-    ]
-    here = sum(instance.assigned_to is node for instance in alike)
+    alike = [each.assigned_to for each in _instances(clone, resource) if each.assigned_to and not each.removed]
+    here = alike.count(node)
     if here >= clone.node_max:
         text = Phrase.counted(
             "{node} already has {count} instance of {clone}, and is not allowed more",
@@ -156,7 +132,7 @@ def instance_limits(resource: Resource, node: Node) -> Iterator[Reason]:
             clone.instance_max,
             setting=setting,
             clone=clone.id,
-            nodes=listed(instance.assigned_to.name for instance in alike if instance.assigned_to is not None),
+            nodes=listed(host.name for host in alike),
         )
         yield Reason("clone-max", text, clone.element.line, resource=clone.id, name=setting)
 

@@ -6,7 +6,7 @@ from itertools import islice
 from ha_report.incident.phrases import listed
 from ha_report.placement.assignment.blocked import Block
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.model import Kind, Node, Resource, Role
+from ha_report.placement.model import Kind, Node, Resource, Role, holders
 from ha_report.placement.reasons.dependencies import dependency_reasons, instance_limits, waiting_reason
 from ha_report.placement.reasons.limits import capacity_reasons, limit_reasons
 from ha_report.placement.reasons.nodes import node_reasons
@@ -35,20 +35,14 @@ def units_of(moment_resources: Iterable[Resource], name: str) -> list[list[Resou
     A clone has a unit for each instance, and a group is one unit of its members.
     """
     found = [part for resource in moment_resources for part in resource.walk() if _is_named(part, name)]
-    bundles = {part.outermost for part in found if part.is_bundled and part.outermost.child in (part, *_above(part))}
+    bundles = {part.outermost for part in found if part.is_bundled and part.outermost.child in holders(part)}
     found = [part for part in found if part.outermost not in bundles] + list(bundles)
-    outer = [part for part in found if not any(holder in found for holder in _above(part))]
+    outer = [part for part in found if not any(holder in found for holder in holders(part)[1:])]
     return [unit for resource in outer for unit in _units(resource)]
 
 
 def _is_named(resource: Resource, name: str) -> bool:
     return resource.id == name or (not resource.unique and resource.element.attrib.get("id") == name)
-
-
-def _above(resource: Resource) -> Iterator[Resource]:
-    while resource.parent is not None:
-        resource = resource.parent
-        yield resource
 
 
 def _units(resource: Resource) -> list[list[Resource]]:
@@ -120,12 +114,10 @@ class Explainer:
         return (reason, *self.why_not(unit, node))
 
     def _why_unpromoted(self, unit: list[Resource], node: Node) -> tuple[Reason, ...]:
-        inner = [_inside(member) for member in unit]
-        found = (
-            reason
-            for resource in inner
-            for reason in promotion_reasons(self._situation, resource, _node_of(resource, node), self._explain_all)
-        )
+        found: list[Reason] = []
+        for inner in (member.inside for member in unit):
+            place = (inner.assigned_to if inner.is_bundled else None) or node  # the inside of its container
+            found += promotion_reasons(self._situation, inner, place, self._explain_all)
         return tuple(_distinct(found))
 
     def _may_run(self, unit: list[Resource], node: Node) -> bool:
@@ -219,16 +211,10 @@ class Explainer:
                 group=shown_name(group),
                 node=first.assigned_to.name,
             )
-            because = preference_reasons(self._situation, first, first.assigned_to, node)
             is_choice = node.is_available and self._situation.score(first, node) >= 0
-            yield Reason(
-                "with-group",
-                text,
-                group.element.line,
-                resource=shown_name(group),
-                node=node.name,
-                because=tuple(because) if is_choice else (),
-            )
+            because = tuple(preference_reasons(self._situation, first, first.assigned_to, node)) if is_choice else ()
+            name = shown_name(group)
+            yield Reason("with-group", text, group.element.line, resource=name, node=node.name, because=because)
 
     def _together(self, unit: list[Resource]) -> list[Resource]:
         """Return a unit, and the other members of its group, which have to run on the same node."""
@@ -261,9 +247,9 @@ class Explainer:
     def _explain_all(self, resource: Resource) -> tuple[Reason, ...]:
         """Return why a resource runs on no node."""
         units = _units(resource)
-        first = units[0][0] if units else None
-        if first is None:
+        if not units:
             return ()
+        first = units[0][0]
         everywhere = tuple(_distinct(setting_reasons(self._situation.moment, first)))
         if everywhere or first in self._situation.blocks.starts:
             key = resource, ""
@@ -280,31 +266,15 @@ class Explainer:
 
 def _concerns(units: list[list[Resource]], node: Node) -> bool:
     """Return whether a node can matter for a resource: the inside of containers only does for what runs there."""
-    if not node.is_in_bundle:
-        return True
-    return any(
-        node in member.active_on
-        or (member.places.get(node.id, None) is not None and member.places[node.id].score > -INFINITY)
+    return not node.is_in_bundle or any(
+        node in member.active_on or (node.id in member.places and member.places[node.id].score > -INFINITY)
         for unit in units
         for member in unit
     )
 
 
 def _role(unit: list[Resource]) -> str | None:
-    return _WITH_ROLES.get(max((_inside(member).role for member in unit), default=Role.UNKNOWN))
-
-
-def _inside(resource: Resource) -> Resource:
-    """Return what runs inside a bundle's container; another resource itself."""
-    replicas = resource.outermost.replicas if resource.is_container else []
-    return next(
-        (replica.child for replica in replicas if replica.container is resource and replica.child is not None), resource
-    )
-
-
-def _node_of(resource: Resource, node: Node) -> Node:
-    """Return the node inside a container for what runs there."""
-    return resource.assigned_to if resource.is_bundled and resource.assigned_to is not None else node
+    return _WITH_ROLES.get(max((member.inside.role for member in unit), default=Role.UNKNOWN))
 
 
 def _distinct(reasons: Iterable[Reason]) -> Iterator[Reason]:

@@ -3,20 +3,20 @@
 from collections.abc import Iterator
 
 from ha_report.incident.model import OcfRc
-from ha_report.placement.assignment.assign import reaches_threshold
+from ha_report.placement.assignment.assign import is_worn_out
 from ha_report.placement.assignment.capacity import colocated, strategy
 from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.options import is_on, option
 from ha_report.placement.cib.values import INFINITY, line_of
 from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Kind, Location, Node, Probes, Resource, Role
+from ha_report.placement.model import Kind, Location, Node, Probes, Resource, Role, holders
 from ha_report.placement.reasons.reason import (
     Reason,
     Situation,
     ban_reason,
     health_reason,
-    holders,
     shown_name,
+    shown_score,
     with_words,
 )
 from ha_report.translation import Phrase
@@ -29,19 +29,14 @@ def limit_reasons(situation: Situation, resource: Resource, node: Node) -> Itera
     yield from _discovery(moment, resource, node)
     yield from _kinds_of_nodes(resource, node)
     if resource.lock_node is not None and resource.lock_node is not node:
+        name, locked = shown_name(resource), resource.lock_node.name
         text = Phrase(
             "{resource} waits for {node}, which was shut down while it ran there (shutdown-lock)",
-            resource=shown_name(resource),
-            node=resource.lock_node.name,
+            resource=name,
+            node=locked,
         )
-        yield Reason(
-            "shutdown-lock",
-            text,
-            line_of(option(moment.options, "shutdown-lock")),
-            resource=shown_name(resource),
-            node=resource.lock_node.name,
-            name="shutdown-lock",
-        )
+        line = line_of(option(moment.options, "shutdown-lock"))
+        yield Reason("shutdown-lock", text, line, resource=name, node=locked, name="shutdown-lock")
     yield from _failures(moment, resource, node)
     yield from capacity_reasons(moment, resource, node)
 
@@ -128,10 +123,10 @@ def _failures(moment: Moment, resource: Resource, node: Node) -> Iterator[Reason
     for ban in (ban for instance in alike for ban in instance.bans if ban.node is node and ban.why in _HERE):
         text = with_words(_HERE[ban.why], resource=name, node=node.name, result=_RESULTS.get(ban.rc, "unknown error"))
         yield Reason(ban.why, text, ban.line, resource=name, node=node.name)
-    reached = next((instance for instance in alike if _is_worn_out(moment, instance, node)), None)
+    reached = next((instance for instance in alike if is_worn_out(moment, instance, node)), None)
     if reached is not None:
         found = fail_count(moment, reached, node, launched=True)
-        words = {"resource": name, "node": node.name, "count": _score(found.failures)}
+        words = {"resource": name, "node": node.name, "count": shown_score(found.failures)}
         text = (
             Phrase("{resource} failed on {node}, and may not run there until a clean-up (fail count {count})", **words)
             if found.failures >= INFINITY
@@ -143,14 +138,6 @@ def _failures(moment: Moment, resource: Resource, node: Node) -> Iterator[Reason
             )
         )
         yield Reason("fail-count", text, found.line, resource=name, node=node.name)
-
-
-def _is_worn_out(moment: Moment, resource: Resource, node: Node) -> bool:
-    return node.id not in resource.cleared_on and reaches_threshold(moment, resource, node)
-
-
-def _score(score: int) -> str:
-    return "INFINITY" if score >= INFINITY else str(score)
 
 
 def capacity_reasons(moment: Moment, resource: Resource, node: Node) -> Iterator[Reason]:

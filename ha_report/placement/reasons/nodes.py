@@ -39,12 +39,9 @@ def node_reasons(moment: Moment, node: Node) -> Iterator[Reason]:
     elif node.standby:
         yield _standby(node)
     if node.maintenance:
-        yield Reason(
-            "node-maintenance",
-            Phrase("{node} is in maintenance: the cluster starts and stops nothing there", node=node.name),
-            line_of(node.attributes.get("maintenance")) or node.state_line,
-            node=node.name,
-        )
+        text = Phrase("{node} is in maintenance: the cluster starts and stops nothing there", node=node.name)
+        line = line_of(node.attributes.get("maintenance")) or node.state_line
+        yield Reason("node-maintenance", text, line, node=node.name)
 
 
 def _lost(moment: Moment, node: Node) -> Reason:

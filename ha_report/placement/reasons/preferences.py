@@ -4,9 +4,9 @@ from collections.abc import Iterator
 
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.cib.values import INFINITY, line_of
-from ha_report.placement.model import Colocation, Location, Node, Resource
+from ha_report.placement.model import Colocation, Kind, Location, Node, Resource
 from ha_report.placement.reasons.limits import bad_health, locations_of
-from ha_report.placement.reasons.reason import Reason, Situation, shown_name
+from ha_report.placement.reasons.reason import Reason, Situation, shown_name, shown_score
 from ha_report.translation import Phrase
 
 
@@ -22,9 +22,9 @@ def preference_reasons(situation: Situation, resource: Resource, chosen: Node, n
             "{chosen} has the higher score for {resource}: {there}, and {node} has {here}. The reason is not known",
             chosen=chosen.name,
             resource=shown_name(resource),
-            there=_score(there),
+            there=shown_score(there),
             node=node.name,
-            here=_score(here),
+            here=shown_score(here),
         )
         yield Reason("score", text, resource.element.line, resource=shown_name(resource), node=chosen.name)
     else:
@@ -59,7 +59,7 @@ def negative_reasons(resource: Resource, node: Node) -> Iterator[Reason]:
                 "{resource} avoids the node of {other} (score {score})",
                 resource=shown_name(resource),
                 other=shown_name(other),
-                score=_score(colocation.score),
+                score=shown_score(colocation.score),
             )
             yield Reason("apart", text, colocation.line, colocation.id, shown_name(other), node.name)
 
@@ -79,13 +79,9 @@ def _speaks_against(location: Location, holder: Resource, node: Node, score: int
         id=location.id,
         node=node.name,
         resource=shown_name(holder),
-        score=_score(score),
+        score=shown_score(score),
     )
     return Reason("avoids", text, location.line, location.id, shown_name(holder), node.name)
-
-
-def _score(score: int) -> str:
-    return "INFINITY" if score >= INFINITY else "-INFINITY" if score <= -INFINITY else str(score)
 
 
 def _stickiness(resource: Resource, chosen: Node) -> Iterator[tuple[int, Reason]]:
@@ -94,7 +90,7 @@ def _stickiness(resource: Resource, chosen: Node) -> Iterator[tuple[int, Reason]
             "{resource} runs on {chosen}, and its resource-stickiness of {score} keeps it there",
             resource=shown_name(resource),
             chosen=chosen.name,
-            score=_score(resource.stickiness),
+            score=shown_score(resource.stickiness),
         )
         line = line_of(resource.meta.get("resource-stickiness"))
         yield resource.stickiness, Reason("stickiness", text, line, resource=shown_name(resource), node=chosen.name)
@@ -102,7 +98,7 @@ def _stickiness(resource: Resource, chosen: Node) -> Iterator[tuple[int, Reason]
 
 def _locations(resource: Resource, chosen: Node, node: Node) -> Iterator[tuple[int, Reason]]:
     group = resource.parent
-    members = group.children if group is not None and group.kind.name == "GROUP" else [resource]
+    members = group.children if group is not None and group.kind == Kind.GROUP else [resource]
     for member in members:
         for holder, location, score in locations_of(member, chosen):
             other = location.scores.get(node.id, 0)
@@ -112,12 +108,10 @@ def _locations(resource: Resource, chosen: Node, node: Node) -> Iterator[tuple[i
                     id=location.id,
                     chosen=chosen.name,
                     resource=shown_name(holder),
-                    score=_score(score),
+                    score=shown_score(score),
                 )
-                yield (
-                    score - other,
-                    Reason("prefers", text, location.line, location.id, shown_name(holder), chosen.name),
-                )
+                reason = Reason("prefers", text, location.line, location.id, shown_name(holder), chosen.name)
+                yield score - other, reason
         for holder, location, score in locations_of(member, node):
             if score < 0 and chosen.id not in location.scores:
                 yield -score, _speaks_against(location, holder, node, score)
@@ -130,6 +124,6 @@ def _colocations(resource: Resource, chosen: Node) -> Iterator[tuple[int, Reason
                 "{resource} prefers the node of {other} (score {score})",
                 resource=shown_name(resource),
                 other=shown_name(other),
-                score=_score(colocation.score),
+                score=shown_score(colocation.score),
             )
             yield colocation.score, Reason("near", text, colocation.line, colocation.id, shown_name(other), chosen.name)

@@ -2,15 +2,15 @@
 
 from collections.abc import Callable, Iterator
 
+from ha_report.incident.model import base_name
 from ha_report.incident.phrases import listed
 from ha_report.placement.assignment.promotion import promotion_score
 from ha_report.placement.cib.constraints import has_ticket
-from ha_report.placement.cib.fail_counts import base_name
 from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.values import INFINITY, line_of
-from ha_report.placement.model import Node, Resource, Role
+from ha_report.placement.model import Node, Resource, Role, holders
 from ha_report.placement.reasons.dependencies import waiting_reason
-from ha_report.placement.reasons.reason import Reason, Situation, holders, shown_name
+from ha_report.placement.reasons.reason import Reason, Situation, shown_name
 from ha_report.placement.reasons.settings import holder_of
 from ha_report.translation import Phrase
 
@@ -26,13 +26,8 @@ def promotion_reasons(
         text = Phrase(
             "{resource} is configured not to be promoted (target-role={role})", resource=name, role=str(target)
         )
-        yield Reason(
-            "not-to-be-promoted",
-            text,
-            line_of(target),
-            resource=shown_name(holder_of(resource, target, "target-role")),
-            name="target-role",
-        )
+        holder = shown_name(holder_of(resource, "target-role"))
+        yield Reason("not-to-be-promoted", text, line_of(target), resource=holder, name="target-role")
     banned = list(_banned(situation, resource, node))
     yield from banned
     if resource in situation.blocks.promotions:
@@ -65,9 +60,7 @@ def _banned(situation: Situation, resource: Resource, node: Node) -> Iterator[Re
 def _by_score(resource: Resource, node: Node) -> Iterator[Reason]:
     name, clone = shown_name(resource), resource.top
     same = [part for part in clone.walk() if not part.children and base_name(part.id) == base_name(resource.id)]
-    promoted = [
-        instance for instance in same if instance.next_role == Role.PROMOTED and instance.assigned_to is not None
-    ]
+    promoted = [each.assigned_to.name for each in same if each.next_role == Role.PROMOTED and each.assigned_to]
     score = promotion_score(resource, node)
     if score is not None and score < 0:
         text = Phrase(
@@ -93,6 +86,6 @@ def _by_score(resource: Resource, node: Node) -> Iterator[Reason]:
             "{clone} is limited to {count} promoted instances, and {nodes} have higher promotion scores",
             clone.promoted_max,
             clone=clone.id,
-            nodes=listed(instance.assigned_to.name for instance in promoted if instance.assigned_to is not None),
+            nodes=listed(promoted),
         )
         yield Reason("promoted-max", text, clone.element.line, resource=clone.id, name="promoted-max")

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from enum import Enum
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.constraints import LEFT_BY_MOVES
 from ha_report.placement.cib.values import INFINITY
@@ -26,8 +25,7 @@ class NodeVerdict(Enum):
     UNKNOWN = "not known"
 
 
-@dataclass(frozen=True)
-class Reason:
+class Reason(NamedTuple):
     """Why a resource is not on a node, or why it stays on one."""
 
     kind: str  # "node-standby", "disabled", "location", ...
@@ -41,8 +39,7 @@ class Reason:
     file: str | None = None  # that has the line, if it is not the CIB
 
 
-@dataclass(frozen=True)
-class Answer:
+class Answer(NamedTuple):
     """Whether a resource runs on a node, and why."""
 
     resource: str
@@ -53,8 +50,7 @@ class Answer:
     reasons: tuple[Reason, ...]  # the first one would still hold without the others
 
 
-@dataclass(frozen=True)
-class Situation:
+class Situation(NamedTuple):
     """A moment as the scheduler decided it."""
 
     moment: Moment
@@ -88,17 +84,14 @@ def health_reason(resource: str, node: str, attribute: str | None, value: str | 
     return Reason("health", text, line, resource=resource, node=node, name=attribute)
 
 
-def holders(resource: Resource) -> list[Resource]:
-    """Return a resource and what holds it: group, clone, bundle."""
-    found = [resource]
-    while found[-1].parent is not None:
-        found.append(found[-1].parent)
-    return found
-
-
 def shown_name(resource: Resource) -> str:
     """Return the id as it is configured, without the number of an instance that is like the others."""
     return resource.id if resource.unique else resource.element.attrib["id"]
+
+
+def shown_score(score: int) -> str:
+    """Return a score as a CIB writes it."""
+    return "INFINITY" if score >= INFINITY else "-INFINITY" if score <= -INFINITY else str(score)
 
 
 def with_words(text: Phrase, **words: str) -> Phrase:

@@ -7,8 +7,8 @@ from ha_report.placement.cib.options import is_on, option
 from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.values import is_true, line_of
 from ha_report.placement.cluster_model import Moment
-from ha_report.placement.model import Ban, Kind, Resource, Role
-from ha_report.placement.reasons.reason import Reason, holders, shown_name, with_words
+from ha_report.placement.model import Ban, Kind, Resource, Role, holders
+from ha_report.placement.reasons.reason import Reason, shown_name, with_words
 from ha_report.translation import Phrase
 
 
@@ -25,25 +25,19 @@ def setting_reasons(moment: Moment, resource: Resource) -> Iterator[Reason]:
     yield from _blocked(resource)
 
 
-def holder_of(resource: Resource, value: str | None, name: str) -> Resource:
+def holder_of(resource: Resource, name: str) -> Resource:
     """Return the resource, or the group or clone around it, whose setting counts."""
     lines = ((holder, line_of(holder.meta.get(name))) for holder in holders(resource))
-    same = [holder for holder, line in lines if line is not None and line == line_of(value)]
+    same = [holder for holder, line in lines if line is not None and line == line_of(resource.meta.get(name))]
     return same[-1] if same else resource
 
 
 def _disabled(resource: Resource) -> Iterator[Reason]:
     value = resource.meta.get("target-role")
-    if role_of(value) != Role.STOPPED:
-        return
-    holder = holder_of(resource, value, "target-role")
-    name = shown_name(holder)
-    yield Reason(
-        "disabled",
-        Phrase("{resource} is disabled (target-role=Stopped)", resource=name),
-        line_of(value),
-        resource=name,
-    )
+    if role_of(value) == Role.STOPPED:
+        name = shown_name(holder_of(resource, "target-role"))
+        text = Phrase("{resource} is disabled (target-role=Stopped)", resource=name)
+        yield Reason("disabled", text, line_of(value), resource=name)
 
 
 def _cluster_wide(moment: Moment) -> Iterator[Reason]:
@@ -64,11 +58,11 @@ def _unmanaged(moment: Moment, resource: Resource) -> Iterator[Reason]:
     if is_on(moment.options, "maintenance-mode"):
         return
     if is_true(meta.get("maintenance")):
-        name = shown_name(holder_of(resource, meta.get("maintenance"), "maintenance"))
+        name = shown_name(holder_of(resource, "maintenance"))
         text = Phrase("{resource} is in maintenance: the cluster neither starts nor stops it", resource=name)
         yield Reason("resource-maintenance", text, line_of(meta.get("maintenance")), resource=name, name="maintenance")
     elif "is-managed" in meta and meta["is-managed"].lower() != "default" and not is_true(meta["is-managed"]):
-        name = shown_name(holder_of(resource, meta.get("is-managed"), "is-managed"))
+        name = shown_name(holder_of(resource, "is-managed"))
         text = Phrase("{resource} is not managed: the cluster neither starts nor stops it", resource=name)
         yield Reason("unmanaged", text, line_of(meta.get("is-managed")), resource=name, name="is-managed")
 
@@ -103,14 +97,8 @@ _EVERYWHERE = {
 
 def _blocked(resource: Resource) -> Iterator[Reason]:
     """Yield the failures that keep a resource from all nodes."""
-    seen: set[str] = set()
+    name, first = shown_name(resource), dict[str, Ban]()
     instances = resource.top.walk() if resource.top.kind == Kind.CLONE and not resource.unique else [resource]
-    bans: list[Ban] = [
-        ban for instance in instances if shown_name(instance) == shown_name(resource) for ban in instance.bans
-    ]
-    for ban in bans:
-        text = _EVERYWHERE.get(ban.why)
-        if text is not None and ban.why not in seen:
-            seen.add(ban.why)
-            name = shown_name(resource)
-            yield Reason(ban.why, with_words(text, resource=name), ban.line, resource=name)
+    for ban in (ban for instance in instances if shown_name(instance) == name for ban in instance.bans):
+        if ban.why in _EVERYWHERE and first.setdefault(ban.why, ban) is ban:
+            yield Reason(ban.why, with_words(_EVERYWHERE[ban.why], resource=name), ban.line, resource=name)
