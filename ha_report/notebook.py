@@ -88,7 +88,7 @@ class Loaded:
     @cached_property
     def downtime(self) -> pd.DataFrame:
         """One row for each time that a resource ran nowhere; `seconds` is NaN if it did not come back."""
-        rows = [(gap.resource, utc(gap.begin_us), gap.end) for gap in downtime(self.incident)]
+        rows = [(gap.resource, gap.begin, gap.end) for gap in downtime(self.incident)]
         frame = _timed(pd.DataFrame(rows, columns=["resource", "from", "to"]), "from", "to")
         frame["seconds"] = (frame["to"] - frame["from"]).dt.total_seconds()
         return frame

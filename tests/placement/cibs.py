@@ -2,7 +2,7 @@
 
 from datetime import datetime, timezone
 
-from ha_report.placement.cib.fail_counts import base_name
+from ha_report.incident.model import base_name
 from ha_report.placement.model import Kind
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.schedule import evaluate, situation_of

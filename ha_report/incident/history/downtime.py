@@ -31,6 +31,11 @@ class Gap(NamedTuple):
     ran_before: bool = True  # False: it begins with a failed start, or with a stop that is the first line about it
 
     @property
+    def begin(self) -> datetime | None:
+        """Return when it stopped running."""
+        return utc(self.begin_us)
+
+    @property
     def end(self) -> datetime | None:
         """Return when it ran again; None if it did not."""
         return utc(self.end_us)
