@@ -1,8 +1,10 @@
 """A collection leaves a node as it was: its files, its processes, the kernel's modules and the cluster's logs."""
 
 import json
+import os
 import re
 import time
+from pathlib import Path
 
 import pytest
 
@@ -44,12 +46,19 @@ SHARED_MEMORY = "/dev/shm"  # noqa: S108 - a path on the node
 # libqb's buffers between two processes, qb-SERVER-CLIENT-... (lib/ipc_setup.c).  The daemons open and fill them at any time.
 RING = re.compile(rf"{SHARED_MEMORY}/qb-(\d+)-(\d+)-")
 LOGS = "/var/log/"
+IN_MEMORY = ("/dev", "/root", "/run", "/tmp")  # noqa: S108 - paths on the node
 # Lines that the node logs by itself: of the login, and of the machine that runs the lab.
 NOISE = (" sshd[", "High CPU load detected", "(throttle_", "(pcmk__procfs_pid_of)")
 
 
 def look(lab, node):
-    return json.loads(lab("exec", node, "/usr/bin/python3", "-c", LOOK))
+    """Return what is on the node.  Its disk is an overlay, through which all that others do to this machine would show."""
+    seen = json.loads(lab("exec", node, "/usr/bin/python3", "-c", LOOK))
+    hub = Path(lab.folder, "pid/hub").read_text().split()[0]
+    written = f"/proc/{hub}/root{lab.folder}/fs/{node}/upper"
+    assert os.path.lexists(f"{written}/etc/halab.node")
+    own = [path for path in seen["files"] if path.startswith(IN_MEMORY) or os.path.lexists(written + path)]
+    return seen | {"files": {path: seen["files"][path] for path in own}}
 
 
 def is_between_daemons(path, before):
