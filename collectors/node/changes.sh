@@ -22,7 +22,9 @@ recent_lines() {
             [ "$recent_changed" -ge "$from" ] || continue
             recent_seen="$recent_seen$recent_id "
             last_changed "$recent_changed"
-            (reach "$recent_path" && fitting_lines "$1" "$2" "${4:-last_of}") </dev/null | tac | back_to_window | tac
+            # bash would warn of NUL bytes, which a crash leaves in logs.
+            { recent_found=$(reach "$recent_path" && fitting_lines "$1" "$2" "${4:-last_of}" 2>&4); } </dev/null 4>&2 2>/dev/null
+            [ -z "$recent_found" ] || printf '%s\n' "$recent_found" | tac | back_to_window | tac
         done
     }
 }
@@ -134,6 +136,7 @@ public_part() {
     public=''
     case ${1##*/}:${2-}:${3-} in  # what only runs the program that follows
     timeout:[0-9]*:[/a-z]*) public="$1 $2 "; shift 2 ;;
+    nice:-n:[0-9] | nice:-n:[0-9-][0-9] | nice:-n:-[0-9][0-9]) case ${4-} in [/a-z]*) public="$1 $2 $3 "; shift 3 ;; esac ;;
     nice:[/a-z]* | nohup:[/a-z]* | setsid:[/a-z]*) public="$1 "; shift ;;
     esac
     public=$public$1 public_program=${1##*/}

@@ -21,7 +21,7 @@ in libqb lib/ringbuffer.c.
 from typing import NamedTuple
 
 from collectors.node.item import NOTHING, Item
-from collectors.node.machine_items import MACHINE, SERVICES
+from collectors.node.machine_items import LOADS_UNITS, MACHINE
 
 # corosync logs an error when others than root ask it (exec/ipc_glue.c), so they do not.
 ASKS_COROSYNC = "nothing; users whom corosync would refuse do not ask it, as it logs that"
@@ -96,7 +96,7 @@ JOURNAL = (
          needs="journalctl"),
 )  # fmt: skip
 
-# No report needs these, so they come last, and not from a slow node.
+# A report rarely needs these, so they are sent last, and do not come from a slow node.
 EXTRAS = (
     # crm_configure.txt is not here: ha_report.commands.collect_derived_files makes it from the CIB.  pcs is slow, and its
     # output is the same on all nodes, so only the DC runs it.  For users other than root, pcs asks pcsd.  `pcs status
@@ -124,6 +124,8 @@ done""", NOTHING, 60, slow=True, needs="gdb"),
     show_file "$file" qb-blackbox /proc/self/fd/0
 done""", "qb-blackbox: two files /dev/shm/qb-create_from_file-* while it runs", 30, slow=True, needs="qb-blackbox"),
 )  # fmt: skip
+# Each takes as long as all other items together, so a fast node begins them once the newest lines are sent.
+EARLY = ("pcs_config.txt", "pcs_status.txt")
 
 NETWORK = (
     Item("ip_addr.txt", "ip addr show", NOTHING),
@@ -206,15 +208,25 @@ done""", "sbd opens its disk for writing, and only reads (src/sbd-md.c); udev th
     _copied("syslog.conf", "/etc/rsyslog.conf /etc/rsyslog.d/*.conf /etc/syslog.conf /etc/syslog-ng/syslog-ng.conf /etc/systemd/journald.conf /etc/logrotate.d/*pacemaker* /etc/logrotate.d/*corosync*", "copy_all"),
 )  # fmt: skip
 
-# What the resources need.  These read what cib.xml, agents.txt and service_logs.txt had, so they come in a later phase.
-PATHS = "paths.txt"
+# What the resources need.  These read what cib.xml, agents.txt and boots.txt had, so they come in a later phase.
 NEEDS = (
-    Item(PATHS, "service_paths | titled paths", NOTHING, 15),
+    Item("service_config.txt", "service_configurations | titled service-config", LOADS_UNITS, 15),
     Item("accounts.txt", "accounts | titled accounts", NOTHING),
     Item("package_log.txt", "package_changes | titled package-log", NOTHING),
     Item("sudo.txt", "sudo_commands | titled sudo", NOTHING),
+    Item("boot_ends.txt", "boot_ends", NOTHING, 20, needs="journalctl"),
 )
-# Added to that file in a second session, once all nodes have named their paths.
+
+# The first three need the resources that failed and their configurations, which service_config.txt has found by now.
+PATHS = "paths.txt"
+FILES = (
+    Item(PATHS, "service_paths | titled paths", NOTHING, 15),
+    Item("more_service_logs.txt", 'configured_logs "$work/service_logs.txt"', LOADS_UNITS, 15),
+    Item("data_folders.txt", "data_folders | titled data-folders", LOADS_UNITS, 15),
+    Item("jobs.txt", "unless_slow && jobs_that_ran | titled jobs", NOTHING, 20),
+    Item("sar.txt", "unless_slow && sar_reports | titled sar", NOTHING, needs="sar"),
+)
+# Added to paths.txt in a second session, once all nodes have named their paths.
 PATHS_OF_OTHERS = Item(PATHS, """printf '%s\\n' "$paths_of_others" | statuses""", NOTHING, 15)
 
 FOLDERS = (
@@ -243,8 +255,10 @@ PHASES = {
     "logs": (),  # the newest lines of each
     "cluster": CLUSTER,
     "node": (*SYSTEM, *MACHINE, *NETWORK, *CONFIGURATION),
-    "needs": (*NEEDS, *SERVICES),
+    "needs": NEEDS,
+    "files": FILES,
     "folders": (),
     "older": (),  # the rest of the journal and of the logs
     "extras": EXTRAS,
 }
+ITEMS = {item.file: item for rows in PHASES.values() for item in rows}

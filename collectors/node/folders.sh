@@ -14,15 +14,19 @@ folder() {
         rc=0
         make_box folder
         changed_in_window "$2" | sort -rn >"$box/newest"
-        [ "$(wc -l <"$box/newest")" -le "$3" ] || rc=truncated
-        head -n "$3" "$box/newest" >"$box/chosen"
-        cut -d ' ' -f 3 "$box/chosen" | sort -u | while read -r folder_below; do
-            (send_files "$1${folder_below%/}" "$2$folder_below" "$folder_below") </dev/null
-        done
+        [ ! -s "$box/newest" ] || send_newest "$@"
         rm -rf "$box"
     fi
     stamp
     echo "$1/ $rc $began $stamp $2" >>"$work/folders"
+}
+
+send_newest() {
+    [ "$(wc -l <"$box/newest")" -le "$3" ] || rc=truncated
+    head -n "$3" "$box/newest" >"$box/chosen"
+    cut -d ' ' -f 3 "$box/chosen" | sort -u | while read -r folder_below; do
+        (send_files "$1${folder_below%/}" "$2$folder_below" "$folder_below") </dev/null
+    done
 }
 
 # Prints "CHANGED SIZE /BELOW/ NAME" of the files in folder $1, and in the folders in it, that changed in the window.

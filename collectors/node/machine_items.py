@@ -1,6 +1,6 @@
 """The items on the machine and its services that support engineers ask for; collected_items.py says how a row is written.
 
-Their commands are in units.sh, machine.sh, service_files.sh and service_config.sh.
+Their commands are in units.sh and machine.sh.
 """
 
 from collectors.node.item import NOTHING, Item
@@ -27,10 +27,10 @@ ReadWritePaths ReadOnlyPaths InaccessiblePaths ReadWriteDirectories ReadOnlyDire
 StateDirectory RuntimeDirectory LogsDirectory NoNewPrivileges CapabilityBoundingSet AmbientCapabilities MemoryDenyWriteExecute
 RestrictAddressFamilies RestrictRealtime IPAddressAllow IPAddressDeny DevicePolicy SELinuxContext AppArmorProfile
 """.split()
-_LOADS_UNITS = "systemd reads the files of a unit that it has not loaded"
+LOADS_UNITS = "systemd reads the files of a unit that it has not loaded"
 
 MACHINE = (
-    Item("units.txt", "units", _LOADS_UNITS, needs="systemctl"),
+    Item("units.txt", "units", LOADS_UNITS, needs="systemctl"),
     Item("boots.txt", "boots | titled boots", NOTHING, 20),
     Item("vmcore-dmesg.txt", "crash_messages | titled crash", NOTHING, needs="/var/crash /etc/kdump.conf"),
     Item("pstore.txt", "pstore_messages | titled crash", NOTHING, needs="/sys/fs/pstore /var/lib/systemd/pstore"),
@@ -38,13 +38,3 @@ MACHINE = (
     Item("denials.txt", "denials | titled denials", NOTHING, needs="/var/log/audit /etc/audit/auditd.conf"),
     Item("bonds.txt", "head -v -n 500 /proc/net/bonding/* 2>/dev/null | titled bonds", NOTHING, needs="/proc/net/bonding"),
 )  # fmt: skip
-
-# These read what boots.txt and agents.txt had, so they come in a later phase.
-SERVICES = (
-    Item("service_config.txt", "service_configurations | titled service-config", _LOADS_UNITS, 15),
-    Item("more_service_logs.txt", 'configured_logs "$box/out/service_logs.txt"', _LOADS_UNITS, 15),
-    Item("boot_ends.txt", "boot_ends", NOTHING, 20, needs="journalctl"),
-    Item("jobs.txt", "unless_slow && jobs_that_ran | titled jobs", NOTHING, 20),
-    Item("sar.txt", "unless_slow && sar_reports | titled sar", NOTHING, needs="sar"),
-    Item("data_folders.txt", "data_folders | titled data-folders", _LOADS_UNITS, 15),
-)

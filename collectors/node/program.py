@@ -4,6 +4,7 @@ import re
 import shlex
 from collections.abc import Collection
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 
 from collectors.node import collected_items
@@ -72,12 +73,15 @@ def program(window: Window, only: Collection[str] | None = None, key: str = "") 
     if window.wait_s:
         phases = {"wait": (waiting(window.wait_s),), **phases}
     folders = [folder for folder in collected_items.FOLDERS if only is None or f"{folder.name}/" in only]
-    items = {row.file for rows in collected_items.PHASES.values() for row in rows} | {"wait.txt"}
-    logs = only is None or any(name not in items and "/" not in name for name in only)
+    logs = only is None or any(name not in (*collected_items.ITEMS, "wait.txt") and "/" not in name for name in only)
     flow = _flow(phases, folders, logs=logs)
     if window.is_open and "phase status" in flow:
         flow.insert(flow.index("phase status") + 1, "end_window_now")
-    return assembled(window, phases, flow if only is None else ["patient=yes", *flow], key)
+    if only is not None:
+        flow.insert(0, "patient=yes")
+    elif "phase cluster" in flow:
+        flow.insert(flow.index("phase cluster"), f"! have pcs || begin_early extras {' '.join(collected_items.EARLY)}")
+    return assembled(window, phases, flow, key)
 
 
 def for_paths(window: Window, paths: Collection[str], key: str) -> str:
@@ -130,7 +134,7 @@ def _folders(folders: list[Folder]) -> str:
 def assembled(window: Window, phases: dict[str, tuple[Item, ...]], flow: list[str], key: str = "") -> str:
     """Return the program that runs the lines of `flow`, in which `phase NAME` takes the items of that phase."""
     files = shlex.quote(" ".join(row.file for rows in phases.values() for row in rows))
-    parts = ["#!/bin/sh", *_settings(window, key), f"item_files={files}", *map(_text, SCRIPTS)]
+    parts = ["#!/bin/sh", _settings(window, key), f"item_files={files}", *map(_text, SCRIPTS)]
     parts += [_text("audit.sh")] if "audit" in phases else []
     number = 0
     for name, rows in phases.items():
@@ -148,24 +152,22 @@ def assembled(window: Window, phases: dict[str, tuple[Item, ...]], flow: list[st
     return "\n\n".join(parts) + "\n"
 
 
-def _settings(window: Window, key: str) -> list[str]:
-    return [
-        "\n".join(
-            [
-                f"from={window.begin_s} to={window.end_s} asked={window.asked_s} cap={window.cap_bytes}",
-                f"item_timeout={window.item_timeout_s} login_s={window.login_s}",
-                f"service_config={shlex.quote(window.service_config)} unit_settings={','.join(UNIT_SETTINGS)}",
-                f"nodes={shlex.quote(' '.join(window.nodes))}",
-                f"ha_logs={shlex.quote(chr(10).join(window.ha_logs))}",
-                f"extra_logs={shlex.quote(chr(10).join(window.extra_logs))}",
-                f"checksum_key={shlex.quote(key)} cib_on_disk={shlex.quote(collected_items.CIB_ON_DISK)}",
-                f"sudo_with_arguments={shlex.quote(' '.join(private_words.WITH_ARGUMENTS))}",
-                f"sudo_on_files={shlex.quote(' '.join(private_words.ON_FILES))}",
-            ]
-        )
-    ]
+def _settings(window: Window, key: str) -> str:
+    lines = (
+        f"from={window.begin_s} to={window.end_s} asked={window.asked_s} cap={window.cap_bytes}",
+        f"item_timeout={window.item_timeout_s} login_s={window.login_s}",
+        f"service_config={shlex.quote(window.service_config)} unit_settings={','.join(UNIT_SETTINGS)}",
+        f"nodes={shlex.quote(' '.join(window.nodes))}",
+        f"ha_logs={shlex.quote(chr(10).join(window.ha_logs))}",
+        f"extra_logs={shlex.quote(chr(10).join(window.extra_logs))}",
+        f"checksum_key={shlex.quote(key)} cib_on_disk={shlex.quote(collected_items.CIB_ON_DISK)}",
+        f"sudo_with_arguments={shlex.quote(' '.join(private_words.WITH_ARGUMENTS))}",
+        f"sudo_on_files={shlex.quote(' '.join(private_words.ON_FILES))}",
+    )
+    return "\n".join(lines)
 
 
+@cache
 def _text(name: str) -> str:
     """Return the text of a .sh file without its lines of comment."""
     return re.sub(r"(?m)^ *#(?! shellcheck ).*\n", "", (HERE / name).read_text("utf-8")).strip()

@@ -143,9 +143,15 @@ choose_rights() {
         [ -z "$link" ] || leave_out "$link" "a link of the user $account_name, whose rights cannot be taken here"
         return
     fi
-    account_groups=$(id -G "$account_name" | tr ' ' ,)
-    case $account_groups in '' | *[!0-9,]*) account_groups=65534 ;; esac
+    [ "$account_name" = "${groups_user-}" ] || note_groups "$account_name"
+    account_groups=$groups_noted
 }
+
+# Sets groups_noted: the groups of the user $1, which are kept until those of another are needed.
+note_groups() {
+    groups_user=$1 groups_noted=$(id -G "$1" | tr ' ' ,)
+    case $groups_noted in '' | *[!0-9,]*) groups_noted=65534 ;; esac
+} 2>/dev/null
 
 # Opens $1 and runs the program $3...; $2 is empty, or the only name that the file may have.  A link that is removed after
 # the open lowers the count of names, but then the kernel adds " (deleted)" to the name.

@@ -30,7 +30,7 @@ REFUSED = re.compile("Permission denied|Insufficient privileges|only root may|an
 REFUSED_OR_STOPPED = re.compile(f"{REFUSED.pattern}|Transport endpoint is not connected")
 # Problems of an item that are told apart.
 CUT_OFF = "the connection was lost during the transfer"
-SPARED = "the node is slow, and no report needs it"  # node.sh writes it
+SPARED = "the node is slow, and a report rarely needs it"  # node.sh writes it
 MOST_NAMED = 6  # files in a sentence
 _HASHED = 1 << 20  # bytes; of a larger file only the size is compared, as a window may need little of it
 _BLOCK = 1 << 20
@@ -135,7 +135,7 @@ class Manifest:
         return [*(sentence for node in self.nodes for sentence in _missing_of(node)), *self._logs_nowhere()]
 
     def spared(self) -> list[str]:
-        """Return a sentence for each slow node on which items were skipped that no report needs."""
+        """Return a sentence for each slow node on which items were skipped that a report rarely needs."""
         names = {node.name: [item.name for item in node.items if item.is_spared] for node in self.nodes}
         return [
             f"{node}: skipped {some_of(names[node])}, as the node is slow; a report rarely needs that, and --retry adds it"
